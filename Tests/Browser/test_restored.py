@@ -1,6 +1,5 @@
 """Servers that were restored from a backup. People's devices return to them what they
 have lost."""
-import json
 import re
 
 import profile_copy as profile
@@ -109,15 +108,21 @@ def test_an_account_made_after_the_backup_comes_back_with_everything_on_the_devi
     device.wait_saved()
     stack.restore(backup)
 
-    # The access token is good for some minutes more. The server is made to refuse it now.
+    # An access token is good for some minutes, and is renewed as long as the shards cannot tell
+    # yet what they have lost. Here each one runs out at once, until the app has learnt of the loss.
     device.expects(r"status of 40[19]")
-    old = profile.device_row(device.page, person.user)["accessToken"]
-    run_out = json.dumps({"error": {"code": "token_expired", "message": ""}})
-    device.page.route("**/v1/sync", lambda route: route.fulfill(status=401, content_type="application/json", body=run_out)
-                      if old in route.request.headers["authorization"] else route.continue_())
+    last_token = None
+
+    def run_out(route) -> None:
+        if last_token is None or last_token in route.request.headers["authorization"]:
+            route.fulfill(status=401, json={"error": {"code": "token_expired", "message": ""}})
+        else:
+            route.continue_()
+    device.page.route("**/v1/sync", run_out)
     device.page.reload()
     lost = device.page.locator(".notice").filter(has_text="The server has lost your account since its backup.")
     expect(lost).to_be_visible(timeout=30_000)
+    last_token = profile.device_row(device.page, person.user)["accessToken"]
     lost.get_by_role("button", name="Details").click()
     dialog = device.page.get_by_role("dialog")
     expect(dialog.get_by_label("User name")).to_have_value(person.username)

@@ -3,7 +3,7 @@ be used; only syncing needs a log-in."""
 import profile_copy as profile
 from api import ask
 from playwright.sync_api import expect
-from waiting import equals
+from waiting import equals, eventually
 
 EVERYTHING = """async (user) => {
     const database = await new Promise((done) => Object.assign(indexedDB.open(`larder-${user}`), { onsuccess: (event) => done(event.target.result) }));
@@ -79,6 +79,36 @@ def test_an_access_token_that_has_run_out_is_renewed_without_a_word(device, pers
     device.wait_saved()
     equals(lambda: sorted(person.names(groceries)), ["apples", "bread", "coffee", "milk"], "it arrives")
     assert profile.device_row(device.page, person.user)["accessToken"] != "expired"
+
+
+def test_a_late_refusal_of_the_old_session_does_not_end_the_new_one(device, person, groceries):
+    """A sync with a token that was just renewed is on its way while the person logs in again
+    and the old session ends, as when a lost account comes back."""
+    page, held = device.page, []
+    device.wait_saved()
+    device.expects(r"status of 401")
+    device.open("/icon.svg")
+    # A live connection might renew the token first, so the device syncs every five minutes.
+    profile.change_device_row(page, person.user, accessToken="expired", policy=5)
+
+    def hold_the_first_renewed(route) -> None:
+        if held or route.request.headers["authorization"] == "Bearer expired":
+            route.continue_()
+        else:
+            held.append(route)
+    page.route("**/v1/sync", hold_the_first_renewed)
+    device.open("/login")
+    eventually(lambda: held, "it syncs", while_waiting=lambda: page.wait_for_timeout(20))
+    device.log_in()
+    expect(page.get_by_label("User name")).to_have_count(0)
+    old = {"Authorization": held[0].request.headers["authorization"]}
+    assert ask(person.url, "DELETE", "/v1/sessions", headers=old)[0] == 204
+    equals(lambda: ask(person.url, "GET", "/v1/lists", headers=old)[0], 401, "it has ended")
+    person.add(groceries, "tea")
+
+    held[0].continue_()
+    device.wait_saved()
+    device.open_list(groceries).wait_names("milk", "bread", "apples", "tea")
 
 
 def test_a_logout_with_unsent_changes_warns_and_keeps_them(device, person, groceries):

@@ -15,8 +15,6 @@ export class SyncQueue {
     onExchanged: () => void = () => undefined;
     /** Called when a run has ended well. Edits may have been made since its last request. */
     onDone: () => void = () => undefined;
-    /** Called when the server no longer accepts the session. */
-    onSignedOut: () => void = () => undefined;
     isRunning = false;
     isClosed = false;
     private readonly portions: Portions = new Map();
@@ -123,7 +121,9 @@ export class SyncQueue {
     }
 
     private fail(error: unknown): void {
-        if (error instanceof GatewayError && error.status === 401) return this.onSignedOut();
+        // Only `Gateway` knows whether the session has ended: a refused token may be one of the
+        // session before.
+        if (this.report.status.get().phase === "signed-out") return;
         this.report.sayFailure(error);
         const asked = error instanceof GatewayError ? (error.retryAfterSeconds ?? 0) * 1_000 : 0;
         this.forgetRetry();

@@ -12,6 +12,9 @@ export class Unconfirmed extends Error {
     }
 }
 
+/** Whether the same request may succeed later, or with the next token. */
+const mayPass = ({ status }: GatewayError) => status >= 500 || status === 429 || status === 401;
+
 export class SyncReport {
     readonly status: Cell<SyncStatus>;
     /** Whether this tab syncs for all. Then what it says holds for the others too. */
@@ -50,7 +53,7 @@ export class SyncReport {
         const problem = error instanceof ModelError ? error.code : "internal";
         if (error instanceof Unconfirmed) this.say({ phase: "unconfirmed", problem: null });
         else if (error instanceof GatewayError && error.status === 0) this.say({ phase: "offline", problem: null });
-        else if (error instanceof GatewayError && (error.status >= 500 || error.status === 429)) this.say({ phase: "unconfirmed", problem });
+        else if (error instanceof GatewayError && mayPass(error)) this.say({ phase: "unconfirmed", problem });
         else this.say({ phase: "refused", problem }); // by the server, or this device's storage is full, which is reported separately
     }
 

@@ -34,7 +34,6 @@ export class Syncer {
         this.queue = new SyncQueue(replica, gateway, this.report);
         this.queue.onExchanged = () => this.live.afterSync();
         this.queue.onDone = () => this.changed();
-        this.queue.onSignedOut = () => this.signedOut();
         this.openLists = new OpenLists(replica, () => {
             if (this.report.isLeader) this.live.tellOpen(this.openLists.all);
         });
