@@ -27,6 +27,10 @@ GO = """path => {
     dispatchEvent(new PopStateEvent("popstate"));
 }"""
 
+# False while the page shows a log-in form that React has not taken over yet.
+IS_TAKEN_OVER = """[...document.querySelectorAll("#app .login")].every((screen) =>
+    Object.keys(screen).some((key) => key.startsWith("__reactFiber")))"""
+
 ISOLATES = "[\u2066-\u2069]"
 
 
@@ -69,12 +73,18 @@ class Device:
     def open(self, path: str = "/") -> "Device":
         """Opens an address. `/` stands for all lists, where a desktop would begin with the last one."""
         self.page.goto(self.url + (ALL_LISTS if path == "/" else path))
+        self.wait_started()
         return self
+
+    def wait_started(self) -> None:
+        """A first visit shows the log-in form before its buttons work. Waits until they do."""
+        eventually(lambda: self.page.evaluate(IS_TAKEN_OVER), f"the app on {self.name} has started")
 
     def log_in(self, password: str | None = None) -> "Device":
         """Logs in. The page may show the form to register instead, which is then switched."""
         page, person = self.page, self.person
         expect(page.get_by_label("User name")).to_be_visible()
+        self.wait_started()
         if page.get_by_role("heading", name="Create your account").is_visible():
             page.get_by_role("button", name="Log in", exact=True).click()
         expect(page.get_by_role("heading", name="Welcome back")).to_be_visible()

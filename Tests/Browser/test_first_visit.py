@@ -94,6 +94,8 @@ def test_the_log_in_form_works_after_120_kilobytes_and_the_rest_comes_while_some
     rest = Held(page, re.compile(rf"/assets/(?!{'|'.join(path.rpartition('/')[2] for path in needed)})"))
     page.goto(device.url, wait_until="commit")
     password = page.get_by_label("Password", exact=True)
+    expect(password).to_be_visible()
+    device.wait_started()
     page.get_by_role("button", name="Log in", exact=True).click()
     expect(page.get_by_role("heading", name="Welcome back")).to_be_visible()
     page.get_by_label("User name").fill(person.username)
@@ -124,6 +126,22 @@ def test_who_is_logged_in_never_sees_the_log_in_form(device, groceries):
         device.wait_names("milk", "bread", "apples")
         assert device.page.evaluate("hasAsked") is False
         device.go_offline()
+
+
+def test_a_browser_that_kept_only_its_databases_starts_without_errors(open_device, person, groceries):
+    """A browser that was killed may have lost its local storage. The page then takes the visit for
+    a first one, and the account is open before the texts have come."""
+    device = open_device(person, service_workers="block")
+    device.expects("Service Worker registration blocked")
+    page = device.open_list(groceries).page
+    device.wait_saved()
+    page.evaluate("localStorage.clear()")
+    texts = Held(page, "**/assets/en-*.json")
+    with page.expect_request("**/v1/sync"):
+        page.reload(wait_until="commit")
+    expect(page.get_by_label("User name")).to_be_visible()
+    texts.release()
+    device.wait_names("milk", "bread", "apples")
 
 
 @pytest.fixture

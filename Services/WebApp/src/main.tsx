@@ -1,5 +1,6 @@
 // Starts the app. On a first visit the page shows the log-in form already (first.ts), and React
 // takes it over; otherwise nothing is shown before it is known who is logged in.
+import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
 import { loadLanguage } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/accounts";
@@ -15,10 +16,12 @@ async function start(): Promise<void> {
     if (typeof WebAssembly === "undefined") throw new Error("no WebAssembly");
     const accounts = new BrowserAccounts();
     await loadLanguage();
-    const isFormShown = page.hasChildNodes();
-    if (isFormShown) hydrateRoot(page, <App accounts={accounts} />);
+    // The form was drawn for a browser without accounts, and one that has lost only its local
+    // storage may find some at any moment. So the form is taken over at once, or not at all.
+    const takesOver = page.hasChildNodes() && accounts.known.get().length === 0;
+    if (takesOver) flushSync(() => hydrateRoot(page, <App accounts={accounts} />));
     await Promise.allSettled([accounts.ready, fetchParts()]); // what fails here is tried again when it is needed
-    if (!isFormShown) createRoot(page).render(<App accounts={accounts} />);
+    if (!takesOver) createRoot(page).render(<App accounts={accounts} />);
 }
 
 async function keepForOffline(): Promise<void> {
