@@ -1,0 +1,62 @@
+"""The folder with what one release wrote, and how its servers' data gets there and back."""
+
+import json
+import re
+import shutil
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import redis_dump
+from deployment import Deployment
+
+FOLDER = Path(__file__).resolve().parent / "fixtures"
+TRANSCRIPTS = ("live", "api", "sync", "commands")
+
+LOAD_SHARDS = """
+own_home
+start_postgres
+psql -Xq --single-transaction -v ON_ERROR_STOP=1 -f "$1" "$(postgres_url larder)"
+"""
+
+
+@dataclass(frozen=True)
+class Fixture:
+    folder: Path
+
+    @property
+    def release(self) -> str:
+        return self.folder.name
+
+    def read(self, name: str) -> Any:
+        return json.loads((self.folder / f"{name}.json").read_text())
+
+    def write(self, name: str, value: list[Any] | dict[str, Any]) -> None:
+        """Each element or field gets a line."""
+        if isinstance(value, list):
+            text = "[\n" + ",\n".join(json.dumps(each) for each in value) + "\n]\n"
+        else:
+            lines = (f"{json.dumps(key)}: {json.dumps(each)}" for key, each in value.items())
+            text = "{\n" + ",\n".join(lines) + "\n}\n"
+        (self.folder / f"{name}.json").write_text(text)
+
+    def surface(self, kind: str) -> set[str]:
+        lines = (self.folder / "surface.txt").read_text().splitlines()
+        return {line for line in lines if line.startswith(f"{kind} ")}
+
+    def save_servers(self, servers: Deployment, redis_url: str) -> None:
+        sql = servers.shell('pg_dump --no-owner --no-privileges "$(postgres_url larder)"')
+        # Without pg_dump's headings, and the commands that only some versions of psql know.
+        sql = re.sub(r"(?m)^(--.*|\\(un)?restrict .*|)\n", "", sql)
+        (self.folder / "shards.sql").write_text(sql)
+        self.write("redis", redis_dump.dump(redis_url))
+        shutil.copyfile(servers.home / "signing-key", self.folder / "signing-key")
+
+    def load_servers(self, servers: Deployment) -> None:
+        servers.shell(LOAD_SHARDS, self.folder / "shards.sql")
+        with redis_dump.plain_redis(servers) as url:
+            redis_dump.load(url, self.read("redis"), self.read("story")["savedAt"])
+        shutil.copyfile(self.folder / "signing-key", servers.home / "signing-key")
+
+
+FIXTURES = [Fixture(folder) for folder in sorted(FOLDER.glob("*"))]

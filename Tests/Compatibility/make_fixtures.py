@@ -1,0 +1,94 @@
+"""Lets the programs of a commit write its fixture. Run by scripts/make-fixtures."""
+
+import json
+import shutil
+import signal
+import sys
+from collections.abc import Callable
+from contextlib import closing
+from typing import Any
+
+import redis_dump
+import releases
+import story
+import surface_built
+import surface_served
+import tour_commands
+import tour_network
+from command_line import CommandLine
+from deployment import Deployment, deployed
+from fixture import FOLDER, Fixture
+from player import Player
+from profile_copy import Profile
+from programs import output
+from recorder import Recorder
+from web_app import browser_of
+
+
+def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
+    household = story.fill_servers(servers)
+    laptop = CommandLine(servers.build, servers.folder / "laptop")
+    household["commandLine"] = story.fill_command_line(laptop, servers.url)
+    (fixture.folder / "command-line.sql").write_text(laptop.dump())
+    with browser_of(story.log_in(servers.url, "bert")) as device:
+        household["browser"] = story.fill_browser(device)
+        fixture.write("browser", Profile.of(device.page).content)
+    return household
+
+
+def _back_up(servers: Deployment, fixture: Fixture) -> None:
+    made = json.loads(output(servers.operate("backup", servers.folder, "--json")))["made"]
+    shutil.copytree(servers.folder / made, fixture.folder / "backup")
+
+
+def _make(servers: Deployment, fixture: Fixture, redis_url: str) -> None:
+    servers.up()
+    servers.wait_serving()
+    offered = surface_built.of(servers.build) | set(surface_served.openapi(servers))
+    household = _fill(servers, fixture)
+    syncing = CommandLine(servers.build, servers.folder / "syncing")
+    cellar = tour_network.prepare_sync(servers.url, syncing)
+    servers.wait_replicated()
+    if "command larder backup" in offered:
+        _back_up(servers, fixture)
+    servers.stop(*servers.services())
+    fixture.save_servers(servers, redis_url)
+    household["savedAt"] = redis_dump.now_milliseconds()
+    fixture.write("story", household)
+
+    # Recording begins where a replay will: with services that have just started on this data.
+    servers.up()
+    servers.wait_serving()
+    tours: dict[str, Callable[[Recorder], None]] = {
+        "live": tour_network.live,
+        "api": tour_network.api,
+        "sync": lambda recorder: tour_network.sync(recorder, syncing, cellar),
+        "commands": tour_commands.commands,
+        "digest": tour_network.digest,
+    }
+    with closing(Player(servers)) as player:
+        for name, tour in tours.items():
+            recorder = Recorder(player, offered)
+            tour(recorder)
+            fixture.write(name, recorder.steps)
+    offered |= surface_served.of(servers, household["savedAt"])
+    (fixture.folder / "surface.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
+    servers.stop(*servers.services())
+
+
+def main(commit: str) -> None:
+    release = releases.short_name(commit)
+    with deployed(releases.built(release)) as servers, redis_dump.plain_redis(servers) as url:
+        servers.settings["LARDER_REDIS_URL"] = url
+        made = Fixture(servers.folder / release)
+        made.folder.mkdir()
+        _make(servers, made, url)
+        if (FOLDER / release).exists():
+            shutil.rmtree(FOLDER / release)
+        shutil.copytree(made.folder, FOLDER / release)
+    print(f"wrote {FOLDER / release}")
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    main(sys.argv[1])

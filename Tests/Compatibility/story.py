@@ -1,0 +1,118 @@
+"""Fills a release with a household's data. Each function returns, as JSON, what `checks` expects
+to find later. Only what every release can do is used unconditionally."""
+
+import json
+from typing import Any
+
+import profile_copy
+from api import PASSWORD, Person, ask
+from command_line import CommandLine
+from deployment import Deployment
+from device import Device
+from programs import PATIENCE_SECONDS
+from waiting import equals
+
+
+def open_session(url: str, path: str, body: dict[str, str]) -> Any:
+    status, _, answer = ask(url, "POST", path, body)
+    assert status in (200, 201), f"{path}: {status} {answer}"
+    return json.loads(answer)
+
+
+def credentials(username: str) -> dict[str, str]:
+    return {"username": username, "password": PASSWORD}
+
+
+def person_of(url: str, session: dict[str, Any]) -> Person:
+    user = session["user"]
+    return Person(url, user["username"], user["id"], session["accessToken"], "127.0.0.1")
+
+
+def log_in(url: str, username: str) -> Person:
+    return person_of(url, open_session(url, "/v1/sessions", credentials(username)))
+
+
+def fill_servers(servers: Deployment) -> dict[str, Any]:
+    url = servers.url
+    sessions = [open_session(url, "/v1/users", credentials(name)) for name in ("anna", "bert")]
+    anna, bert = (person_of(url, session) for session in sessions)
+    ended = open_session(url, "/v1/sessions", credentials("bert"))
+    person_of(url, ended).call("DELETE", "/sessions")
+
+    groceries = _groceries(anna, bert)
+    chores = anna.create_list("Chores")
+    bert.join(anna.invite(chores, "viewer"))
+    fields = servers.get("/v1/openapi.json")["components"]["schemas"]["NewItem"]["properties"]
+    plan = {"assignee": bert.user, "due": "2026-01-06", "repeat": "P1W"}
+    anna.add(chores, "bins", **{name: plan[name] for name in plan if name in fields})
+    party = anna.create_list("Party")
+    anna.add(party, "candles")
+    anna.call("DELETE", f"/lists/{party}")
+    garden = anna.create_list("Garden")
+    invitation = anna.call("POST", f"/lists/{garden}/invitations", {"role": "editor"})
+    equals(lambda: len(anna.lists()), 4, "the shelf has all lists", PATIENCE_SECONDS)
+    return {
+        "sessions": sessions,
+        "ended": ended["refreshToken"],
+        "invitation": {name: invitation[name] for name in ("token", "expiresAt")},
+        "lists": {each: read_list(anna, each) for each in (groceries, chores, party)},
+    }
+
+
+def _groceries(anna: Person, bert: Person) -> str:
+    groceries = anna.create_list("Shopping")
+    anna.call("PATCH", f"/lists/{groceries}", {"name": "Groceries"})
+    bert.join(anna.invite(groceries))
+    milk = anna.add(groceries, "milk", note="not skimmed", category="Dairy")["id"]
+    apples = anna.add(groceries, "apples", target=5, unit="kg")["id"]
+    bert.add(groceries, "Käse جبن 🧀")
+    anna.remove(groceries, bert.add(groceries, "crisps")["id"])
+    anna.edit(groceries, apples, acquire=1)
+    bert.edit(groceries, apples, acquire=2)
+    bert.edit(groceries, milk, checked=True, after=apples)
+    return groceries
+
+
+def read_list(person: Person, list_id: str) -> dict[str, Any]:
+    shelf = {found["id"]: found for found in person.call("GET", "/lists")["lists"]}
+    return {
+        "summary": shelf.get(list_id),
+        "list": person.read(list_id),
+        "members": person.members(list_id),
+        "history": person.history(list_id),
+    }
+
+
+def fill_command_line(larder: CommandLine, url: str) -> dict[str, Any]:
+    """Leaves edits unsent, to a list that the servers know and to one that they do not."""
+    user = larder("login", "anna", "--server", url)["user"]
+    known, unknown = f"Workshop ({larder.folder.name})", f"Attic ({larder.folder.name})"
+    known_id = larder("new", known)["list"]
+    larder("add", known, "glue", "tape")
+    larder("add", known, "screws", "--target", "10")
+    larder("take", known, "screws", "1")
+    larder.sync()
+    larder("take", known, "screws", "2", "--offline")
+    larder("check", known, "glue", "--offline")
+    larder("rm", known, "tape", "--offline")
+    larder("add", known, "nails", "--offline")
+    unknown_id = larder("new", unknown, "--offline")["list"]
+    larder("add", unknown, "boxes", "--offline")
+    lists = {
+        known_id: [["glue", True, 0], ["nails", False, 0], ["screws", False, 3]],
+        unknown_id: [["boxes", False, 0]],
+    }
+    return {"user": user, "lists": lists}
+
+
+def fill_browser(device: Device) -> dict[str, Any]:
+    """Leaves the browser offline, with edits unsent."""
+    picnic = device.create_list("Picnic")
+    device.add("blanket", "plates")
+    device.wait_saved(within=PATIENCE_SECONDS)
+    device.go_offline()
+    device.add("lemonade")
+    device.check("blanket")
+    assert profile_copy.waiting(device.page) >= 2, "the edits are not in the outbox"
+    items = [["blanket", True, 0], ["lemonade", False, 0], ["plates", False, 0]]
+    return {"lists": {picnic: items}}

@@ -1,0 +1,98 @@
+"""What is recorded of a release's command line: JSON, CSV and exit statuses."""
+
+from api import PASSWORD
+from programs import PATIENCE_SECONDS
+from recorder import Recorder
+
+SYNC = f"sync --patience {PATIENCE_SECONDS} --json"
+# They are made offline, because how far an edit gets in its two seconds depends on the machine.
+EDITS = (
+    "new Kitchen",
+    "add Kitchen salt pepper oil",
+    "add Kitchen rice --target 4 --unit kg --note brown --category Staples",
+    "take Kitchen rice 1",
+    "edit Kitchen rice --target 5",
+    "check Kitchen salt pepper",
+    "uncheck Kitchen pepper",
+    "rename Kitchen pepper paprika",
+    "mv Kitchen salt --after rice",
+    "rm Kitchen oil",
+    "trash Kitchen",
+    "restore Kitchen",
+)
+# Commands for operators that can be repeated, with their arguments.
+REPORTS = {
+    "shards list": "",
+    "shards migrate": "--shard s1",
+    "shards repair": "",
+    "shards verify": "--wait 5",
+    "ring status": "",
+    "jobs list": "",
+    "jobs failed": "sync --limit 5",
+    "jobs find": "trash --state delayed",
+    "jobs clean": "membership",
+    "jobs pause": "trash",
+    "jobs resume": "trash",
+    "users list": "--as-operator",
+    "users registration": "--as-operator",
+}
+
+
+def commands(tour: Recorder) -> None:
+    tour.larder("hana", "register hana --json")
+    for edit in EDITS:
+        tour.larder("hana", f"{edit} --offline --json")
+    if "command larder today" in tour.offered:
+        tour.larder("hana", "add Kitchen mop --due 2026-01-06 --every week --assign hana --offline")
+        tour.larder("hana", "today --until 2026-01-07 --json")
+    tour.larder("hana", "status --json", types_only=True)
+    tour.larder("hana", SYNC, types_only=True)
+    for line in "lists --all", "show Kitchen", "why Kitchen rice", "history Kitchen --limit 100":
+        tour.larder("hana", f"{line} --json", reads=True)
+    for form in "json", "csv", "markdown", "text":
+        tour.larder("hana", f"export Kitchen --format={form}")
+    _sharing(tour)
+    baskets = {"baskets.csv": "tea,jam\nsoap,tea,rye\n"}
+    tour.larder("hana", "import $folder/baskets.csv --prefix Bag --offline --json", files=baskets)
+    tour.larder("hana", "show 'Bag 2' --json")
+    if "command larder sessions" in tour.offered:
+        tour.larder("hana", "sessions --json", types_only=True)
+        tour.larder("hana", "export --format=json")
+    tour.larder("hana", SYNC, types_only=True)
+    tour.record({"watch": "Kitchen", "by": "hana", "types_only": True})
+    _failures(tour)
+    tour.larder("ivo", "logout --json")
+    _operators(tour)
+
+
+def _sharing(tour: Recorder) -> None:
+    # 0.2.0 knows `--password` only to refuse it.
+    is_refused = "--password" not in tour.player.servers.operate("register", "--help").stdout
+    if is_refused:
+        tour.larder("ivo", "register ivo --json")
+    else:
+        tour.larder("ivo", f"register ivo --password '{PASSWORD}' --json", variables={})
+    tour.larder("hana", "share Kitchen --role viewer --json", keep={"token": "token"})
+    tour.larder("ivo", "join --json -- $token")
+    tour.larder("hana", SYNC, types_only=True)
+    tour.larder("hana", "members Kitchen --member ivo --role editor --json")
+    tour.larder("ivo", "login ivo --json")
+
+
+def _failures(tour: Recorder) -> None:
+    tour.larder("hana", "check Kitchen nothing --offline --json", 1)
+    tour.larder("hana", "take Kitchen", 2)
+    tour.larder("nobody", "lists --json", 1)
+    tour.larder("nobody", "login hana --json", 1, variables={"LARDER_PASSWORD": "not her password"})
+    tour.larder("nobody", "login hana --server http://$absent --json", 75)
+    tour.larder("operator", "jobs retry sync nothing", 1)
+    # The releases differ in this status, so whichever comes is recorded.
+    tour.record({"larder": "ring status --redis-url redis://$absent", "by": "operator"})
+
+
+def _operators(tour: Recorder) -> None:
+    for command, arguments in REPORTS.items():
+        if f"command larder {command}" in tour.offered:
+            form = "--json" if f"flag larder {command} --json" in tour.offered else ""
+            line = " ".join(filter(None, (command, arguments, form)))
+            tour.larder("operator", line, reads=True, types_only=True)

@@ -1,0 +1,191 @@
+"""What is recorded of a release's HTTP API, sync and live updates. Each tour has its own people,
+so that it can be replayed alone."""
+
+import sync_wire
+from api import PASSWORD, ask
+from command_line import CommandLine
+from recorder import Recorder
+from story import credentials, log_in
+
+
+def _enter(tour: Recorder, name: str, is_new: bool = True) -> None:
+    keep = {name: "accessToken", f"{name}_id": "user.id", f"{name}_refresh": "refreshToken"}
+    request, status = ("POST /v1/users", 201) if is_new else ("POST /v1/sessions", 200)
+    tour.http("", request, status, credentials(name), keep=keep)
+
+
+def _share(tour: Recorder, owner: str, guest: str) -> None:
+    role = {"role": "editor", "expiresInSeconds": 3600}
+    keep = {"invitation": "token", "invitation_id": "id"}
+    tour.http(owner, "POST /v1/lists/$list/invitations", 201, role, keep=keep)
+    tour.http(guest, "POST /v1/invitations/$invitation", 200)
+
+
+def api(tour: Recorder) -> None:
+    _enter(tour, "cleo")
+    _enter(tour, "dora")
+    tour.http("", "GET /v1/endpoints", 200)
+    tour.http("", "POST /v1/sessions/refresh", 200, {"refreshToken": "$cleo_refresh"})
+    tour.http("cleo", "POST /v1/lists", 201, {"name": "Market"}, keep={"list": "id"})
+    _refusals(tour)
+    _items(tour)
+    _members(tour)
+    tour.http("cleo", "DELETE /v1/lists/$list", 204)
+    tour.http("cleo", "PATCH /v1/lists/$list", 200, {"name": "Bazaar", "trashed": False})
+    tour.http("cleo", "GET /v1/lists/$list/history?limit=100", 200)
+    tour.http("cleo", "GET /v1/lists", 200)
+    if "route GET /v1/admin" in tour.offered:
+        _accounts(tour)
+    tour.http("cleo", "DELETE /v1/sessions", 204)
+
+
+def _refusals(tour: Recorder) -> None:
+    tour.http("", "POST /v1/users", 409, credentials("cleo"))
+    tour.http("", "POST /v1/users", 422, {"username": "nobody", "password": "short"})
+    tour.http("", "POST /v1/sessions", 401, {"username": "cleo", "password": "not her password"})
+    tour.http("", "GET /v1/lists", 401)
+    tour.http("cleo", "GET /v1/nothing", 404)
+    tour.http("cleo", "POST /v1/lists", 409, {"name": "Market", "id": "$list"})
+    tour.http("cleo", "POST /v1/lists/$list/items", 422, {"name": ""})
+
+
+def _items(tour: Recorder) -> None:
+    items = "/v1/lists/$list/items"
+    pears = {"name": "pears", "target": 6, "unit": "kg", "note": "ripe", "category": "Fruit"}
+    tour.http("cleo", f"POST {items}", 201, pears, keep={"pears": "id"})
+    tour.http("cleo", "GET /v1/lists/$list", 200, keep={"version": "version"})
+    tour.http("cleo", f"POST {items}", 201, {"name": "leek"}, keep={"leek": "id"})
+    tour.http("cleo", f"POST {items}", 201, {"name": "figs", "after": "$pears"})
+    tour.http("cleo", f"PATCH {items}/$pears", 200, {"acquire": 2})
+    tour.http("cleo", f"PATCH {items}/$leek", 200, {"name": "leeks", "checked": True})
+    if "field POST /v1/lists/{list}/items request.due" in tour.offered:
+        plan = {"name": "rent", "assignee": "$cleo_id", "due": "2026-01-06", "repeat": "P1W"}
+        tour.http("cleo", f"POST {items}", 201, plan, keep={"rent": "id"})
+        tour.http("cleo", f"PATCH {items}/$rent", 200, {"checked": True, "today": "2026-01-07"})
+    tour.http("cleo", "GET /v1/lists/$list", 200)
+    tour.http("cleo", f"DELETE {items}/$leek", 204)
+    tour.http("cleo", f"PATCH {items}/$leek", 404, {"checked": False})
+    tour.http("cleo", "GET /v1/lists/$list/history?item=$pears", 200)
+    documents = [{"id": "$list", "kind": "list", "context": "$version"}]
+    for name in "cleo", "dora":
+        tour.http(name, "POST /v1/sync", 200, {"replica": "12" * 8, "documents": documents})
+
+
+def _members(tour: Recorder) -> None:
+    members = "/v1/lists/$list/members"
+    _share(tour, "cleo", "dora")
+    tour.http("cleo", f"GET {members}", 200)
+    tour.http("cleo", f"DELETE {members}/$cleo_id", 409)
+    tour.http("dora", "POST /v1/lists/$list/invitations", 403, {"role": "owner"})
+    if "route GET /v1/invitations/{token}" in tour.offered:
+        tour.http("", "GET /v1/invitations/$invitation", 200)
+    if "route POST /v1/lists/{list}/members" in tour.offered:
+        tour.http("cleo", "POST /v1/lists", 201, {"name": "Bakery"}, keep={"other": "id"})
+        tour.http("cleo", "POST /v1/lists/$other/members", 200, {"membersOf": "$list"})
+    tour.http("cleo", f"PUT {members}/$dora_id", 200, {"role": "viewer"})
+    tour.http("cleo", f"DELETE {members}/$dora_id", 204)
+
+
+def _accounts(tour: Recorder) -> None:
+    other = "another long phrase"
+    tour.http("", "GET /v1/oidc/provider", 200)
+    tour.http("cleo", "GET /v1/sessions", 200)
+    tour.http("cleo", "DELETE /v1/sessions/others", 204)
+    tour.http("cleo", "PUT /v1/password", 204, {"password": PASSWORD, "newPassword": other})
+    tour.http("cleo", "PUT /v1/username", 200, {"username": "clea", "password": other})
+    _enter(tour, "anna", is_new=False)
+    tour.http("anna", "GET /v1/admin", 200)
+    tour.http("anna", "PATCH /v1/admin", 200, {"registration": "open"})
+    tour.http("anna", "GET /v1/admin/users", 200, types_only=True)
+    tour.http("anna", "PATCH /v1/admin/users/dora", 200, {"locked": False}, types_only=True)
+    tour.http("anna", "POST /v1/admin/users/dora/reset", 201, keep={"reset": "token"})
+    tour.http("", "POST /v1/resets", 200, {"token": "$reset", "password": other})
+    tour.http("anna", "DELETE /v1/admin/users/dora", 200)
+
+
+def prepare_sync(url: str, larder: CommandLine) -> str:
+    """Returns a list for `sync`. Binary requests name ids, so the fixture has to store it."""
+    larder("register", "emil", "--server", url)
+    emil = log_in(url, "emil")
+    cellar = emil.create_list("Cellar")
+    emil.add(cellar, "cider", target=6)
+    return cellar
+
+
+def sync(tour: Recorder, larder: CommandLine, cellar: str) -> None:
+    """Captures what the release's command line sends. Its last push is then repeated, as after a
+    lost answer, and sent by somebody without a role."""
+
+    def forward(request: bytes) -> bytes:
+        answer = sync_wire.post(tour.player.servers.url, tour.player.values["emil"], request)
+        step = {"sync": request.hex(), "by": "emil", "answer": sync_wire.without_time(answer)}
+        tour.steps.append(step)
+        return answer
+
+    _enter(tour, "emil", is_new=False)
+    with sync_wire.relay(forward) as url:
+        larder.query("UPDATE device SET server = ?", url)
+        larder.sync()
+        larder("take", "Cellar", "cider", "2", "--offline")
+        larder.sync()
+        larder("add", "Cellar", "potatoes", "--offline")
+        larder.sync()
+    push = next(step for step in tour.steps if b"potatoes".hex() in step.get("sync", ""))
+    _enter(tour, "bert", is_new=False)
+    for name in "emil", "bert":
+        tour.record({"sync": push["sync"], "by": name})
+    tour.http("emil", f"GET /v1/lists/{cellar}", 200)
+
+
+def live(tour: Recorder) -> None:
+    _enter(tour, "finn")
+    _enter(tour, "gus")
+    keep = {"list": "id", "version": "version"}
+    tour.http("finn", "POST /v1/lists", 201, {"name": "Camp"}, keep=keep)
+    tour.http("finn", "POST /v1/lists/$list/items", 201, {"name": "tent"}, keep={"tent": "id"})
+    tour.record({"connect": "plain", "by": "finn"})
+    tour.send("finn", "follow", [{"list": "$list", "context": "$version"}])
+    tour.receive("finn", "following")
+    tour.send("finn", "open", ["$list"])
+    tour.receive("finn", "presence", "finn")
+    _changes(tour)
+    _share(tour, "finn", "gus")
+    tour.receive("finn", "change", "$invitation_id")
+    tour.receive("finn", "change", "$gus_id")
+    bridge = tour.player.servers.address("bridge")
+    if ask(bridge, "GET", "/socket.io/?EIO=4&transport=polling")[0] == 200:
+        _socket_io(tour)
+    tour.send("finn", "follow", [{"list": "12" * 16}])
+    tour.receive("finn", "error")
+    tour.send("finn", "unfollow", ["$list"])
+    tour.receive("finn", "unfollowed")
+    tour.send("finn", "follow", [{"list": "$list"}])
+
+
+def _changes(tour: Recorder) -> None:
+    items = "/v1/lists/$list/items"
+    pegs = {"name": "pegs", "target": 8, "unit": "box", "note": "steel", "category": "Gear"}
+    tour.http("finn", f"POST {items}", 201, pegs, keep={"pegs": "id"})
+    tour.receive("finn", "change", "$pegs")
+    tour.http("finn", f"PATCH {items}/$pegs", 200, {"acquire": 3, "checked": True})
+    tour.receive("finn", "change", "$pegs")
+    tour.http("finn", f"DELETE {items}/$pegs", 204)
+    tour.receive("finn", "change", "$pegs")
+    tour.http("finn", "PATCH /v1/lists/$list", 200, {"name": "Campsite"})
+    tour.receive("finn", "change", "Campsite")
+
+
+def _socket_io(tour: Recorder) -> None:
+    tour.record({"connect": "socket.io", "by": "gus"})
+    tour.send("gus", "token", "$gus")
+    tour.send("gus", "follow", [{"list": "$list", "context": "$version"}, {"list": "12" * 16}])
+    tour.send("gus", "open", ["$list"])
+    tour.receive("gus", "presence", "gus")
+    tour.http("finn", "PATCH /v1/lists/$list/items/$tent", 200, {"note": "the green one"})
+    tour.receive("gus", "change", "the green one")
+    tour.send("gus", "unfollow", ["$list"])
+
+
+def digest(tour: Recorder) -> None:
+    """Continues `live`. A digest takes 20 seconds, in which other tests can run."""
+    tour.receive("finn", "digest")

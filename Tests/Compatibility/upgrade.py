@@ -1,0 +1,96 @@
+"""Fills a release, upgrades it, and goes on using its devices. Run by scripts/test-upgrade."""
+
+import signal
+import sys
+from collections.abc import Callable
+from typing import Any
+
+import checks
+import releases
+import rolling
+import story
+from api import Person
+from command_line import CommandLine
+from deployment import Deployment, deployed
+from device import Device
+from programs import TODAY, Build
+from web_app import browser_of
+
+# Services of earlier releases do not understand today's.
+FIRST_ROLLING = "4ff584e"
+UPDATE = "async () => { await (await navigator.serviceWorker.ready).update(); }"
+
+
+def _restart(servers: Deployment) -> None:
+    servers.down()
+    servers.build = TODAY
+    servers.up()
+    servers.wait_serving()
+
+
+def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], None]) -> None:
+    old, url = servers.build, servers.url
+    servers.up()
+    servers.wait_serving()
+    household = story.fill_servers(servers)
+    # They go on with the access tokens that the release has issued.
+    anna, bert = (story.person_of(url, session) for session in household["sessions"])
+    kept, updated = (CommandLine(old, servers.folder / name) for name in ("kept", "updated"))
+    unsent = {larder: story.fill_command_line(larder, url) for larder in (kept, updated)}
+    with browser_of(bert) as device:
+        unsent_in_browser = story.fill_browser(device)
+        upgrade(servers)
+        checks.lists_are_whole(release, url, household)
+        checks.invitation_is_known(url, household)
+        print("ok  accounts, lists, members, history and an invitation are kept")
+        checks.sessions_go_on(url, household)
+        print("ok  open sessions are refreshed, and an ended one is not")
+        _test_browser(device, bert, unsent_in_browser, old)
+    checks.command_line_delivers(kept, anna, unsent[kept])
+    checks.command_line_goes_on(kept, anna)
+    print("ok  the old command line delivers its edits once, refreshes, and syncs both ways")
+    checks.command_line_delivers(CommandLine(TODAY, updated.folder), anna, unsent[updated])
+    for larder in kept, updated:
+        checks.command_line_goes_on(CommandLine(TODAY, larder.folder), anna)
+    print("ok  today's command line does the same with the old one's data")
+    servers.wait_replicated()
+    servers.wait_serving()
+    print("ok  all copies are equal, and the ring reports no trouble")
+
+
+def _test_browser(device: Device, person: Person, unsent: dict[str, Any], old: Build) -> None:
+    page, list_id = device.page, next(iter(unsent["lists"]))
+    loaded = page.evaluate("performance.timeOrigin")
+    device.go_online()
+    checks.browser_delivers(device, person, unsent)
+    checks.browser_goes_on(device, person, list_id, "before")
+    assert page.evaluate("performance.timeOrigin") == loaded, "the old app was reloaded"
+    print("ok  the old web app delivers its edits once, refreshes, and syncs both ways")
+    if (old.webapp / "sw.js").read_bytes() != (TODAY.webapp / "sw.js").read_bytes():
+        page.evaluate(UPDATE)
+        with page.expect_event("load"):
+            page.get_by_role("button", name="Reload").click()
+        checks.browser_goes_on(device, person, list_id, "afterwards")
+        print("ok  it updates itself to today's, and goes on")
+
+
+def main(commit: str) -> None:
+    release = releases.short_name(commit)
+    old = releases.built(release)
+    ways = [("with scripts/down and scripts/up", _restart, 1)]
+    if releases.contains(release, FIRST_ROLLING):
+        ways.append(("one service at a time", rolling.replace_services, 3))
+    for words, upgrade, workers in ways:
+        print(f"upgrading {release} {words}")
+        with deployed(old, LARDER_STORAGE_REPLICAS=str(workers)) as servers:
+            try:
+                _test(release, servers, upgrade)
+            except Exception as failure:
+                failure.add_note(servers.log_tails())
+                raise
+    print(f"{release}: nothing lost, nobody logged out, unsent edits arrived once")
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    main(sys.argv[1])
