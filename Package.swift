@@ -1,6 +1,7 @@
 // swift-tools-version: 6.1
 // Reads as the architecture: what is pure, the adapters, what stands on them, the programs, the
 // tests, in that order. A target may depend only on targets above it.
+import Foundation
 import PackageDescription
 
 let settings: [SwiftSetting] = [
@@ -20,14 +21,17 @@ let selfContained: [LinkerSetting] =
         .linkedLibrary($0)
     }
 
+/// The documentation that lies beside a target's code.
+func pages(in folder: String) -> [String] {
+    let files = FileManager.default.subpaths(atPath: "\(Context.packageDirectory)/\(folder)") ?? []
+    return files.filter { $0.hasSuffix(".md") }.sorted()
+}
+
 /// A module under `Shared/`.
-func module(
-    _ name: String, _ dependencies: [Target.Dependency] = [], excluding excluded: [String] = []
-) -> Target {
+func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     .target(
         name: name, dependencies: dependencies, path: "Shared/\(name)",
-        exclude: ["README.md"] + excluded,
-        swiftSettings: settings)
+        exclude: pages(in: "Shared/\(name)"), swiftSettings: settings)
 }
 
 /// A C library of the system, named by the module map beside the adapter that alone may import it.
@@ -39,7 +43,8 @@ func system(_ name: String, in adapter: String, apt: String) -> Target {
 func adapter(_ name: String, over library: String, _ dependencies: [Target.Dependency]) -> Target {
     .target(
         name: name, dependencies: dependencies + [.byName(name: library)],
-        path: "Shared/\(name)", exclude: ["README.md", library], swiftSettings: settings)
+        path: "Shared/\(name)", exclude: pages(in: "Shared/\(name)") + [library],
+        swiftSettings: settings)
 }
 
 /// What a program does: a library under `Services/`, for tests too.
@@ -49,18 +54,16 @@ func part(
 ) -> Target {
     .target(
         name: name, dependencies: dependencies + [argumentParser], path: "Services/\(name)",
-        exclude: ["README.md"] + excluded, resources: embedded.map { .embedInCode($0) },
-        swiftSettings: settings)
+        exclude: pages(in: "Services/\(name)") + ["Main"] + excluded,
+        resources: embedded.map { .embedInCode($0) }, swiftSettings: settings)
 }
 
 /// The executable of a program: hardly more than the call of its parts.
-func program(
-    _ name: String, in folder: String, _ parts: [Target.Dependency],
-    excluding excluded: [String] = []
-) -> Target {
+func program(_ name: String, in folder: String, _ parts: [Target.Dependency]) -> Target {
     .executableTarget(
-        name: name, dependencies: parts + [argumentParser], path: "Services/\(folder)",
-        exclude: excluded, swiftSettings: settings, linkerSettings: selfContained)
+        name: name, dependencies: parts + ["Launch", argumentParser], path: "Services/\(folder)",
+        exclude: pages(in: "Services/\(folder)"), swiftSettings: settings,
+        linkerSettings: selfContained)
 }
 
 /// The tests of one module, under `Tests/`. The compiler takes half the time for tests that it does
@@ -78,11 +81,11 @@ let argumentParser = Target.Dependency.product(
     name: "ArgumentParser", package: "swift-argument-parser")
 let asyncHTTPClient = Target.Dependency.product(
     name: "AsyncHTTPClient", package: "async-http-client")
-let collections = Target.Dependency.product(name: "Collections", package: "swift-collections")
 let configuration = Target.Dependency.product(name: "Configuration", package: "swift-configuration")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
+let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
 let jwtKit = Target.Dependency.product(name: "JWTKit", package: "jwt-kit")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
@@ -95,13 +98,23 @@ let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let serviceLifecycle = Target.Dependency.product(
     name: "ServiceLifecycle", package: "swift-service-lifecycle")
 
+/// Each service is an executable of its own, and a subcommand of `larderd`.
+let services: [(program: String, part: String)] = [
+    ("gateway", "Gateway"), ("ring-router", "RingRouter"), ("storage-replica", "StorageReplica"),
+    ("sync-batcher", "SyncBatcher"), ("bridge", "Bridge"),
+]
+let serviceParts: [Target.Dependency] = services.map { .target(name: $0.part) }
+let servicePrograms: [Target] = services.map {
+    program("\($0.part)Main", in: "\($0.part)/Main", [.target(name: $0.part)])
+}
+
 let package = Package(
     name: "larder",
     platforms: [.macOS(.v15)],
     products: [
         .executable(name: "larderd", targets: ["LarderdMain"]),
         .executable(name: "larder", targets: ["LarderMain"]),
-    ],
+    ] + services.map { .executable(name: $0.program, targets: ["\($0.part)Main"]) },
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
         .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),
@@ -122,9 +135,7 @@ let package = Package(
         module("ListCRDT"),
         module("SyncProtocol", ["ListCRDT"]),
         module("ReplicaCore", ["ListCRDT", "SyncProtocol"]),
-        module(
-            "Ring", ["ListCRDT"],
-            excluding: ["Placement/README.md", "Quorum/README.md", "Messages/README.md"]),
+        module("Ring", ["ListCRDT"]),
         module("SocketIO"),
 
         // Adapters
@@ -133,7 +144,7 @@ let package = Package(
         system("CLibZMQ", in: "ZeroMQ", apt: "libzmq3-dev"),
         adapter(
             "Redis", over: "CHiredis",
-            [logging, nioCore, nioPosix, nioSSL, collections, serviceLifecycle]),
+            [logging, nioCore, nioPosix, nioSSL, serviceLifecycle]),
         adapter("Postgres", over: "CLibPQ", [logging, serviceLifecycle]),
         adapter("ZeroMQ", over: "CLibZMQ", [logging, serviceLifecycle]),
 
@@ -149,7 +160,7 @@ let package = Package(
             ["ListCRDT", "Observability", "Redis", "Ring", logging, metrics, serviceLifecycle]),
         module(
             "JobQueue",
-            ["Observability", "Redis", collections, logging, metrics, serviceLifecycle]),
+            ["Observability", "Redis", logging, metrics, serviceLifecycle]),
         module("SocketServer", ["SocketIO", nioCore, nioHTTP1, nioPosix, nioWebSocket]),
         module("Accounts", ["ListCRDT", "Redis", crypto, cryptoExtras, jwtKit]),
         module("ShardStore", ["ListCRDT", "Postgres", "Ring"]),
@@ -160,10 +171,16 @@ let package = Package(
                 nioHTTP1, nioPosix,
                 nioSSL, nioWebSocket,
             ]),
+        system("CMimalloc", in: "Launch", apt: "libmimalloc-dev"),
+        .plugin(name: "StampCommit", capability: .buildTool(), path: "Shared/Launch/Plugin"),
+        .target(
+            name: "Launch", dependencies: ["CMimalloc", "Observability", argumentParser],
+            path: "Shared/Launch", exclude: ["README.md", "CMimalloc", "Plugin", "stamp-commit"],
+            swiftSettings: settings, plugins: ["StampCommit"]),
     ]
 
         // Programs
-        + [
+        + servicePrograms + [
             part(
                 "Gateway",
                 [
@@ -174,7 +191,7 @@ let package = Package(
             part(
                 "RingRouter",
                 [
-                    "Bus", "ListCRDT", "Observability", "Redis", "Ring", collections, logging,
+                    "Bus", "ListCRDT", "Observability", "Redis", "Ring", heap, logging,
                     metrics, serviceLifecycle,
                 ]),
             part(
@@ -195,29 +212,22 @@ let package = Package(
                     "Accounts", "Bus", "ListCRDT", "Observability", "Redis", "Ring", "SocketIO",
                     "SocketServer", "ZeroMQ", logging, metrics, nioCore, nioWebSocket,
                     serviceLifecycle,
-                ], excluding: ["Examples", "Presence/README.md"]),
-            .systemLibrary(
-                name: "CMimalloc", path: "Services/Larderd/CMimalloc",
-                providers: [.apt(["libmimalloc-dev"])]),
-            program(
-                "LarderdMain", in: "Larderd",
-                ["Bridge", "CMimalloc", "Gateway", "RingRouter", "StorageReplica", "SyncBatcher"],
-                excluding: ["README.md", "CMimalloc"]),
+                ], excluding: ["Examples"]),
+            program("LarderdMain", in: "Larderd", serviceParts + ["Observability"]),
             part(
                 "Larder",
                 [
                     "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Postgres", "Redis",
                     "ReplicaCore", "ReplicaStore", "Ring", "ShardStore", "SyncProtocol", crypto,
                     logging,
-                ], excluding: ["Main", "Operators/README.md"]),
+                ]),
             program("LarderMain", in: "Larder/Main", ["Larder"]),
 
             // Tests
             .target(name: "TestSupport", path: "Tests/Support", swiftSettings: settings),
             .target(
                 name: "TestStack", dependencies: ["ListCRDT", "SyncProtocol", "TestSupport"],
-                path: "Tests/Stack",
-                swiftSettings: settings),
+                path: "Tests/Stack", exclude: ["alarming-lines.txt"], swiftSettings: settings),
             tests(
                 "ListCRDT", ["ListCRDT", "TestSupport"], excluding: ["Vectors"], optimised: true),
             tests("SyncProtocol", ["ListCRDT", "SyncProtocol", "TestSupport"]),
@@ -310,7 +320,7 @@ let package = Package(
                 name: "Simulation",
                 dependencies: [
                     "Chaos", "Gateway", "ListCRDT", "ReplicaCore", "Ring", "RingRouter",
-                    "ShardStore", "StorageReplica", "SyncProtocol", "TestSupport", collections,
+                    "ShardStore", "StorageReplica", "SyncProtocol", "TestSupport", heap,
                     logging,
                 ], path: "Tests/Simulation", exclude: ["README.md", "Checks", "Command"],
                 swiftSettings: settings),
@@ -325,7 +335,7 @@ let package = Package(
                     "SyncProtocol", "TestStack", "TestSupport", logging,
                 ],
                 excluding: ["OpenAPI"]),
-            tests("Lint", []),
+            tests("Lint", [], excluding: ["exempt.txt"]),
 
             // What measures and torments the services: scripts/bench, scripts/chaos,
             // scripts/simulate

@@ -68,7 +68,7 @@ enum Lint {
     ]
     /// C libraries, each with the only module that may import it.
     static let owners = [
-        "CHiredis": "Redis", "CLibPQ": "Postgres", "CLibZMQ": "ZeroMQ", "CMimalloc": "Larderd",
+        "CHiredis": "Redis", "CLibPQ": "Postgres", "CLibZMQ": "ZeroMQ", "CMimalloc": "Launch",
     ]
 
     static func findings(in file: SourceFile) -> [Finding] {

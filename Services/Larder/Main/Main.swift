@@ -1,7 +1,11 @@
 import ArgumentParser
 import Larder
+import Launch
 
 @main
 enum Main {
-    static func main() async { await LarderCommand.main() }
+    static func main() async {
+        Launch.identifyRelease()
+        await LarderCommand.main()
+    }
 }

@@ -1,4 +1,4 @@
-// What `larderd` uses of mimalloc: its options.
+// What the services use of mimalloc: its options.
 #ifndef LARDER_CMIMALLOC_SHIM_H
 #define LARDER_CMIMALLOC_SHIM_H
 

@@ -1,0 +1,7 @@
+import Launch
+import StorageReplica
+
+@main
+enum Main {
+    static func main() async { await Launch.service(StorageReplicaCommand.self) }
+}

@@ -1,0 +1,7 @@
+import Launch
+import SyncBatcher
+
+@main
+enum Main {
+    static func main() async { await Launch.service(SyncBatcherCommand.self) }
+}
