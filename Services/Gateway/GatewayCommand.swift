@@ -13,8 +13,8 @@ package struct GatewayCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "gateway",
         abstract:
-            "Serves the HTTP API: accounts, lists, sync, invitations; and the list app for browsers."
-    )
+            "Serves the HTTP API: accounts, lists, sync, invitations; and the list app for browsers.",
+        version: Release.description)
 
     @OptionGroup var common: CommonOptions
 
@@ -128,12 +128,13 @@ package struct GatewayCommand: AsyncParsableCommand {
         }
     }
 
-    /// What keeps the gateway informed of the ring, of changed roles and of ended sessions.
+    /// What keeps the gateway informed of the ring, of changed roles and of sessions.
     private static func followers(
         of redis: RedisClient, for gateway: GatewayAPI, _ context: ServiceContext
     ) -> [NamedService] {
         let logger = context.logger
         return [
+            NamedService("legacy-sessions", LegacySessionIndexer(redis: redis, logger: logger)),
             NamedService(
                 "ring", RingWatch(redis: redis, readiness: context.readiness, logger: logger)),
             NamedService(

@@ -27,6 +27,11 @@ enum SessionScripts {
             redis.call('XTRIM', ended, 'MINID', '~', string.format('%.0f', tonumber(string.match(id, '%d+')) - tokens))
             redis.call('PEXPIRE', ended, tokens)
         end
+        -- Whether a session that is not in the index was ended together with all others.
+        local function revoked(family, user)
+            local kept = redis.call('GET', index(user) .. ':cut')
+            return kept and kept ~= family
+        end
         local function saw(family, user, device, address, now)
             redis.call('HSET', key(family), 'device', device, 'address', address, 'seen', now)
             redis.call('PEXPIRE', key(family), lifetime)
@@ -36,7 +41,12 @@ enum SessionScripts {
 
         """
 
-    private static func script(_ name: String, _ source: String) -> RedisScript {
+    static let commonArguments: [RedisArgument] = [
+        .int(Sessions.lifetime.components.seconds * 1000),
+        .int(EndedSessions.lifetime.components.seconds * 1000),
+    ]
+
+    static func script(_ name: String, _ source: String) -> RedisScript {
         RedisScript(name, source: common + source)
     }
 
@@ -73,8 +83,7 @@ enum SessionScripts {
             return {'ended'}
         end
         if not session[4] then
-            local kept = redis.call('GET', index(user) .. ':cut')
-            if kept and kept ~= family then
+            if revoked(family, user) then
                 finish(family)
                 return {'ended'}
             end

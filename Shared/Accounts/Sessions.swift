@@ -160,11 +160,7 @@ package struct Sessions: Sendable {
     {
         do {
             return try await redis.run(
-                script, keys: [],
-                arguments: [
-                    .int(Self.lifetime.components.seconds * 1000),
-                    .int(EndedSessions.lifetime.components.seconds * 1000),
-                ] + arguments)
+                script, keys: [], arguments: SessionScripts.commonArguments + arguments)
         } catch {
             throw .unavailable(error)
         }

@@ -1,0 +1,64 @@
+import Accounts
+import Crypto
+import ListCRDT
+import Redis
+import Testing
+
+@Suite("Sessions of version 0.1.0")
+struct LegacySessionTests {
+    private static let ada = Identifier(high: 7, low: 7)
+    private static let now: UInt64 = 1_700_000_000_000
+    private static let day: UInt64 = 86_400_000
+
+    /// Stores a session as 0.1.0 did, last used a day ago.
+    private static func store(_ number: UInt64, in redis: RedisClient) async throws
+        -> (family: Identifier, token: String)
+    {
+        let (family, half) = (Identifier(high: 1, low: number), Identifier(high: 2, low: number))
+        let key = RedisArgument.string("larder:session:\(family.hex)")
+        let secret = Array(SHA256.hash(data: half.bytes + half.bytes))
+        _ = try await redis.send(
+            RedisCommand(
+                "HSET", key, "secret", .bytes(secret), "user", .string(ada.hex), "username", "ada"))
+        _ = try await redis.send(RedisCommand("PEXPIRE", key, .int(Int64(29 * day))))
+        return (family, "\(family.hex).\(half.hex)\(half.hex)")
+    }
+
+    @Test("All are indexed once, dated by their last use, and keep their token and expiry")
+    func indexed() async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let old = try await Self.store(0, in: redis)
+            for number in UInt64(1)..<900 { _ = try await Self.store(number, in: redis) }
+            _ = try await sessions.open(user: Self.ada, username: "ada", now: Self.now)
+            #expect(try await LegacySessions.index(in: redis, now: Self.now) == 900)
+            #expect(try await LegacySessions.index(in: redis, now: Self.now) == 0)
+            let listed = try await sessions.all(of: Self.ada)
+            let ages: [UInt64] = listed.map { (Self.now - $0.last.atMilliseconds) / Self.day }
+            #expect(ages.count == 901 && ages.first == 0)
+            #expect(Set(ages.dropFirst()) == [1])
+            let left = try await redis.send(
+                RedisCommand("PTTL", "larder:session:\(old.family.hex)"))
+            #expect(try #require(left.int) <= Int64(29 * Self.day))
+            #expect(try await sessions.rotate(old.token, now: Self.now).user == Self.ada)
+        }
+    }
+
+    @Test(
+        "Ending all others revokes both tokens, before or after indexing", arguments: [true, false])
+    func revoked(indexedFirst: Bool) async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let kept = try await Self.store(1, in: redis)
+            let ended = try await Self.store(2, in: redis)
+            if indexedFirst { _ = try await LegacySessions.index(in: redis, now: Self.now) }
+            try await sessions.endAll(of: Self.ada, but: kept.family)
+            if !indexedFirst { _ = try await LegacySessions.index(in: redis, now: Self.now) }
+            #expect(try await sessions.all(of: Self.ada).map(\.family) == [kept.family])
+            try #require(try await sessions.hasEnded(ended.token))
+            let tail = StreamTail(redis, stream: EndedSessions.stream, from: .after("0"))
+            let entries = try #require(try await tail.next())
+            #expect(entries.map { $0.text("session") } == [ended.family.hex])
+        }
+    }
+}
