@@ -12,7 +12,8 @@ import ZeroMQ
 /// documents, over WebSockets and Socket.IO.
 package struct BridgeCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
-        commandName: "bridge", abstract: "Live updates: ZeroMQ in, WebSockets and Socket.IO out.")
+        commandName: "bridge", abstract: "Live updates: ZeroMQ in, WebSockets and Socket.IO out.",
+        version: Release.description)
 
     @OptionGroup var common: CommonOptions
 

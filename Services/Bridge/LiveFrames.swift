@@ -120,14 +120,19 @@ enum LiveFrames {
             }
             let latest = fields.latestStamp
             let news = fields.registers.filter { $0.content.stamp == latest }
-            return news.map {
-                What(
-                    item: item, field: $0.field.word,
-                    value: LiveValue($0.field.readable($0.content.value)))
+            let aliases = LegacyLiveFields.aliases(fields).map {
+                What(item: item, field: $0.name, value: LiveValue($0.value))
             }
+            let current: [What] =
+                news.map {
+                    What(
+                        item: item, field: $0.field.word,
+                        value: LiveValue($0.field.readable($0.content.value)))
+                }
                 + fields.counters.flatMap(\.content.amounts).map {
                     What(item: item, field: $0.word, value: LiveValue(.int($0.value)))
                 }
+            return current + aliases
         }
     }
 

@@ -12,22 +12,10 @@ struct EntryOptions: ParsableArguments {
     @Argument(help: "The username.")
     var username: String
 
-    /// No longer accepted. It is still declared so that people who type it are told why.
-    @Option(help: .hidden)
-    var password: String?
+    @OptionGroup var legacy: LegacyPasswordOption
 
     @Option(help: "The server's address. Environment: LARDER_SERVER. (default: \(standardServer))")
     var server: String?
-
-    func validate() throws {
-        guard password == nil else {
-            throw ValidationError(
-                """
-                --password is no longer taken: everybody on this machine sees it in the list of processes. \
-                Type the password when asked, or give it in LARDER_PASSWORD or on standard input.
-                """)
-        }
-    }
 
     private struct Report: Encodable {
         var user: String
@@ -39,6 +27,8 @@ struct EntryOptions: ParsableArguments {
     ///   - newName: for an account that the server has lost, if somebody else has its name.
     ///   - link: an invitation to a list, or a link with which the person chooses a new password.
     func enter(registering: Bool, newName: String? = nil, link: ServerLink? = nil) async throws {
+        // With --json, standard error of a failed command must be one JSON object.
+        if !device.json { legacy.warn() }
         let server =
             server ?? link?.server ?? ProcessInfo.processInfo.environment["LARDER_SERVER"]
             ?? Self.standardServer
@@ -53,7 +43,7 @@ struct EntryOptions: ParsableArguments {
                 Choose a password, and everything on this device comes back.
                 """)
         }
-        guard let password = Terminal.password(), !password.isEmpty else {
+        guard let password = legacy.password ?? Terminal.password(), !password.isEmpty else {
             throw DeviceError(
                 .usage, "no_password",
                 "A password is needed: type it when asked, or give it in LARDER_PASSWORD or on standard input."
@@ -75,6 +65,7 @@ struct EntryOptions: ParsableArguments {
         }
         if let link, registering { _ = try await store.join(token: link.token) }
         _ = try await store.sync(.everything, patience: .zero, limit: .seconds(10))
+        if device.json { legacy.warn() }
         try device.write(
             Report(user: store.user.hex, username: store.username, server: server),
             """

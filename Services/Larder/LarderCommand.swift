@@ -1,4 +1,5 @@
 package import ArgumentParser
+import Observability
 import ReplicaStore
 
 /// The command line `larder`: it keeps a person's lists on this device, and has tools for those who
@@ -15,7 +16,7 @@ package struct LarderCommand: AsyncParsableCommand {
             device first and reaches the server when it can. Exit status: 0 done, 1 refused, 2 wrong use, 75 try again \
             later.
             """,
-        version: "0.1.0",
+        version: Release.description,
         groupedSubcommands: [
             CommandGroup(
                 name: "Account",

@@ -9,9 +9,11 @@ import Ring
 package struct RingRouterCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "ring-router",
-        abstract: "Finds a document's shards, runs quorums, repairs on reading.")
+        abstract: "Finds a document's shards, runs quorums, repairs on reading.",
+        version: Release.description)
 
     @OptionGroup var common: CommonOptions
+    @OptionGroup var legacy: LegacyRouterOptions
 
     @Option(variable: "LARDER_WRITES", help: "Commits that make a write durable (W), of three.")
     var writes = 2
@@ -35,6 +37,8 @@ package struct RingRouterCommand: AsyncParsableCommand {
     package func run() async throws {
         let quorum = try quorum
         try await ServiceRuntime.run(role: "ring-router", options: common) { context in
+            legacy.warn(context.logger)
+            LegacyRouterMetrics.register()
             let bus = try BusServices(context, redisURL: common.redisURL.text)
             let readiness = context.readiness
             readiness.set("placement", missing: "no placement table yet")

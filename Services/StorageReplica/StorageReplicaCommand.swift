@@ -13,9 +13,11 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
         discussion: """
             All workers share the shards of the ring evenly, however many there are. A shard is held by a lease in Redis and by an owner \
             number in its schema: a worker that lost its lease cannot write, however late it wakes.
-            """)
+            """,
+        version: Release.description)
 
     @OptionGroup var common: CommonOptions
+    @OptionGroup var legacy: LegacyStorageOptions
 
     @Option(
         variable: "LARDER_POSTGRES_URLS",
@@ -58,6 +60,7 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
 
     package func run() async throws {
         try await ServiceRuntime.run(role: "storage-replica", options: common) { context in
+            legacy.warn(context.logger)
             let bus = try BusServices(context, redisURL: common.redisURL.text)
             let servers = try ShardServers(postgresUrls, logger: context.logger)
             let presence = bus.presence { Instance.workerAddress(servers.reached) }

@@ -14,6 +14,7 @@ package struct ChangePublisher: Sendable {
     private let logger: Logger
     private let dropped = Counter(label: "larder_live_changes_dropped_total")
     private let untold = Counter(label: "larder_stream_changes_dropped_total")
+    private let legacy = LegacyBatches()
 
     package init(sender: BusSender, publisher: ZeroMQPublisher, logger: Logger) {
         self.sender = sender
@@ -25,6 +26,7 @@ package struct ChangePublisher: Sendable {
     package func handle(_ jobs: [TakenJob]) {
         var changes: [LiveChange] = []
         let outcomes = jobs.map { taken -> JobOutcome in
+            if legacy.isAbandonedPush(taken.job) { return .completed }
             do throws(DecodingFailure) {
                 changes += try SyncJob(json: taken.job.data).changes
                 return .completed
@@ -36,6 +38,7 @@ package struct ChangePublisher: Sendable {
             }
         }
         announce(changes)
+        legacy.record(changes)
         for (taken, outcome) in zip(jobs, outcomes) { taken.finish(outcome) }
     }
 

@@ -44,7 +44,8 @@ package enum ChangeWords {
                 words($0.field, $0.field.readable($0.content.value))
             }
             + fields.counters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }
-        return "\(subject(key, fields)): \(news.joined(separator: ", "))"
+        let phrases = news + LegacyChangeWords.phrases(fields)
+        return "\(subject(key, fields)): \(phrases.joined(separator: ", "))"
     }
 
     private static func subject(_ key: EntryKey, _ fields: Fields?) -> String {
@@ -63,9 +64,13 @@ package enum ChangeWords {
         case (.position, _): "placed"
         case (.passwordVerifier, _): "password set"
         case (.role, .int(let role)): Role(rawValue: role).map { "role \($0)" } ?? "role \(role)"
-        default:
-            "\(field.word) \(value.text.map(cut) ?? value.integer.map(String.init) ?? (value.truth.map { "\($0)" } ?? "-"))"
+        default: "\(field.word) \(text(of: value))"
         }
+    }
+
+    static func text(of value: Value) -> String {
+        value.text.map(cut) ?? value.integer.map(String.init)
+            ?? (value.truth.map { "\($0)" } ?? "-")
     }
 
     private static func cut(_ text: String) -> String {

@@ -8,9 +8,11 @@ import ZeroMQ
 package struct SyncBatcherCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "sync-batcher",
-        abstract: "Tells everybody who is to know what was committed.")
+        abstract: "Tells everybody who is to know what was committed.",
+        version: Release.description)
 
     @OptionGroup var common: CommonOptions
+    @OptionGroup var legacy: LegacyBatcherOptions
 
     @Option(variable: "LARDER_BATCH_JOBS", help: "Jobs taken at once.") var batchJobs = 256
 
@@ -24,6 +26,7 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
 
     package func run() async throws {
         try await ServiceRuntime.run(role: "sync-batcher", options: common) { context in
+            legacy.warn(context.logger)
             let bus = try BusServices(context, redisURL: common.redisURL.text)
             let publisher = try ZeroMQPublisher(logger: context.logger)
             let changes = ChangePublisher(

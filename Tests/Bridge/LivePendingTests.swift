@@ -77,7 +77,24 @@ struct LivePendingTests {
         #expect(
             told.map { "\($0["field"] ?? "") \($0["value"] ?? "")" } == [
                 "name apples", "unit kg", "assignee 00000000000000010000000000000002",
-                "target 3", "acquired 1",
+                "target 3", "acquired 1", "remaining 2",
             ])
+    }
+
+    @Test("A field that version 0.1.0 named by its number has both names, in one change")
+    mutating func numberedFields() throws {
+        let dot = Dot(ReplicaID(rawValue: 5), 1)
+        var document = Document(kind: .list)
+        let delta = document.edit(
+            .head, [.set(.createdMilliseconds, .int(7))], dot: dot,
+            stamp: Stamp(time: 1 << 16, replica: dot.replica))
+        pending.add(
+            LiveChange(
+                document: Changes.list, author: Changes.ana, username: "ana", atMilliseconds: 1,
+                trace: 1, delta: delta), size: 10)
+        let changes = try Self.changes(pending.take())
+        let told = try #require(changes.first?["what"] as? [[String: Any]])
+        let words = told.map { "\($0["field"] ?? "") \($0["value"] ?? "")" }
+        #expect(changes.count == 1 && words == ["created 7", "field-17 7"])
     }
 }

@@ -172,15 +172,23 @@ extension Integration {
             }
         }
 
-        @Test("A password on the command line is refused, with the ways there are")
+        @Test("A password on the command line works, with a warning that names the safer ways")
         func passwordOption() async throws {
-            let result = try await CommandResult.of(
-                Programs.path("larder"), ["login", "ana", "--password", "a secret of ana"],
-                environment: [:])
-            #expect(result.status == 2)
-            #expect(
-                result.errors.contains("LARDER_PASSWORD")
-                    && !result.errors.contains("a secret of ana"))
+            try await Stack.run { stack in
+                let secret = "a secret of ana"
+                for command in ["register", "login"] {
+                    let result = try await stack.larder(
+                        command, "ana", "--password", secret, as: command,
+                        environment: ["LARDER_PASSWORD": "overridden at \(command)"])
+                    #expect(result.status == 0, "\(result.errors)")
+                    #expect(
+                        result.errors.contains("LARDER_PASSWORD") && !result.errors.contains(secret)
+                    )
+                }
+                let wrong = try await stack.larder(
+                    "login", "ana", "--password", "wrong", "--json", as: "script")
+                #expect(wrong.status == 1 && wrong.errors.hasPrefix("{"), "\(wrong)")
+            }
             let help = try await CommandResult.of(
                 Programs.path("larder"), ["login", "--help"], environment: [:])
             #expect(help.status == 0 && !help.output.contains("--password"))

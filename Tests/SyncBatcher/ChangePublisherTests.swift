@@ -69,6 +69,19 @@ struct ChangePublisherTests {
         }
     }
 
+    @Test("A push that version 0.1.0 left in the queue does not become a failed job")
+    func abandonedPush() async throws {
+        try await withWorker { _, queue, _ in
+            _ = try await queue.add([NewJob(name: "push", data: "{}")])
+            try await eventually("the job is finished") {
+                let counts = try await queue.counts()
+                return counts.waiting + counts.active + counts.delayed == 0
+            }
+            let counts = try await queue.counts()
+            #expect(counts.failed == 0)
+        }
+    }
+
     private func withWorker(
         _ body: (RedisClient, JobQueue, ZeroMQSubscriber) async throws -> Void
     ) async throws {

@@ -1,0 +1,21 @@
+import ListCRDT
+
+/// The field names of version 0.1.0 in a live change. They follow the current ones of an entry.
+enum LegacyLiveFields {
+    /// The fields of lists and shelves that 0.1.0 named by their number.
+    private static let numbered: Set<Field> = [
+        .createdMilliseconds, .pinned, .archived, .template, .invitationRole,
+        .expiresMilliseconds, .invitedBy,
+    ]
+
+    static func aliases(_ fields: Fields) -> [(name: String, value: Value)] {
+        let latest = fields.latestStamp
+        var aliases: [(name: String, value: Value)] = []
+        for slot in fields.registers
+        where slot.content.stamp == latest && numbered.contains(slot.field) {
+            aliases.append(("field-\(slot.field.rawValue)", slot.content.value))
+        }
+        for slot in fields.counters { aliases.append(("remaining", .int(slot.content.remaining))) }
+        return aliases
+    }
+}
