@@ -31,6 +31,12 @@ extension Identifier {
         hashing(Array("larder.returned.".utf8) + user.bytes, ending: accountEnding)
     }
 
+    /// The document that says whose a replica id of version 0.1.0 is. Its id is made of
+    /// `larder.replica.` and the replica id in hexadecimal, and ends like an account's.
+    package static func replicaClaims(_ replica: ReplicaID) -> DocumentID {
+        hashing(Array("larder.replica.\(replica.hex)".utf8), ending: accountEnding)
+    }
+
     /// The document that names all accounts. Its id is made of `larder.directory` and ends like an
     /// account's.
     package static let directory = hashing(

@@ -32,7 +32,8 @@ package struct HostileDevice: Sendable {
         self.now = now
     }
 
-    package var pushes: [HostilePush] {
+    /// - Parameter stranger: somebody who has an account, and is no member of the list.
+    package func pushes(stranger: UserID) -> [HostilePush] {
         [
             push("a stamp a year ahead", .clockAhead) { device in
                 device.add("from the future", now: now + Self.yearMilliseconds)
@@ -57,7 +58,7 @@ package struct HostileDevice: Sendable {
             },
             nameless, stolen, suppressing,
             push(
-                "an operation as another person's replica", as: .init(of: Self.somebody, random: 1),
+                "an operation as another person's replica", as: .init(of: stranger, random: 1),
                 .staleReplica
             ) {
                 $0.add("as another", now: now)

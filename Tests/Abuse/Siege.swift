@@ -10,12 +10,15 @@ package struct Siege: Sendable {
     package static let crowd = 10_000
 
     package let villain: Person
+    /// Has an account, and is no member of the list.
+    package let stranger: Person
     package let list: DocumentID
     private let stack: Stack
 
     package init(by villain: Person, at stack: Stack) async throws {
         self.villain = villain
         self.stack = stack
+        stranger = try await .registered("stranger-\(villain.id.hex.prefix(8))", at: stack)
         let list = try await villain.newList("Hostile")
         guard let id = DocumentID(hex: list) else { throw TestSupportError("no id: \(list)") }
         self.list = id
@@ -39,7 +42,9 @@ package struct Siege: Sendable {
             note(try await attack.fault(token: villain.token, at: stack))
         }
         let device = HostileDevice(of: villain.id, list: list)
-        for attack in device.pushes { note(try await attack.fault(by: villain, at: stack)) }
+        for attack in device.pushes(stranger: stranger.id) {
+            note(try await attack.fault(by: villain, at: stack))
+        }
         for bytes in device.cuts + device.mutations(200, seed: seed) {
             let status = try await villain.sync(bytes, at: stack)?.status ?? 0
             note((200..<500).contains(status) ? nil : "bytes of a push: \(status)")

@@ -51,7 +51,7 @@ extension Integration {
         @Test("Pushes that break a rule are refused for it, and leave nothing behind")
         func pushes() async throws {
             let device = HostileDevice(of: site.villain.id, list: site.siege.list)
-            try await site.expect(device.pushes) {
+            try await site.expect(device.pushes(stranger: site.stranger.id)) {
                 try await $0.fault(by: site.villain, at: site.stack)
             }
             #expect(try await site.villain.items(of: site.siege.list.hex).isEmpty)

@@ -13,11 +13,11 @@ struct Besieged: SuiteTrait, TestScoping {
     struct Site: Sendable {
         let stack: Stack
         let siege: Siege
-        let stranger: Person
         /// How long the services tolerated each slow connection. Measuring that takes a minute.
         let patience: Task<[(SlowAttack, Duration?)], any Error>
 
         var villain: Person { siege.villain }
+        var stranger: Person { siege.stranger }
     }
 
     @TaskLocal static var site: Site?
@@ -29,7 +29,7 @@ struct Besieged: SuiteTrait, TestScoping {
         try await Stack.run { stack in
             let siege = try await Siege(by: .registered("villain", at: stack), at: stack)
             let site = Site(
-                stack: stack, siege: siege, stranger: try await .registered("stranger", at: stack),
+                stack: stack, siege: siege,
                 patience: Task { try await Self.patience(siege.villain, stack) })
             defer { site.patience.cancel() }
             var people: [Person] = []

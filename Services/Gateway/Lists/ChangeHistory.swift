@@ -46,14 +46,12 @@ struct ChangeHistory {
 
     private let operations: [LoggedOperation]
     private let names: [UserID: String]
+    private let returned: ReturnedOperations
     private let fields: [Dot: Fields]
 
     /// - Parameter operations: newest first, but for those that were returned later.
     /// - Parameter document: the list, whose members give most of the names.
     init(_ operations: [LoggedOperation], _ document: Document) {
-        self.operations =
-            operations.contains(where: \.isReturned)
-            ? operations.sorted { $0.madeMilliseconds > $1.madeMilliseconds } : operations
         // Who has left is named by the operation that let them in.
         let members = operations.filter { $0.key.collection == .members }.flatMap { operation in
             operation.delta.versions.compactMap { version in
@@ -63,6 +61,10 @@ struct ChangeHistory {
         names = Dictionary(document.list.members.map { ($0.user, $0.name) } + members) {
             first, _ in first
         }
+        let returned = ReturnedOperations(in: operations, people: Array(names.keys))
+        self.returned = returned
+        let made = returned.madeMilliseconds
+        self.operations = returned.isEmpty ? operations : operations.sorted { made($0) > made($1) }
         let versions = operations.flatMap(\.delta.versions)
         fields = Dictionary(versions.map { ($0.dot, $0.fields) }) { first, _ in first }
     }
@@ -93,7 +95,7 @@ struct ChangeHistory {
             return [removal]
         }
         // What was returned does not tell what it replaced.
-        let isCut = isForgotten || operation.isReturned
+        let isCut = isForgotten || returned.contains(operation)
         let latest = after.latestStamp
         let registers = after.registers.compactMap { slot -> Change? in
             let old = before.register(slot.field)
@@ -152,31 +154,15 @@ struct ChangeHistory {
         let key = operation.key
         let author = names[operation.author] ?? operation.author.hex
         let maker =
-            operation.isReturned
+            returned.contains(operation)
             ? names.first { operation.dot.replica.belongs(to: $0.key) }?.value : nil
         let name = (key.collection == .members ? shown[.memberName] : shown[.name])?.text ?? ""
         return Change(
-            by: maker ?? author, returnedBy: operation.isReturned ? author : nil,
-            replica: operation.dot.replica.hex, at: timeText(operation.madeMilliseconds),
+            by: maker ?? author, returnedBy: returned.contains(operation) ? author : nil,
+            replica: operation.dot.replica.hex,
+            at: timeText(returned.madeMilliseconds(of: operation)),
             item: key == .head ? nil : Change.Subject(id: key.id.hex, name: name), field: field,
             from: from, to: to)
-    }
-}
-
-extension LoggedOperation {
-    /// A gateway stamps what it does for people at the time at which it is logged.
-    private static let gatewayDelayMillisecondsMax: UInt64 = 60_000
-
-    /// Whether a device of the author has returned this, after the servers had lost it. The
-    /// operation is somebody else's then, or an old one of a gateway.
-    fileprivate var isReturned: Bool {
-        guard !dot.replica.belongs(to: author), let stamp = delta.latestStamp else { return false }
-        return !ReplicaID.ofServers.contains(dot.replica.rawValue)
-            || stamp.milliseconds + Self.gatewayDelayMillisecondsMax < atMilliseconds
-    }
-
-    fileprivate var madeMilliseconds: UInt64 {
-        isReturned ? delta.latestStamp?.milliseconds ?? atMilliseconds : atMilliseconds
     }
 }
 

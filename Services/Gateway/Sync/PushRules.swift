@@ -6,6 +6,8 @@ package import SyncProtocol
 /// Whether a push may be written.
 package enum PushVerdict: Hashable, Sendable {
     case allowed
+    /// The replica id may be one of version 0.1.0. `LegacyReplicas` knows whose it is.
+    case allowedIfOwnReplica
     case refused(SyncStatus, String)
     /// The push replaces operations of others that are not known to be durable. The document has to
     /// be read again, and if they are still unknown, the push is invalid. Otherwise anyone could
@@ -42,7 +44,8 @@ package struct PushRules: Sendable {
         } else if delta.kind == .list, !may(delta, access.document) {
             return .refused(.forbidden, "the role does not allow it")
         }
-        guard replica.belongs(to: caller.user) else {
+        let isOwn = replica.belongs(to: caller.user)
+        guard isOwn || replica.mayBeLegacy(for: caller.user, in: access) else {
             return .refused(.staleReplica, "its replica is another's")
         }
         do { try delta.checkPush(from: replica) } catch { return .refused(.invalid, "\(error)") }
@@ -51,7 +54,8 @@ package struct PushRules: Sendable {
             return .refused(.clockAhead, "stamped \(stamp.milliseconds - now) ms ahead")
         }
         let foreign = delta.foreignDots(of: replica)
-        return foreign.isEmpty || foreign.isSubset(of: access.context) ? .allowed : .unknownDots
+        guard foreign.isEmpty || foreign.isSubset(of: access.context) else { return .unknownDots }
+        return isOwn ? .allowed : .allowedIfOwnReplica
     }
 
     func isAhead(_ stamp: Stamp) -> Bool {

@@ -19,19 +19,24 @@ extension SyncHandler {
                 return await judgeReturn(state, part, access, sender)
             }
             guard let delta = part.delta, !delta.isEmpty else {
-                return judgePull(part, access, sender)
+                return await judgePull(part, access, sender)
             }
             return await judge(delta, part, access, sender, isLastWord: false)
         }
     }
 
-    private func judgePull(_ part: SyncRequest.Part, _ access: Access, _ sender: Sender) -> Step {
+    private func judgePull(_ part: SyncRequest.Part, _ access: Access, _ sender: Sender) async
+        -> Step
+    {
         if part.kind == .list {
             guard access.exists else { return .settled(.init(id: part.id, status: .gone)) }
             guard access.document.role(of: sender.caller.user) != nil else {
                 return .settled(.init(id: part.id, status: .forbidden))
             }
         }
+        do {
+            try await legacy.searchLog(of: part.id, access, for: sender.replica, sender.caller)
+        } catch { return unclaimed(part, error) }
         return .pull(part, durable: Context(), known: nil)
     }
 
@@ -54,7 +59,29 @@ extension SyncHandler {
             }
             return await judge(delta, part, latest, sender, isLastWord: true)
         case .allowed: return await admit(delta, part, access, sender)
+        case .allowedIfOwnReplica: return await admitLegacy(delta, part, access, sender)
         }
+    }
+
+    private func admitLegacy(
+        _ delta: Delta, _ part: SyncRequest.Part, _ access: Access, _ sender: Sender
+    ) async -> Step {
+        // A claim is a write too.
+        guard mayWrite(sender) else { return postpone(part, access, sender) }
+        do {
+            try await legacy.searchLog(of: part.id, access, for: sender.replica, sender.caller)
+            guard try await legacy.acquire(sender.replica, for: sender.caller) else {
+                return refuse(part, .staleReplica, "its replica is another's", access, sender)
+            }
+        } catch { return unclaimed(part, error) }
+        return await admit(delta, part, access, sender)
+    }
+
+    private func unclaimed(_ part: SyncRequest.Part, _ error: any Error) -> Step {
+        logger.debug(
+            "the owner of a replica id is not confirmed",
+            metadata: ["document": "\(part.id.hex)", "error": "\(error)"])
+        return .settled(.init(id: part.id, status: .notConfirmed))
     }
 
     private func judgeReturn(
@@ -67,7 +94,7 @@ extension SyncHandler {
         case .refused(let status, let reason):
             access.document.role(of: sender.caller.user) == nil
                 ? refuse(part, status, reason, access, sender) : Self.notTaken(part)
-        case .unknownDots: Self.notTaken(part)
+        case .unknownDots, .allowedIfOwnReplica: Self.notTaken(part)
         }
     }
 
@@ -91,14 +118,7 @@ extension SyncHandler {
                 "the server knows later changes of this device than the device does", sender)
             return await tellUnheard(part, sender)
         }
-        guard mayWrite(sender) else {
-            noteRefusal(of: part, .notConfirmed, "its author has written too much today", sender)
-            // The device gets the news, sees that its changes are not among what is durable, and
-            // sends them again later.
-            return access.exists
-                ? .pull(part, durable: Context(), known: nil)
-                : .settled(.init(id: part.id, status: .notConfirmed))
-        }
+        guard mayWrite(sender) else { return postpone(part, access, sender) }
         let isWithinLimit = await quota.allows(delta, to: part.id, access.context) {
             let question = ReadPayload(part.kind, .whole)
             let result = await ring.read(part.id, question, trace: sender.caller.trace)
@@ -117,6 +137,15 @@ extension SyncHandler {
         case false?: return refuse(part, .invalid, "it holds as much as a list can", access, sender)
         case nil: return .settled(.init(id: part.id, status: .notConfirmed))
         }
+    }
+
+    /// The device gets the news, sees that its changes are not among what is durable, and sends
+    /// them again later.
+    private func postpone(_ part: SyncRequest.Part, _ access: Access, _ sender: Sender) -> Step {
+        noteRefusal(of: part, .notConfirmed, "its author has written too much today", sender)
+        return access.exists
+            ? .pull(part, durable: Context(), known: nil)
+            : .settled(.init(id: part.id, status: .notConfirmed))
     }
 
     /// Refuses a push, and tells which operations of the device's replica the server knows beyond

@@ -16,6 +16,7 @@ package struct SyncHandler: Sendable {
     let ring: any DocumentStore
     let access: AccessCache
     let quota: ItemQuota
+    let legacy: LegacyReplicas
     let room: DocumentLimiter
     let rates: RequestRates
     let logger: Logger
@@ -35,6 +36,7 @@ package struct SyncHandler: Sendable {
         self.executor = executor
         self.now = now
         quota = ItemQuota()
+        legacy = LegacyReplicas(library: Library(ring: ring, rates: rates, now: now))
     }
 
     /// Who sends a sync, and from which replica.
