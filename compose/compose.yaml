@@ -68,12 +68,13 @@ services:
       LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}
       LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}
       LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}
+      LARDER_REDIS_PASSWORD: ${LARDER_REDIS_PASSWORD:-}
       LARDER_REDIS_FORMER_PASSWORDS: ${LARDER_REDIS_FORMER_PASSWORDS:-}
     stop_grace_period: 30s
     tmpfs: [/tmp]
     volumes: ["redis:/var/lib/larder/redis"]
     healthcheck:
-      test: redis-cli ping | grep -q PONG
+      test: REDISCLI_AUTH=$$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep -q PONG
       interval: 30s
       timeout: 3s
 

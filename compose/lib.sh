@@ -67,7 +67,8 @@ ready() { # SERVICE
   [ -n "$all" ] || return 1
   for container in $all; do
     "$ENGINE" exec "$container" sh -c 'curl -fsS -m 2 http://127.0.0.1:9090/readyz ||
-      pg_isready -h 127.0.0.1 || redis-cli ping | grep PONG || test -d /backups' >/dev/null 2>&1 || return 1
+      pg_isready -h 127.0.0.1 || test -d /backups ||
+      REDISCLI_AUTH=$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep PONG' >/dev/null 2>&1 || return 1
   done
 }
 

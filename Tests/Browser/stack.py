@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from server_logs import alarming_lines
 from waiting import eventually
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -59,9 +60,11 @@ class Stack:
             raise RuntimeError(f"scripts/up failed:\n{up.stdout}{up.stderr}")
 
     def stop(self) -> None:
-        """Stops all services and removes their data."""
+        """Stops all services and removes their data. Fails if a server has logged something alarming."""
+        alarms = alarming_lines(self.home / "logs")
         self._run(str(ROOT / "scripts" / "down"), "--wipe")
         shutil.rmtree(self.home, ignore_errors=True)
+        assert not alarms, "\n".join(alarms[:10])
 
     def pid(self, service: str) -> int:
         return int((self.home / "run" / f"{service}.pid").read_text().split()[0])

@@ -95,7 +95,10 @@ package final class Stack: Sendable {
         async throws
     {
         let stack = try await started(layout)
-        do { try await body(stack) } catch {
+        do {
+            try await body(stack)
+            try stack.checkLogs()
+        } catch {
             await stack.fail()
             throw error
         }
@@ -107,10 +110,7 @@ package final class Stack: Sendable {
     package func start(_ name: String) throws {
         let service =
             ["storage-replica", "ring-router", "bridge"].first { name.hasPrefix($0) } ?? name
-        var command =
-            layout.programs[name].map { [Programs.path($0)] } ?? [
-                Programs.path("larderd"), service,
-            ]
+        var command = [Programs.path(layout.programs[name] ?? service)]
         if name == "gateway" { command += ["--listen", "127.0.0.1:\(gatewayPort)"] }
         if let port = livePorts[name] { command += ["--listen", "127.0.0.1:\(port)"] }
         let environment = environment.merging([

@@ -1,0 +1,106 @@
+"""The Redis that scripts/up and compose start, with the shipped settings and users."""
+
+import json
+
+import pytest
+import redis
+from api import PASSWORD, ask
+from deployment import deployed
+from programs import TODAY, output, run
+from story import log_in
+from waiting import eventually
+
+READS = {
+    "string": "GET",
+    "hash": "HGETALL",
+    "set": "SMEMBERS",
+    "list": "LRANGE 0 -1",
+    "zset": "ZREVRANGE 0 -1 WITHSCORES",
+    "stream": "XREVRANGE + -",
+}
+# Heartbeats, leases, replies and rate limits may expire during a restart.
+FLEETING = tuple(f"larder:{kind}" for kind in ("alive:", "lease", "reply:", "limit:", "open:"))
+
+
+def client(servers, user=None, password=None):
+    if user:
+        password = (servers.home / "secrets" / f"redis-{user}").read_text().strip()
+    port = servers.port("redis")
+    return redis.Redis("127.0.0.1", port, username=user, password=password, protocol=2)
+
+
+def anonymous(servers, *command):
+    done = run("redis-cli", "-p", str(servers.port("redis")), *command)
+    return (done.stdout + done.stderr).strip()
+
+
+def contents(servers):
+    """No user may read everything, so each key is read by one that may."""
+    found = {}
+    with client(servers, "gateway") as gateway, client(servers, "operator") as operator:
+        for kind, read in READS.items():
+            command, *arguments = read.split()
+            for key in map(bytes.decode, operator.scan_iter(_type=kind)):
+                if key.startswith(FLEETING) or key.endswith((":pause", ":stalled-check")):
+                    continue
+                try:
+                    found[key] = gateway.execute_command(command, key, *arguments)
+                except redis.exceptions.NoPermissionError:
+                    found[key] = operator.execute_command(command, key, *arguments)
+    return found
+
+
+def test_all_keys_survive_a_stop_and_a_crash_and_nobody_is_logged_out():
+    with deployed(TODAY) as servers:
+        servers.up()
+        servers.wait_serving()
+        account = {"username": "anna", "password": PASSWORD}
+        session = json.loads(ask(servers.url, "POST", "/v1/users", account)[2])
+        anna = log_in(servers.url, "anna")
+        output(servers.operate("jobs", "pause", "sync"))
+        anna.add(anna.create_list("Groceries"), "milk")
+        servers.stop(*servers.services())
+        before = contents(servers)
+        for prefix in "larder:session:", "larder:placement", "bull:sync:paused":
+            assert any(key.startswith(prefix) for key in before), prefix
+
+        for signal in "TERM", "KILL":
+            servers.shell('stop redis "$1"; start_redis', signal)
+            assert contents(servers) == before
+
+        servers.down()
+        servers.up()
+        token = {"refreshToken": session["refreshToken"]}
+        status, _, body = ask(servers.url, "POST", "/v1/sessions/refresh", token)
+        assert status == 200, body
+
+
+def test_a_stranger_can_only_ping_also_while_redis_starts():
+    with deployed(TODAY) as servers:
+        servers.shell("await() { :; }; start_redis")
+        answers = set()
+
+        def is_open():
+            answers.add(anonymous(servers, "set", "key", "value").split()[0])
+            return anonymous(servers, "ping") == "PONG"
+
+        eventually(is_open, "Redis answers a health check", 60)
+        assert "OK" not in answers
+        for command in "get key", "set key value", "keys *", "acl list", "config get *", "multi":
+            assert anonymous(servers, *command.split()).startswith("NOPERM"), command
+
+
+def test_the_one_password_of_the_first_release_opens_redis():
+    with deployed(TODAY, LARDER_REDIS_PASSWORD="former") as servers:
+        servers.shell("start_redis")
+        with client(servers, password="former") as former:
+            assert former.set("key", "value")
+        assert anonymous(servers, "get", "key").startswith("NOAUTH")
+
+
+def test_a_refused_replay_in_a_log_fails_a_test():
+    with pytest.raises(AssertionError, match="redis: .*-NOPERM"), deployed(TODAY) as servers:
+        (servers.home / "logs").mkdir()
+        (servers.home / "logs" / "redis.log").write_text(
+            "sending an error to its AOF-loading-client: '-NOPERM ACLs rules changed'"
+        )

@@ -1,0 +1,18 @@
+internal import Foundation
+internal import TestSupport
+
+extension Stack {
+    /// Throws if a server has logged a fault that its clients may never notice. Tests in Python and
+    /// `compose/test` read the same list of texts, `alarming-lines.txt`.
+    func checkLogs() throws {
+        let list = URL(filePath: #filePath).deletingLastPathComponent()
+            .appending(path: "alarming-lines.txt")
+        let texts = try String(contentsOf: list, encoding: .utf8).split(separator: "\n")
+        for (name, log) in [("redis", redis.log)] + layout.services.map({ ($0, log(of: $0)) }) {
+            for text in texts {
+                guard let found = log.range(of: text, options: .literal) else { continue }
+                throw TestSupportError("\(name) has logged: \(log[log.lineRange(for: found)])")
+            }
+        }
+    }
+}
