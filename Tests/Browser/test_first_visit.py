@@ -1,5 +1,6 @@
 """What somebody sees who opens the app for the first time, and what it waits for."""
 import gzip
+import math
 import re
 import shutil
 import statistics
@@ -8,10 +9,13 @@ import pytest
 from device import Device
 from playwright.sync_api import Page, Route, expect
 from stack import WEB_ROOT
+from waiting import eventually
 
 LOG_IN_BYTES_MAX = 120 * 1024
 PHONE = {"width": 360, "height": 640}
 RUNS = 5
+# What TCP sends in its first round trip (RFC 6928). Each further one doubles it.
+INITIAL_WINDOW_BYTES = 14_600
 
 # Returns the milliseconds until something was painted, and until the button that shows the password
 # does so.
@@ -156,8 +160,21 @@ def small_page(own_stack, tmp_path):
 
 
 def test_the_first_content_comes_about_as_soon_as_that_of_a_small_static_page(browser, small_page, own_stack, measured):
-    """With slow 4G and a processor four times slower. The ratio is printed, because the machine
-    may be busy."""
+    """Both are painted after the same number of round trips. The ratio of their times, with slow 4G
+    and a processor four times slower, is only printed, because the machine may be busy."""
+    def round_trips(url: str) -> int:
+        with browser.new_context(viewport=PHONE, service_workers="block") as context:
+            page = context.new_page()
+            others = Held(page, re.compile(rf"^(?!{re.escape(url)}/?$)"))
+            page.goto(url, wait_until="commit")
+            read = """performance.getEntriesByName("first-contentful-paint").length
+                && performance.getEntriesByType("navigation")[0].transferSize"""
+            size = eventually(lambda: page.evaluate(read), f"{url} is painted without a second request")
+            others.release()
+            return math.ceil(math.log2(size / INITIAL_WINDOW_BYTES + 1))
+
+    assert round_trips(own_stack.url) == round_trips(small_page)
+
     def opened(url: str, read: str) -> list[float]:
         with browser.new_context(viewport=PHONE, service_workers="block") as context:
             page = context.new_page()
