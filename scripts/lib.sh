@@ -7,15 +7,19 @@ ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 LARDER_HOME="$(realpath -m "${LARDER_HOME:-$ROOT/.larder}")"
 BIN="$ROOT/.build/release"
 POSTGRES_BIN=/usr/lib/postgresql/15/bin
+TEST_PYTHON="$ROOT/.build/python"
 
-# The programs of a deployment: all services, and the command line.
-PROGRAMS=(larderd larder)
+# Debug information takes long to compile and link, and images strip it. Symbols stay without it.
+SWIFT_OPTIONS=(-c release -debug-info-format "${LARDER_DEBUG_INFO:-none}")
+
+# The programs of a deployment: all services in one, the command line, and each service alone.
+PROGRAMS=(larderd larder gateway ring-router storage-replica sync-batcher bridge)
 
 # The Debian packages that building and running need.
 BUILD_PACKAGES=(libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)
 RUN_PACKAGES=(redis-server postgresql curl openssl)
 # What the tests need besides.
-TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji glewlwyd prometheus)
+TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji glewlwyd prometheus shellcheck)
 # What building the list app needs.
 WEB_PACKAGES=(wasi-libc lld binaryen nodejs esbuild node-typescript node-react node-react-dom terser zopfli)
 
@@ -40,22 +44,41 @@ install_packages() {
   as_root env DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
 
+# Installs Python packages into a virtual environment, unless it has them from the same file.
+install_python() { # FOLDER REQUIREMENTS [OPTION-OF-PIP...]
+  local installed="$1/installed-${2##*/}"
+  cmp --silent "$2" "$installed" && return
+  say "installing the Python packages of ${2#"$ROOT/"}"
+  [ -x "$1/bin/pip" ] || python3 -m venv "$1"
+  "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile "${@:3}" -r "$2"
+  cp "$2" "$installed"
+}
+
+need_test_tools() {
+  install_packages "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
+  install_python "$TEST_PYTHON" "$ROOT/Tests/requirements.txt"
+  install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps
+}
+
 need_swift() {
-  command -v swift >/dev/null || die "Swift 6.1 or later is needed (https://www.swift.org/install/linux); it is not on the PATH"
+  command -v swift >/dev/null || die "Swift 6.2 or later is needed (https://www.swift.org/install/linux); it is not on the PATH"
 }
 
 # Builds products one after another, and shows how far it is. SwiftPM takes only the last of several
 # --product options. A later call compiles only what the earlier ones have not.
 build() { # PRODUCT...
-  local product log="$ROOT/.build/build.log"
-  mkdir -p "$ROOT/.build"
+  local product
   say "building the programs"
-  for product in "$@"; do
-    (cd "$ROOT" && swift build -c release --product "$product") 2>&1 | tee "$log" | show_steps "$product" || {
-      grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
-      die "$product could not be built; the whole output is in $log"
-    }
-  done
+  for product in "$@"; do swift_build "$product" --product "$product"; done
+}
+
+swift_build() { # WHAT OPTION...
+  local log="$ROOT/.build/build.log"
+  mkdir -p "$ROOT/.build"
+  (cd "$ROOT" && swift build "${SWIFT_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
+    grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
+    die "$1 could not be built; the whole output is in $log"
+  }
 }
 
 # Shows the steps that a build prints, such as "[312/922] Compiling NIOPosix": on a terminal in one
@@ -193,7 +216,9 @@ start_redis() {
   await 20 Redis redis_answers
 }
 
-redis_answers() { running redis && redis-cli -e -p "$(port redis)" ping; }
+redis_answers() {
+  running redis && REDISCLI_AUTH="$(secret redis-operator)" redis-cli -e -p "$(port redis)" --user operator ping
+}
 
 # Prints where a program finds Redis: ours, unless LARDER_REDIS_URL names another.
 redis_url() { # USER
