@@ -41,7 +41,7 @@ def players():
             fixture.load_servers(servers)
             servers.up()
             servers.wait_serving()
-            return cleanup.enter_context(closing(Player(servers)))
+            return cleanup.enter_context(closing(Player(servers, fixture.release)))
 
         yield {fixture: pool.submit(start, fixture) for fixture in FIXTURES}
 

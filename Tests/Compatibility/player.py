@@ -21,6 +21,7 @@ from comparison import differences, masked
 from deployment import Deployment
 from live_client import LiveClient, PlainClient, SocketIOClient
 from programs import PATIENCE_SECONDS, run
+from superseded import unexcused
 from waiting import PAUSE_SECONDS
 
 Step = dict[str, Any]
@@ -29,7 +30,8 @@ HEADERS = ("content-type", "x-trace-id", "www-authenticate")
 
 
 class Player:
-    def __init__(self, servers: Deployment) -> None:
+    def __init__(self, servers: Deployment, release: str = "") -> None:
+        self.release = release
         self.servers = servers
         self.variables = servers.operator_variables()
         self.folder = servers.folder / "player"
@@ -62,7 +64,7 @@ class Player:
         while True:
             started = time.monotonic()
             answer = self._play(step)
-            findings = differences(wanted, answer, f"{name}: answer")
+            findings = unexcused(self.release, differences(wanted, answer, f"{name}: answer"))
             if not findings or not step.get("reads") or self.retry_seconds <= 0:
                 return answer, findings
             time.sleep(4 * PAUSE_SECONDS)

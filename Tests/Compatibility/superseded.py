@@ -4,10 +4,31 @@ import re
 from collections.abc import Iterable
 
 # The earlier release, a pattern for the whole finding, and why both cannot hold.
-SUPERSEDED: list[tuple[str, str, str]] = []
+SUPERSEDED: list[tuple[str, str, str]] = [
+    (
+        "a726d48",
+        r'http GET \S+/history\S*: answer.body.changes\[\].by was "<id>", is "dora"',
+        "The history names a former member, where 0.1.0 gave their id.",
+    ),
+    (
+        "a726d48",
+        r'sync 014f038ac0264dfaeb\w+: answer.documents was "(\w+009b06)\w+02", is "\1\w+02"',
+        "stale_replica (06) carries the unacknowledged operations and their context. A device of"
+        " 0.1.0 reads only the status and the counter (02).",
+    ),
+    (
+        "a726d48",
+        r"larder ring status --redis-url redis://\$absent: answer.status was 1, is 75",
+        "An unreachable Redis is a temporary failure.",
+    ),
+]
+
+
+def unexcused(release: str, findings: Iterable[str]) -> list[str]:
+    patterns = [pattern for earlier, pattern, _ in SUPERSEDED if earlier == release]
+    return [each for each in findings if not any(re.fullmatch(p, each) for p in patterns)]
 
 
 def assert_kept(release: str, findings: Iterable[str]) -> None:
-    patterns = [pattern for earlier, pattern, _ in SUPERSEDED if earlier == release]
-    broken = [each for each in findings if not any(re.fullmatch(p, each) for p in patterns)]
+    broken = unexcused(release, findings)
     assert not broken, f"what {release} offered is broken:\n" + "\n".join(broken)
