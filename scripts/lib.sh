@@ -75,7 +75,8 @@ build() { # PRODUCT...
 swift_build() { # WHAT OPTION...
   local log="$ROOT/.build/build.log"
   mkdir -p "$ROOT/.build"
-  (cd "$ROOT" && swift build "${SWIFT_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
+  # The compilers are faster with the allocator that the programs link anyway.
+  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so swift build "${SWIFT_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
     grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
     die "$1 could not be built; the whole output is in $log"
   }
