@@ -224,7 +224,9 @@ let package = Package(
             program("LarderMain", in: "Larder/Main", ["Larder"]),
 
             // Tests
-            .target(name: "TestSupport", path: "Tests/Support", swiftSettings: settings),
+            .target(
+                name: "TestSupport", path: "Tests/Support", exclude: ["Checks"],
+                swiftSettings: settings),
             .target(
                 name: "TestStack", dependencies: ["ListCRDT", "SyncProtocol", "TestSupport"],
                 path: "Tests/Stack", exclude: ["alarming-lines.txt"], swiftSettings: settings),
@@ -336,6 +338,9 @@ let package = Package(
                 ],
                 excluding: ["OpenAPI"]),
             tests("Lint", [], excluding: ["exempt.txt"]),
+            .testTarget(
+                name: "SupportTests", dependencies: ["TestSupport"], path: "Tests/Support/Checks",
+                swiftSettings: settings),
 
             // What measures and torments the services: scripts/bench, scripts/chaos,
             // scripts/simulate

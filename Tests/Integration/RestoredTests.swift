@@ -72,7 +72,7 @@ extension Stack {
         try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: file.path)
         let killed = try await larder(
             "backup", backups.path, environment: ["PATH": "\(tools.path):/usr/bin:/bin"])
-        #expect(killed.status == SIGKILL, "\(killed)")
+        #expect(killed.status == 128 + SIGKILL, "\(killed)")
         #expect(try finishedBackups() == [])
 
         let made = try await larder("backup", backups.path, "--every", "24")

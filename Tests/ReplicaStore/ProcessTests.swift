@@ -1,6 +1,7 @@
 import Foundation
 import ListCRDT
 import ReplicaStore
+import TestSupport
 import Testing
 
 /// Finds the program `larder`, which the build puts beside the tests.
@@ -18,14 +19,10 @@ enum Program {
             .first { FileManager.default.isExecutableFile(atPath: $0) }
     }()
 
-    static func start(_ arguments: [String], data: String) throws -> Process {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: try #require(path))
-        process.arguments = arguments + ["--data", data, "--offline"]
-        process.standardOutput = FileHandle.nullDevice
-        process.standardError = FileHandle.nullDevice
-        try process.run()
-        return process
+    static func start(_ arguments: [String], data: String) throws -> ChildProcess {
+        try ChildProcess(
+            [try #require(path)] + arguments + ["--data", data, "--offline"],
+            log: URL(filePath: "/dev/null"))
     }
 }
 
@@ -42,8 +39,7 @@ struct ProcessTests {
             try Program.start(["add", "Party", $0], data: device.folder.path)
         }
         for process in processes {
-            process.waitUntilExit()
-            #expect(process.terminationStatus == 0)
+            #expect(try await process.exitStatus(within: .seconds(120)) == 0)
         }
         #expect(Set(try await device.names(list)) == Set(names))
         try await device.sync()
@@ -63,14 +59,12 @@ struct ProcessTests {
         while try await device.store.lists().isEmpty, ContinuousClock.now < deadline {
             await Task.yield()
         }
-        kill(process.processIdentifier, SIGKILL)
-        process.waitUntilExit()
+        try await process.end(SIGKILL)
         let half = try await device.store.lists()
         #expect(half.count < 9_000 && half.count % 500 == 0)
         #expect(half.allSatisfy { $0.itemCount == 3 && $0.pending == 5 })
         let again = try Program.start(["import", file], data: device.folder.path)
-        again.waitUntilExit()
-        #expect(again.terminationStatus == 0)
+        #expect(try await again.exitStatus(within: .seconds(600)) == 0)
         let lists = try await device.store.lists()
         #expect(Set(lists.map(\.name)).count == 9_000)
         #expect(lists.count == 9_000)

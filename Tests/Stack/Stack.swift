@@ -117,9 +117,8 @@ package final class Stack: Sendable {
             "LARDER_HEALTH_LISTEN": "127.0.0.1:\(healthPorts[name] ?? 0)",
             "LARDER_REDIS_URL": redisURL(of: service),
         ]) { $1 }
-        let assignments = environment.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         let child = try ChildProcess(
-            ["/usr/bin/env"] + assignments + command, log: directory.file("\(name).log"))
+            command, environment: environment, log: directory.file("\(name).log"))
         processes.withLock { $0[name] = child }
     }
 

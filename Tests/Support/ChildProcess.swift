@@ -1,30 +1,39 @@
 package import Foundation
 import Synchronization
 
-/// A server process that a test starts. It ends with the test process at the latest, even when that
+/// A process that a test starts. It ends with the test process at the latest, even when that
 /// crashes.
 ///
 /// A shell stands between the two: it holds a pipe from the test process, and kills the server when
-/// the pipe closes. The shell is not spawned with Foundation's `Process`, because children of that
-/// inherit one another's pipes and would keep one another alive.
+/// the pipe closes.
+///
+/// Tests must not use Foundation's `Process` beside this. That learns of a child's end when a socket
+/// closes, so it waits for ever if a server that starts at the same moment inherits the socket.
 package final class ChildProcess: Sendable {
-    private enum State {
+    private enum State: Equatable {
         case running
-        case ended
+        case ended(status: Int32)
     }
 
+    private let program: String
     package let processID: Int32
     private let shellID: Int32
     private let lifeline: Mutex<FileHandle?>
     private let state = Mutex(State.running)
 
     /// - Parameter command: begins with the program's path.
+    /// - Parameter environment: variables in addition to this process's own.
     /// - Parameter log: the file to which the output is appended.
-    package init(_ command: [String], log: URL) throws {
+    /// - Parameter errors: another file for standard error.
+    package init(
+        _ command: [String], environment: [String: String] = [:], log: URL, errors: URL? = nil
+    ) throws {
+        program = command[0]
         let (shellID, lifeline, output) = try spawning.withLock { _ in
             let (input, output) = (try Self.pipe(), try Self.pipe())
             let shellID = try Self.spawn(
-                ["/bin/sh", "-c", script, "sh", log.path] + command,
+                ["/bin/sh", "-c", script, "sh", log.path, (errors ?? log).path] + command,
+                environment: ProcessInfo.processInfo.environment.merging(environment) { $1 },
                 input: input.read.fileDescriptor, output: output.write.fileDescriptor)
             return (shellID, input.write, output.read)
         }
@@ -39,11 +48,31 @@ package final class ChildProcess: Sendable {
 
     deinit { release() }
 
-    package var isRunning: Bool {
+    package var isRunning: Bool { currentState == .running }
+
+    private var currentState: State {
         state.withLock { state in
-            if case .running = state, waitpid(shellID, nil, WNOHANG) != 0 { state = .ended }
-            return state == .running
+            var status: Int32 = 0
+            if state == .running, waitpid(shellID, &status, WNOHANG) != 0 {
+                // The shell exits with the status of its child, unless a signal ends it too.
+                let signal = status & 0x7f
+                state = .ended(status: signal == 0 ? status >> 8 : 128 + signal)
+            }
+            return state
         }
+    }
+
+    /// Waits until the process is gone.
+    @discardableResult
+    package func exitStatus(within limit: Duration = .seconds(20)) async throws -> Int32 {
+        var status: Int32 = 0
+        try await eventually(within: limit, "\(program) (process \(processID)) ends") {
+            guard case .ended(let ended) = currentState else { return false }
+            status = ended
+            return true
+        }
+        release()
+        return status
     }
 
     package func signal(_ signal: Int32) { _ = Foundation.kill(processID, signal) }
@@ -59,8 +88,7 @@ package final class ChildProcess: Sendable {
     /// Sends the signal and waits until the process is gone.
     package func end(_ signal: Int32) async throws {
         self.signal(signal)
-        try await eventually(within: .seconds(20), "process \(processID) ends") { !isRunning }
-        release()
+        try await exitStatus()
     }
 
     /// Closes the pipe, which makes the shell kill a server that still runs.
@@ -81,7 +109,9 @@ package final class ChildProcess: Sendable {
         )
     }
 
-    private static func spawn(_ arguments: [String], input: Int32, output: Int32) throws -> Int32 {
+    private static func spawn(
+        _ arguments: [String], environment: [String: String], input: Int32, output: Int32
+    ) throws -> Int32 {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
@@ -97,7 +127,7 @@ package final class ChildProcess: Sendable {
         posix_spawnattr_setsigmask(&attributes, &none)
         posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK))
         var argv = arguments.map { strdup($0) } + [nil]
-        var environment = ProcessInfo.processInfo.environment.map { strdup("\($0)=\($1)") } + [nil]
+        var environment = environment.map { strdup("\($0)=\($1)") } + [nil]
         defer { for each in argv + environment { free(each) } }
         var processID: Int32 = 0
         let failure = posix_spawn(
@@ -113,9 +143,9 @@ package final class ChildProcess: Sendable {
 private let spawning = Mutex(())
 
 private let script = """
-    exec 3<&0 2>>"$1"; log=$1; shift
-    "$@" 3<&- </dev/null >>"$log" 2>&1 &
+    exec 3<&0 2>>"$2"; log=$1; shift 2
+    "$@" 3<&- </dev/null >>"$log" &
     server=$!; echo $server
-    { cat <&3; kill -9 $server; } >/dev/null 2>&1 &
+    { /bin/cat <&3; kill -9 $server; } >/dev/null 2>&1 &
     exec 3<&- >&-; wait $server
     """

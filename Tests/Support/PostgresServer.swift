@@ -180,19 +180,6 @@ private func bin(_ name: String) -> String {
     return newest.map { "\(root)/\($0)/bin/\(name)" } ?? "/usr/bin/\(name)"
 }
 
-private func run(_ command: [String]) async throws {
-    let process = Process()
-    process.executableURL = URL(filePath: command[0])
-    process.arguments = Array(command.dropFirst())
-    process.standardOutput = FileHandle.nullDevice
-    process.standardError = FileHandle.nullDevice
-    let status: Int32 = try await withCheckedThrowingContinuation { continuation in
-        process.terminationHandler = { continuation.resume(returning: $0.terminationStatus) }
-        do { try process.run() } catch { continuation.resume(throwing: error) }
-    }
-    guard status == 0 else { throw TestSupportError("failed: \(command.joined(separator: " "))") }
-}
-
 /// The server's process and its children.
 private func family(of child: ChildProcess?) -> [Int32] {
     guard let child else { return [] }

@@ -40,7 +40,6 @@ package final class RedisServer: Sendable {
         self.options = options
         directory = try TemporaryDirectory("redis")
         port = try LoopbackPort.free()
-        if options.tls { try makeCertificate() }
         if !options.users.isEmpty {
             let lines = options.users + ["user tests on >\(testsPassword) ~* &* +@all", ""]
             try lines.joined(separator: "\n").write(to: users, atomically: true, encoding: .utf8)
@@ -73,6 +72,9 @@ package final class RedisServer: Sendable {
     /// Starts the server, and returns when it accepts connections. After a stop it has the same
     /// port and data as before.
     package func start() async throws {
+        if options.tls, !FileManager.default.fileExists(atPath: certificate.path) {
+            try await makeCertificate()
+        }
         let child = try ChildProcess(
             ["/usr/bin/redis-server"] + arguments, log: directory.file("log"))
         process.withLock { $0 = child }
@@ -138,21 +140,13 @@ package final class RedisServer: Sendable {
 
     private var certificate: URL { directory.file("certificate.pem") }
 
-    private func makeCertificate() throws {
-        let openssl = Process()
-        openssl.executableURL = URL(filePath: "/usr/bin/openssl")
-        openssl.arguments = [
-            "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
-            "-days", "2",
-            "-subj", "/CN=localhost", "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost",
+    private func makeCertificate() async throws {
+        try await run([
+            "/usr/bin/openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+            "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
+            "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost",
             "-keyout", directory.file("key.pem").path, "-out", certificate.path,
-        ]
-        openssl.standardError = FileHandle.nullDevice
-        try openssl.run()
-        openssl.waitUntilExit()
-        guard openssl.terminationStatus == 0 else {
-            throw TestSupportError("openssl made no certificate")
-        }
+        ])
     }
 }
 
