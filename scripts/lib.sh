@@ -50,14 +50,14 @@ install_python() { # FOLDER REQUIREMENTS [OPTION-OF-PIP...]
   cmp --silent "$2" "$installed" && return
   say "installing the Python packages of ${2#"$ROOT/"}"
   [ -x "$1/bin/pip" ] || python3 -m venv "$1"
-  "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile "${@:3}" -r "$2"
+  "$1/bin/pip" install --quiet --disable-pip-version-check "${@:3}" -r "$2"
   cp "$2" "$installed"
 }
 
 need_test_tools() {
   install_packages "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
   install_python "$TEST_PYTHON" "$ROOT/Tests/requirements.txt"
-  install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps
+  install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps --no-compile
 }
 
 need_swift() {

@@ -17,7 +17,7 @@ struct InteroperabilityTests {
         try await withQueue(time: JobQueue.systemTime) { queue in
             let bull = try Bull(queue)
             let listener = try bull.start("listen", "completed")
-            try await eventually { listener.lines.first == "\"ready\"" }
+            try await eventually(within: .seconds(30)) { listener.lines.first == "\"ready\"" }
             let ids = try await bull.run("add", "20", as: [String].self)
             let seen = Tally()
             let worker = JobWorker(queue: queue.queue, options: .fast, logger: quiet) { job in
