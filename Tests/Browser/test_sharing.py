@@ -97,6 +97,19 @@ def test_a_list_has_one_link_until_another_is_wanted_and_none_is_left_behind(ope
     link_in(sheet)
 
 
+def test_a_link_whose_request_was_lost_appears_after_the_next_sync(device, groceries):
+    device.open_list(groceries)
+    device.wait_live()
+    device.wait_saved()
+    device.expects_no_server()
+    device.page.route("**/invitations", lambda route: route.abort())
+    sheet = open_sheet(device)
+    expect(sheet.get_by_text("Sharing needs a connection")).to_be_visible()
+    device.page.unroute("**/invitations")
+    device.page.evaluate("dispatchEvent(new Event('online'))")
+    link_in(sheet)
+
+
 def test_a_list_that_appears_while_the_app_is_open_is_there_with_its_items_at_once(device, person, other):
     """One list is made on another device, one is joined there. The items arrive together with the
     name, and not only with a later sync."""

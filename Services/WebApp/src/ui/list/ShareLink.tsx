@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import { formatDate, t } from "../../i18n/i18n";
 import { ModelError } from "../../model/types";
 import type { InvitationLink, LinkOptions, ListContent, Model, Role } from "../../model/types";
-import { Button, Icon, Select } from "../kit";
+import { Button, Icon, Select, useStore } from "../kit";
 import { problemText } from "../run";
 import { MadeLink } from "./MadeLink";
 import { Invitations } from "./Members";
@@ -21,9 +21,12 @@ export function ShareLink({ model, content, isAway }: { model: Model; content: L
     const [options, setOptions] = useState<LinkOptions>({ role: "editor", expiresInSeconds: expiries.week });
     const [problem, setProblem] = useState<string | null>(null);
     const [isRevoked, setRevoked] = useState(false);
+    const { syncedMilliseconds } = useStore(model.sync);
     const asked = useRef(0);
+    const syncedWhenAsked = useRef(syncedMilliseconds);
     const ask = async (wanted?: LinkOptions) => {
         const mine = ++asked.current;
+        syncedWhenAsked.current = syncedMilliseconds;
         setLink(null);
         setProblem(null);
         setRevoked(false);
@@ -37,6 +40,10 @@ export function ShareLink({ model, content, isAway }: { model: Model; content: L
     useEffect(() => {
         if (!link && !isRevoked) void ask();
     }, [isAway]);
+    // The request for a link may fail while no sync does, so that `isAway` never changes.
+    useEffect(() => {
+        if (problem === "offline" && syncedMilliseconds !== syncedWhenAsked.current) void ask(options);
+    }, [problem, syncedMilliseconds]);
     const revoked = (invitation: string) => {
         if (invitation !== link?.id) return;
         setLink(null);
