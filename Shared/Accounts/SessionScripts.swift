@@ -3,8 +3,9 @@ import Redis
 /// What Redis does with sessions, each script as a whole or not at all. It keeps
 ///
 /// - `larder:session:<family>`, a hash: the hash of the valid refresh token, whose session it is,
-///   and where it was last used. Of a session that has ended, only an empty `secret` stays, for as
-///   long as its tokens could live.
+///   and where it was last used. `previous` is the hash of the token that was used last, and
+///   `issued` those of its successors. Of a session that has ended, only an empty `secret` stays,
+///   for as long as its tokens could live.
 /// - `larder:sessions:<user>`, a sorted set: the person's sessions by their last use.
 /// - `larder:sessions:<user>:cut`, set when all sessions of a person but one were ended: the one
 ///   that was kept. Version 0.1.0 did not list sessions, and its other ones count as ended then.
@@ -31,6 +32,17 @@ enum SessionScripts {
         local function revoked(family, user)
             local kept = redis.call('GET', index(user) .. ':cut')
             return kept and kept ~= family
+        end
+        -- Nil if a secret is not valid. Otherwise the successors that it has been given so far.
+        local function successors(family, given)
+            local secret, previous, issued = unpack(redis.call('HMGET', key(family), 'secret', 'previous', 'issued'))
+            if given == secret then return '' end
+            -- Gateways of 0.2.0 replace the secret alone.
+            if not issued or string.sub(issued, -#given) ~= secret then return nil end
+            if given == previous then return issued end
+            for start = 1, #issued, #given do
+                if string.sub(issued, start, start + #given - 1) == given then return '' end
+            end
         end
         local function saw(family, user, device, address, now)
             redis.call('HSET', key(family), 'device', device, 'address', address, 'seen', now)
@@ -68,13 +80,14 @@ enum SessionScripts {
     static let rotate = script(
         "session-rotate",
         """
-        -- Guarantees: one presentation of the valid secret replaces it; any other secret ends the session,
-        -- and so does its age.
+        -- Guarantees: a secret is valid until one of its successors is used, and of these only that one
+        -- goes on. Any other secret ends the session, and so does its age.
         local family, old, new, now = unpack(ARGV, 3, 6)
         local session = redis.call('HMGET', key(family), 'secret', 'user', 'username', 'made')
         local user = session[2]
         if not user then return {'ended'} end
-        if session[1] ~= old then
+        local issued = successors(family, old)
+        if not issued then
             finish(family)
             return {'reused'}
         end
@@ -89,9 +102,18 @@ enum SessionScripts {
             end
             redis.call('HSET', key(family), 'made', now)
         end
-        redis.call('HSET', key(family), 'secret', new)
+        issued = string.sub(issued .. new, -\(Sessions.successorsMax) * #new)
+        redis.call('HSET', key(family), 'secret', new, 'previous', old, 'issued', issued)
         saw(family, user, ARGV[7], ARGV[8], now)
         return {'rotated', user, session[3]}
+        """)
+
+    static let hasEnded = script(
+        "session-has-ended",
+        """
+        -- Returns 1 if the session is known and the secret is not valid in it.
+        local isKnown = redis.call('HGET', key(ARGV[3]), 'secret')
+        return isKnown and not successors(ARGV[3], ARGV[4]) and 1 or 0
         """)
 
     static let end = script(

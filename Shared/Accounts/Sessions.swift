@@ -7,7 +7,7 @@ package struct Session: Hashable, Sendable {
     package let family: Identifier
     package let user: UserID
     package let username: String
-    /// The next refresh token. The client may present it once.
+    /// The next refresh token. It is valid until its successor is used.
     package let refreshToken: String
 
     /// The same session, of somebody who has another name by now.
@@ -41,16 +41,15 @@ package enum SessionError: Error, Equatable, Sendable {
     /// The session does not exist or has ended, or the token is malformed. The person has to log
     /// in.
     case ended
-    /// The token is not the valid one of its session, most likely because it was used before. The
-    /// session has been ended, because the token may be stolen; the person has to log in.
+    /// The token is not the valid one of its session, most likely because its successor was used.
+    /// The session has been ended, because the token may be stolen; the person has to log in.
     case reused
-    /// Redis does not answer. If the error's `mayHaveHappened` is true, the token may have been
-    /// used up.
+    /// Redis does not answer.
     case unavailable(RedisError)
 }
 
-/// Login sessions in Redis. A session is a family of refresh tokens: each is valid once and is
-/// replaced by the next.
+/// Login sessions in Redis. A session is a family of refresh tokens: each is valid until its
+/// successor is used, so a client may repeat a refresh whose answer was lost.
 package struct Sessions: Sendable {
     /// How long a session lives after its last use.
     package static let lifetime = Duration.seconds(30 * 24 * 3600)
@@ -60,6 +59,9 @@ package struct Sessions: Sendable {
 
     /// Most sessions of one person.
     package static let perPersonMax = 1_000
+
+    /// Most successors of one token that are valid at once; the newest stay.
+    static let successorsMax = 8
 
     private let redis: RedisClient
 
@@ -83,9 +85,8 @@ package struct Sessions: Sendable {
             family: token.family, user: user, username: username, refreshToken: token.text)
     }
 
-    /// Uses up `refreshToken` and returns the session with its next one. If several clients present
-    /// the same token at once, at most one succeeds, and the attempts of the others end the
-    /// session.
+    /// Returns the session with a successor of `refreshToken`. Each repeat gets another one, because
+    /// requests may arrive in any order. Once one is used, the use of another ends the session.
     package func rotate(_ refreshToken: String, at visit: SessionVisit) async throws(SessionError)
         -> Session
     {
@@ -143,16 +144,14 @@ package struct Sessions: Sendable {
         _ = try await run(SessionScripts.endAll, [.string(user.hex), .string(kept?.hex ?? "")])
     }
 
-    /// Whether the session of this refresh token has ended or has a newer token. False if Redis has
-    /// lost the session, because then nobody can tell.
+    /// Whether the session of this refresh token has ended or has used a newer token. False if
+    /// Redis has lost the session, because then nobody can tell.
     package func hasEnded(_ refreshToken: String) async throws(SessionError) -> Bool {
         guard let presented = RefreshToken(refreshToken) else { return true }
-        let valid: RedisValue
-        do {
-            valid = try await redis.send(
-                RedisCommand("HGET", "larder:session:\(presented.family.hex)", "secret"))
-        } catch { throw .unavailable(error) }
-        return !valid.isNull && valid.bytes != presented.secretHash
+        let arguments: [RedisArgument] = [
+            .string(presented.family.hex), .bytes(presented.secretHash),
+        ]
+        return try await run(SessionScripts.hasEnded, arguments).int == 1
     }
 
     private func run(_ script: RedisScript, _ arguments: [RedisArgument])

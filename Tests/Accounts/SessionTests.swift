@@ -8,7 +8,7 @@ import Testing
 struct SessionTests {
     private static let user = Identifier(high: 7, low: 7)
 
-    @Test("A refresh token is used up by its use, and the next one says whose session it is")
+    @Test("A refresh gives a new token, which says whose session it is")
     func rotation() async throws {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
@@ -25,13 +25,13 @@ struct SessionTests {
         }
     }
 
-    @Test("Use of an old token ends the session, the newest token included")
+    @Test("Use of a token after its successor ends the session, the newest token included")
     func reuse() async throws {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
             let first = try await sessions.open(user: Self.user, username: "ada")
             let other = try await sessions.open(user: Self.user, username: "ada")
-            let second = try await sessions.rotate(first.refreshToken)
+            let second = try await sessions.rotate(sessions.rotate(first.refreshToken).refreshToken)
             await #expect(throws: SessionError.reused) {
                 try await sessions.rotate(first.refreshToken)
             }
@@ -44,18 +44,34 @@ struct SessionTests {
     }
 
     @Test(
-        "Of many who present one token at once exactly one gets through, and the session has ended")
-    func concurrentRotation() async throws {
+        "A refresh whose answer was lost is repeated, and either answer goes on", arguments: 0..<3)
+    func lostAnswer(kept: Int) async throws {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
-            let session = try await sessions.open(user: Self.user, username: "ada")
-            let winners = await concurrently(20) { _ in
-                try? await sessions.rotate(session.refreshToken)
+            let first = try await sessions.open(user: Self.user, username: "ada")
+            var answers: [Session] = []
+            for _ in 0..<3 { answers.append(try await sessions.rotate(first.refreshToken)) }
+            #expect(try await !sessions.hasEnded(first.refreshToken))
+            let next = try await sessions.rotate(answers.remove(at: kept).refreshToken)
+            #expect(try await sessions.hasEnded(first.refreshToken))
+            await #expect(throws: SessionError.reused, "a thief has the other answer") {
+                try await sessions.rotate(answers[0].refreshToken)
             }
-            .compactMap(\.self)
-            #expect(winners.count == 1)
-            await #expect(throws: SessionError.ended) {
-                try await sessions.rotate(try #require(winners.first).refreshToken)
+            #expect(try await sessions.hasEnded(next.refreshToken))
+        }
+    }
+
+    @Test("A gateway of 0.2.0 that takes the successor ends the token before it too")
+    func besideOlderGateway() async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let first = try await sessions.open(user: Self.user, username: "ada")
+            _ = try await sessions.rotate(first.refreshToken)
+            let key = RedisArgument.string("larder:session:\(first.family.hex)")
+            let newer = RedisArgument.bytes(Array(repeating: 7, count: 32))
+            _ = try await redis.send(RedisCommand("HSET", key, "secret", newer))
+            await #expect(throws: SessionError.reused) {
+                try await sessions.rotate(first.refreshToken)
             }
         }
     }

@@ -27,6 +27,8 @@ struct AccountRoutesTests {
             let refresh = #"{"refreshToken":"\#(session.text("refreshToken"))"}"#
             let refreshed = try await gateway.send("POST", "/v1/sessions/refresh", refresh)
             #expect(refreshed.status == 200)
+            let next = #"{"refreshToken":"\#(refreshed.text("refreshToken"))"}"#
+            #expect(try await gateway.send("POST", "/v1/sessions/refresh", next).status == 200)
             #expect(
                 try await gateway.send("POST", "/v1/sessions/refresh", refresh).code
                     == "session_ended")

@@ -102,7 +102,7 @@ struct LostAccountTests {
     func ended() async throws {
         try await withClock { harness, setDays in
             let replaced = try await registered("ada", at: harness)
-            let last = try await refresh(replaced, at: harness)
+            let last = try await refresh(refresh(replaced, at: harness), at: harness)
             let ended = try await loggedIn("ada", at: harness)
             let out = try await harness.send(
                 "DELETE", "/v1/sessions", token: ended.text("accessToken"))

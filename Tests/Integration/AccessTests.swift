@@ -54,13 +54,16 @@ extension Integration {
             }
         }
 
-        @Test("A refresh token works once; its second use ends the session")
+        @Test("A refresh token works until its successor is used; then it ends the session")
         func refresh() async throws {
             try await Stack.run { stack in
                 let first = try #require(
                     try await account(stack, "ana").json["refreshToken"] as? String)
                 let address = "\(stack.address)/v1/sessions/refresh"
-                let second = try await HTTP.send("POST", address, json: ["refreshToken": first])
+                _ = try await HTTP.send("POST", address, json: ["refreshToken": first])
+                let again = try await HTTP.send("POST", address, json: ["refreshToken": first])
+                let next = try #require(again.json["refreshToken"] as? String)
+                let second = try await HTTP.send("POST", address, json: ["refreshToken": next])
                 #expect(second.status == 200)
                 #expect(
                     try await HTTP.send("POST", address, json: ["refreshToken": first]).status
