@@ -58,6 +58,24 @@ struct AccessTableTests {
         #expect(table.value(of: id, .list, now: 3_000) == nil)
     }
 
+    @Test(
+        "What was learnt from a commit or a read may be a removal, so no later push confirms the roles",
+        arguments: [true, false], [true, false])
+    func learnt(byRead: Bool, isNamedByPush: Bool) {
+        var table = AccessTable()
+        table.insert(access(3, asOf: 1_000), for: id, now: 1_000)
+        let removal = Context(Dot(ReplicaID(rawValue: 9), 1))
+        if byRead {
+            table.learn(context(4).union(removal), weight: 0, of: id)
+        } else {
+            table.confirm(
+                id, context(4).union(removal), pushed: Context(Dot(replica, 4)), sentAt: 2_000)
+        }
+        let pushed = Context(Dot(replica, 5)).union(isNamedByPush ? removal : Context())
+        table.confirm(id, context(5).union(removal), pushed: pushed, sentAt: 2_500)
+        #expect(table.value(of: id, .list, now: 3_000) == nil)
+    }
+
     @Test("A full table drops what has run out, and everything if nothing has")
     func bound() {
         var table = AccessTable(countMax: 2)

@@ -6,6 +6,9 @@ package struct AccessTable: Sendable {
     private let countMax: Int
     private let bytesMax: Int
     private var known: [DocumentID: Access] = [:]
+    /// The operations that are known not to have changed the remembered head and members. An entry's
+    /// own context also has those that nobody has looked at.
+    private var vetted: [DocumentID: Context] = [:]
     /// Bytes that each entry took when it was inserted, and their sum.
     private var sizes: [DocumentID: Int] = [:]
     private var bytes = 0
@@ -31,16 +34,18 @@ package struct AccessTable: Sendable {
         let size = access.memoryBytes
         if known.count >= countMax && known[id] == nil || bytes + size > bytesMax { makeRoom(now) }
         known[id] = access
+        vetted[id] = access.context
         bytes += size - (sizes.updateValue(size, forKey: id) ?? 0)
     }
 
     /// To be called when the document's head or members have changed.
     package mutating func forget(_ id: DocumentID) {
         known[id] = nil
+        vetted[id] = nil
         bytes -= sizes.removeValue(forKey: id) ?? 0
     }
 
-    package mutating func forgetAll() { (known, sizes, bytes) = ([:], [:], 0) }
+    package mutating func forgetAll() { (known, vetted, sizes, bytes) = ([:], [:], [:], 0) }
 
     /// Notes that a read showed all of `context` to be durable, and what the document weighs.
     package mutating func learn(_ context: Context, weight: Int, of id: DocumentID) {
@@ -52,15 +57,18 @@ package struct AccessTable: Sendable {
     /// neither head nor members.
     ///
     /// `context` is the document's context after the push. If it holds only operations that were
-    /// known or pushed, nobody else has changed head or members either, so the remembered roles
+    /// vetted or pushed, nobody else has changed head or members either, so the remembered roles
     /// were still right at `sentAt`.
     ///
     /// - Parameter weight: the most that the push may have added to the document.
     package mutating func confirm(
         _ id: DocumentID, _ context: Context, pushed: Context, weight: Int = 0, sentAt: UInt64
     ) {
-        guard var access = known[id] else { return }
-        if context.isSubset(of: access.context.union(pushed)) {
+        guard var access = known[id], var harmless = vetted[id] else { return }
+        // A push may also name operations of others, such as the one that removed its sender.
+        harmless.formUnion(pushed.subtracting(access.context))
+        vetted[id] = harmless
+        if context.isSubset(of: harmless) {
             access.asOfMilliseconds = max(access.asOfMilliseconds, sentAt)
         }
         access.context.formUnion(context)
@@ -82,6 +90,6 @@ package struct AccessTable: Sendable {
 extension Access {
     /// Approximate memory that this value takes.
     fileprivate var memoryBytes: Int {
-        document.entries.values.reduce(24 * context.rangeCount) { $0 + $1.weight }
+        document.entries.values.reduce(2 * 24 * context.rangeCount) { $0 + $1.weight }
     }
 }
