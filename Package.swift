@@ -333,8 +333,8 @@ let package = Package(
             tests(
                 "Integration",
                 [
-                    "Abuse", "Accounts", "Chaos", "JobQueue", "ListCRDT", "Redis", "ReplicaStore",
-                    "SyncProtocol", "TestStack", "TestSupport", logging,
+                    "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "ListCRDT", "Redis",
+                    "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", logging,
                 ],
                 excluding: ["OpenAPI"]),
             tests("Lint", [], excluding: ["exempt.txt"]),

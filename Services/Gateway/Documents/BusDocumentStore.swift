@@ -93,7 +93,28 @@ extension Submission {
             guard result.status == .committed, !write.delta.isEmpty else { return nil }
             return LiveChange(
                 document: write.document, author: author, username: username, atMilliseconds: now,
-                trace: trace, delta: write.delta)
+                trace: trace, delta: write.delta.withoutVerifiers)
         }
+    }
+}
+
+extension Delta {
+    /// An account's change still tells that its password was set, but not what it was set to.
+    fileprivate var withoutVerifiers: Delta {
+        guard kind == .account else { return self }
+        let blanked = entries.map { key, change in
+            let versions = change.versions.map { version in
+                var fields = Fields()
+                for slot in version.fields.registers {
+                    let value = slot.field == .passwordVerifier ? .bytes([]) : slot.content.value
+                    fields.apply(.set(slot.field, value), stamp: slot.content.stamp)
+                }
+                return Version(dot: version.dot, fields: fields)
+            }
+            let blanked = EntryDelta(
+                covered: change.covered, replaced: change.replaced, versions: versions)
+            return (key, blanked)
+        }
+        return Delta(kind: kind, entries: blanked)
     }
 }
