@@ -232,7 +232,7 @@ package struct AccountKeeper: Sendable {
         }
         let key = EntryKey(.members, person.user)
         var heir: UserID?
-        let left = try await library.edit(list, at: key, reading: .access, by: person) { edit in
+        let left = try await accounts.editOwners(of: list, at: key, by: person) { edit in
             heir = edit.document.heir(of: person.user)
             if let heir {
                 edit.change(EntryKey(.members, heir), [.set(.role, .int(Role.owner.rawValue))])

@@ -131,7 +131,7 @@ extension APIError {
         case .held:
             self.init(
                 .busy,
-                "Someone is registering this user name at this moment. Try again in a moment.")
+                "Someone else is changing this user name or list right now. Try again in a moment.")
         case .unavailable(let error): self.init(error)
         }
     }

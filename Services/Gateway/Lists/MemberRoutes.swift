@@ -101,7 +101,7 @@ struct MemberRoutes: Sendable {
         _ role: Role, of user: UserID, in list: DocumentID, by caller: Caller
     ) async throws -> MembersAnswer {
         let key = EntryKey(.members, user)
-        let reading = try await handler.edit(list, at: key, by: caller) { edit in
+        let reading = try await accounts.editOwners(of: list, at: key, by: caller) { edit in
             try ListHandler.owner(caller, in: edit.reading)
             guard let old = edit.document.role(of: user) else { throw Self.nobody }
             if old == role { return }
@@ -117,7 +117,7 @@ struct MemberRoutes: Sendable {
     private func remove(_ user: UserID, from list: DocumentID, by caller: Caller) async throws {
         let key = EntryKey(.members, user)
         var wasMember = false
-        let reading = try await handler.edit(list, at: key, by: caller) { edit in
+        let reading = try await accounts.editOwners(of: list, at: key, by: caller) { edit in
             let role = try ListHandler.role(of: caller, in: edit.reading)
             guard role.canManage || user == caller.user else {
                 throw APIError(.forbidden, "Only an owner of the list may remove others.")
