@@ -24,7 +24,9 @@ package struct BusDocumentStore: DocumentStore {
         -> ReadResult
     {
         let weight = await weight(of: document, question, trace)
-        guard await room.enter(weight, for: document) else { return ReadResult(.unreachable) }
+        guard await room.enter(weight, for: document, isWhole: question.what == .whole) else {
+            return ReadResult(.unreachable)
+        }
         defer { room.leave(weight) }
         return await ask(document, question, trace, weight)
     }

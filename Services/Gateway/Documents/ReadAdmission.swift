@@ -4,10 +4,16 @@ internal import Synchronization
 /// Limits the memory that reads of documents take. Only a few heavy documents are read at a time,
 /// in the order of the requests. Light documents do not wait.
 package final class ReadAdmission: Sendable {
+    private struct Read {
+        let document: DocumentID
+        let weight: Int
+        let isWhole: Bool
+        let turn: CheckedContinuation<Bool, Never>
+    }
+
     private struct State {
         var free = GatewayLimits.readWeightMax
-        var waiting: [(document: DocumentID, weight: Int, turn: CheckedContinuation<Bool, Never>)] =
-            []
+        var waiting: [Read] = []
         /// The weight of each document when it was last read.
         var weights: [DocumentID: Int] = [:]
     }
@@ -30,8 +36,14 @@ package final class ReadAdmission: Sendable {
 
     /// Waits until there is room for a read. Returns false, and reserves nothing, if too many reads
     /// are waiting already, in all or for this document.
-    package func enter(_ weight: Int, for document: DocumentID) async -> Bool {
+    ///
+    /// - Parameter isWhole: whether the read asks for the whole document. Other reads may be
+    ///   answered with all of it too, and take as much room. Most are small and quick, though, so
+    ///   more of them may wait.
+    package func enter(_ weight: Int, for document: DocumentID, isWhole: Bool = true) async -> Bool
+    {
         guard let weight = Self.taken(weight) else { return true }
+        let most = isWhole ? GatewayLimits.readsWaitingOfOneMax : GatewayLimits.partsWaitingOfOneMax
         return await withCheckedContinuation { turn in
             let isIn = state.withLock { state -> Bool? in
                 if state.waiting.isEmpty, state.free >= weight {
@@ -39,10 +51,11 @@ package final class ReadAdmission: Sendable {
                     return true
                 }
                 guard state.waiting.count < GatewayLimits.readsWaitingMax,
-                    state.waiting.count(where: { $0.document == document })
-                        < GatewayLimits.readsWaitingOfOneMax
+                    state.waiting.count(where: { $0.document == document && $0.isWhole == isWhole })
+                        < most
                 else { return false }
-                state.waiting.append((document, weight, turn))
+                state.waiting.append(
+                    Read(document: document, weight: weight, isWhole: isWhole, turn: turn))
                 return nil
             }
             if let isIn { turn.resume(returning: isIn) }

@@ -55,6 +55,8 @@ package enum GatewayLimits {
     /// Waiting reads of the same document. Someone who requests it again and again must not fill
     /// the whole queue.
     package static let readsWaitingOfOneMax = 1
+    /// The same for reads of a part of it, such as one item or the news.
+    package static let partsWaitingOfOneMax = 16
     /// An answer to a sync takes no further document once its content weighs this many bytes. The
     /// device asks again for the rest.
     package static let answerWeightMax = 16 << 20
