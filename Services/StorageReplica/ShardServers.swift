@@ -19,7 +19,8 @@ package final class ShardServers: Sendable {
     /// This query fails on a read-only standby server, where a shard could not be written. It
     /// writes nothing itself, so that the disk of an idle server can rest.
     private static let question = Statement(
-        "serves", "SELECT set_config('transaction_read_only', 'off', true)")
+        "serves",
+        "SELECT set_config('transaction_read_only', 'off', true), current_setting('fsync')")
 
     private struct Server: Sendable {
         let zones: Set<Zone>
@@ -39,13 +40,16 @@ package final class ShardServers: Sendable {
         var troubles: [Zone: String] = [:]
         var tables: [ShardID: Tables] = [:]
         var avoidedUntil: [Zone: ContinuousClock.Instant] = [:]
+        var withoutFsync: Set<Zone> = []
     }
 
     private let servers: [Server]
+    private let logger: Logger
     private let state = Mutex(State())
     private let hasLeft = Atomic(false)
 
     package init(_ zones: ZoneList, logger: Logger) throws {
+        self.logger = logger
         servers = try Dictionary(grouping: zones.zones) { zones.url(of: $0) ?? "" }.map {
             var configuration = try ShardSchema.configuration(server: $0)
             configuration.connectTimeout = Self.answerMax
@@ -137,6 +141,24 @@ package final class ShardServers: Sendable {
         for (each, answer) in zip(owned, answers.dropFirst()) {
             do { try each.memory.owner.check(answer) } catch { note(error, each) }
         }
+        note(fsync: try answers.first?.rows.first?[1].text() != "off", of: server)
+    }
+
+    /// Warns once each time that `fsync` is turned off. No client can turn it on.
+    private func note(fsync: Bool, of server: Server) {
+        let isNews = state.withLock { state in
+            let wasKnown = state.withoutFsync.isSuperset(of: server.zones)
+            if fsync {
+                state.withoutFsync.subtract(server.zones)
+            } else {
+                state.withoutFsync.formUnion(server.zones)
+            }
+            return !fsync && !wasKnown
+        }
+        guard isNews else { return }
+        logger.warning(
+            "Postgres runs with fsync=off: a power cut can lose confirmed edits",
+            metadata: ["zones": "\(server.zones.map(\.name).sorted().joined(separator: ","))"])
     }
 
     private static func isMissingTable(_ error: any Error) -> Bool {

@@ -12,6 +12,13 @@ package enum ShardStatements {
     package static let commit = Statement("commit", "COMMIT")
     package static let rollback = Statement("rollback", "ROLLBACK")
 
+    /// An expression that makes its transaction's commit wait for the disk. `off` is the default at
+    /// some hosts; every other value waits already, and some for standbys too.
+    private static let durably = """
+        CASE WHEN current_setting('synchronous_commit') = 'off'
+            THEN set_config('synchronous_commit', 'on', true) END
+        """
+
     // MARK: Ownership
 
     /// Begins a batch and returns its number. Fails unless the owner's number is still $1 and the
@@ -19,7 +26,7 @@ package enum ShardStatements {
     /// So a worker that takes the shard over waits for the transactions under way, and those that
     /// begin later fail. It also makes this owner's next batch wait for one whose outcome is
     /// unknown because the connection was lost.
-    package static let hold = Statement("hold", "SELECT hold($1, $2, $3)")
+    package static let hold = Statement("hold", "SELECT hold($1, $2, $3), \(durably)")
     /// The SQLSTATE with which `hold` fails.
     package static let notTheOwner = "LD001"
     /// If the last batch had a lower number than $2, the schema was restored, and all partitions
@@ -35,7 +42,7 @@ package enum ShardStatements {
             behind = CASE WHEN batch < $2 OR number = 0 AND $4 THEN $3::bytea ELSE behind END,
             restored = CASE WHEN batch < $2 OR number = 0 AND $4
                 THEN (extract(epoch FROM now()) * 1000)::bigint ELSE restored END
-        RETURNING number, batch, behind, restored
+        RETURNING number, batch, behind, restored, \(durably)
         """)
     /// Finds nothing if the last batch has a lower number than $1.
     package static let owner = Statement(
@@ -225,6 +232,7 @@ package enum ShardStatements {
         """
         INSERT INTO placement AS mine (epoch, body) VALUES ($1, $2)
         ON CONFLICT (single) DO UPDATE SET epoch = EXCLUDED.epoch, body = EXCLUDED.body WHERE mine.epoch < EXCLUDED.epoch
+        RETURNING \(durably)
         """)
 
     // MARK: For operators
