@@ -29,7 +29,7 @@ package struct LiveAccess: Sendable {
         self.init { document, question in
             await requestClient.read(
                 document, question, trace: 0,
-                deadlineMilliseconds: wallClockMilliseconds() + Self.patienceMilliseconds)
+                deadlineMilliseconds: BusClock.now + Self.patienceMilliseconds)
         }
     }
 

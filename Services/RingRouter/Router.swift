@@ -84,7 +84,7 @@ package final class Router: Service {
 
     private func feed(_ event: RouterCore.Event) {
         let (effects, next) = core.withLock {
-            ($0.handle(event, now: wallClockMilliseconds()), $0.nextAlarm)
+            ($0.handle(event, now: BusClock.now), $0.nextAlarm)
         }
         for effect in effects { carryOut(effect) }
         if let next { alarm.set(at: next) }

@@ -135,14 +135,14 @@ package struct ShardHandler: Sendable {
     }
 
     private func write(_ items: [ShardInbox.Item]) async throws {
-        let now = wallClockMilliseconds()
+        let now = BusClock.now
         var batch: [Write] = []
         for (from, epoch, kind, part) in items.flatMap(\.parts)
         where !part.isLate(now: now) && (kind == .apply || kind == .mend) {
             if epoch < keeper.epoch {
                 reply(.applied, WriteResult(.staleEpoch).encoded, to: part, from)
             } else if let payload = try? WritePayload(decoding: part.payload),
-                payload.returned == nil || memory.owner.takesReturns(now: now)
+                payload.returned == nil || memory.owner.takesReturns(now: wallClockMilliseconds())
             {
                 let request = ApplyRequest(
                     document: part.document, payload: payload, isMend: kind == .mend)
@@ -198,7 +198,7 @@ package struct ShardHandler: Sendable {
     }
 
     private func read(_ items: [ShardInbox.Item]) async throws {
-        let now = wallClockMilliseconds()
+        let now = BusClock.now
         var asked: [Read] = []
         for (from, epoch, _, part) in items.flatMap(\.parts) where !part.isLate(now: now) {
             if epoch < keeper.epoch {
@@ -218,7 +218,7 @@ package struct ShardHandler: Sendable {
     /// Answers reads. If that fails, the batch is split in halves, which are tried again: a single
     /// unreadable document must not make the others fail, and some batches are only too large.
     private func answer(_ all: [Read]) async throws {
-        let now = wallClockMilliseconds()
+        let now = BusClock.now
         let asked = all.filter { !$0.part.isLate(now: now) }
         if asked.isEmpty { return }
         // This is asked before reading: a survey may make the shard whole while it reads.

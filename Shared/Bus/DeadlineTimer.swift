@@ -8,7 +8,7 @@ internal import Synchronization
 /// for the next one.
 package final class DeadlineTimer: Sendable {
     /// While a deadline is set, the timer fires at least this often, in milliseconds. So it notices
-    /// when the wall clock was put forward.
+    /// when the clock was put forward.
     private static let pauseMax: UInt64 = 1_000
 
     private struct State {
@@ -21,12 +21,12 @@ package final class DeadlineTimer: Sendable {
 
     package init() {}
 
-    /// Sets a deadline in milliseconds of the wall clock. It has no effect if an earlier one is
+    /// Sets a deadline in milliseconds of `BusClock`. It has no effect if an earlier one is
     /// set.
     package func set(at milliseconds: UInt64) {
         state.withLock { state in
             guard milliseconds < state.firesAt else { return }
-            let now = wallClockMilliseconds()
+            let now = BusClock.now
             let pause = min(milliseconds - min(now, milliseconds), Self.pauseMax)
             state.cancel()
             state.firesAt = min(milliseconds, now + pause)
@@ -40,7 +40,7 @@ package final class DeadlineTimer: Sendable {
     /// `ServiceThread.sleep(untilNext:)`.
     package func set(atNext interval: Duration) {
         let pause = ServiceThread.pause(untilNext: interval) / .milliseconds(1)
-        set(at: wallClockMilliseconds() + UInt64(pause) + 1)
+        set(at: BusClock.now + UInt64(pause) + 1)
     }
 
     private func fire() {

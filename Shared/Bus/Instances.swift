@@ -61,9 +61,12 @@ package struct Instances: Sendable {
         try await live().filter { $0.role == role }
     }
 
-    fileprivate func announce(_ instance: Instance) async throws(RedisError) {
+    /// Also sets `BusClock`, in the same round trip.
+    fileprivate func announce(_ instance: Instance, logger: Logger) async throws(RedisError) {
         let value = "\(instance.role) \(instance.sinceMilliseconds) \(instance.address)"
+        let asked = BusClock.uptime
         let replies = try await redis.pipeline([
+            RedisCommand("TIME"),
             // A Redis without free memory refuses the writes below, but not this one. So an
             // instance that was listed stays listed.
             RedisCommand(
@@ -77,9 +80,10 @@ package struct Instances: Sendable {
                 "EXPIRE", .string(Keys.reply(instance.name)),
                 .int(Int64(StreamBounds.replySecondsToLive))),
         ])
+        if let time = replies.first { BusClock.follow(time, asked: asked, logger: logger) }
         // Redis may answer and still refuse writes: because its memory or disk is full, or because
         // it is a replica.
-        if let failure = replies.lazy.compactMap(\.failure).first { throw failure }
+        if let failure = replies.dropFirst().compactMap(\.failure).first { throw failure }
     }
 
     fileprivate func withdraw(_ name: String) async throws(RedisError) {
@@ -153,7 +157,7 @@ package struct Presence: Service {
     package func announce() async throws(RedisError) {
         var instance = instance
         instance.address = (try? await address()) ?? ""
-        try await instances.announce(instance)
+        try await instances.announce(instance, logger: logger)
     }
 }
 

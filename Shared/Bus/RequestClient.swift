@@ -122,7 +122,7 @@ package final class RequestClient: Service {
 
     private func expire() async {
         while await alarm.wait() {
-            let now = wallClockMilliseconds()
+            let now = BusClock.now
             let (late, next) = open.withLock { open in
                 let ids = open.questions.filter { $0.value.deadlineMilliseconds <= now }.keys
                 let late = ids.compactMap { open.questions.removeValue(forKey: $0) }

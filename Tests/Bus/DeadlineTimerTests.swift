@@ -6,10 +6,10 @@ struct DeadlineTimerTests {
     @Test("It fires when the time has come, not before")
     func fires() async {
         let timer = DeadlineTimer()
-        let time = wallClockMilliseconds() + 30
+        let time = BusClock.now + 30
         timer.set(at: time)
         #expect(await timer.wait())
-        #expect(wallClockMilliseconds() >= time)
+        #expect(BusClock.now >= time)
     }
 
     @Test(
@@ -17,7 +17,7 @@ struct DeadlineTimerTests {
         arguments: [[60_000, 20], [20, 60_000]])
     func earliest(pauses: [UInt64]) async {
         let (timer, another) = (DeadlineTimer(), DeadlineTimer())
-        let now = wallClockMilliseconds()
+        let now = BusClock.now
         for pause in pauses { timer.set(at: now + pause) }
         // If the timer kept only the later time, the other timer would fire first.
         another.set(at: now + 900)
@@ -28,7 +28,7 @@ struct DeadlineTimerTests {
             return await group.next()
         }
         #expect(first == "timer")
-        #expect(wallClockMilliseconds() >= now + 20)
+        #expect(BusClock.now >= now + 20)
     }
 
     @Test(
@@ -46,10 +46,10 @@ struct DeadlineTimerTests {
     func again() async {
         let timer = DeadlineTimer()
         for _ in 0..<3 {
-            let time = wallClockMilliseconds() + 5
+            let time = BusClock.now + 5
             timer.set(at: time)
             #expect(await timer.wait())
-            #expect(wallClockMilliseconds() >= time)
+            #expect(BusClock.now >= time)
         }
     }
 

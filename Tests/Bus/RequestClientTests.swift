@@ -16,13 +16,13 @@ struct RequestClientTests {
     @Test("Each question ends at its own deadline, not before, the later asked first")
     func deadlines() async throws {
         try await withRequestClient { requestClient in
-            let now = wallClockMilliseconds()
+            let now = BusClock.now
             let answers = await withTaskGroup(of: (UInt64, ReadResult, UInt64).self) { group in
                 for deadline in [now + 400, now + 100, now + 200] {
                     group.addTask {
                         let result = await requestClient.read(
                             Self.document, Self.payload, trace: 1, deadlineMilliseconds: deadline)
-                        return (deadline, result, wallClockMilliseconds())
+                        return (deadline, result, BusClock.now)
                     }
                 }
                 return await group.reduce(into: []) { $0.append($1) }
@@ -39,7 +39,7 @@ struct RequestClientTests {
     func several() async throws {
         try await withRequestClient { requestClient in
             let answers = await withCheckedContinuation { continuation in
-                requestClient.ask(3, deadlineMilliseconds: wallClockMilliseconds() + 50) {
+                requestClient.ask(3, deadlineMilliseconds: BusClock.now + 50) {
                     $0.count == 3
                 } then: {
                     continuation.resume(returning: $0)
@@ -54,7 +54,7 @@ struct RequestClientTests {
     func stops() async throws {
         let answers = Mutex<[[[UInt8]?]]>([])
         let ask = { @Sendable (requestClient: RequestClient) in
-            requestClient.ask(2, deadlineMilliseconds: wallClockMilliseconds() + 3_600_000) { _ in
+            requestClient.ask(2, deadlineMilliseconds: BusClock.now + 3_600_000) { _ in
                 true
             } then: { given in
                 answers.withLock { $0.append(given) }

@@ -18,6 +18,8 @@ package final class Stack: Sendable {
         package var postgres = ["max_connections": "200"]
         /// More environment variables for every service.
         package var environment: [String: String] = [:]
+        /// How many seconds the clocks of services are ahead at first, by the service's name.
+        package var clocks: [String: Int] = [:]
         /// Programs to run in place of a service, by the service's name.
         package var programs: [String: String] = [:]
 
@@ -116,7 +118,7 @@ package final class Stack: Sendable {
         let environment = environment.merging([
             "LARDER_HEALTH_LISTEN": "127.0.0.1:\(healthPorts[name] ?? 0)",
             "LARDER_REDIS_URL": redisURL(of: service),
-        ]) { $1 }
+        ]) { $1 }.merging(try clockVariables(of: name)) { $1 }
         let child = try ChildProcess(
             command, environment: environment, log: directory.file("\(name).log"))
         processes.withLock { $0[name] = child }

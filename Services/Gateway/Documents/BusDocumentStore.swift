@@ -50,7 +50,7 @@ package struct BusDocumentStore: DocumentStore {
         let more = UInt64(max(0, weight) / GatewayLimits.readWeightPerMillisecond)
         let result = await requestClient.read(
             document, question, trace: trace,
-            deadlineMilliseconds: wallClockMilliseconds() + GatewayLimits.readPatienceMilliseconds
+            deadlineMilliseconds: BusClock.now + GatewayLimits.readPatienceMilliseconds
                 + more)
         if result.status == .found { room.learn(result.weight, of: document) }
         return result
@@ -59,7 +59,7 @@ package struct BusDocumentStore: DocumentStore {
     package func write(_ submission: Submission, then: @escaping @Sendable ([WriteResult]) -> Void)
     {
         let now = wallClockMilliseconds()
-        let deadline = now + GatewayLimits.writePatienceMilliseconds
+        let deadline = BusClock.now + GatewayLimits.writePatienceMilliseconds
         let number = Mutex<Int?>(nil)
         requestClient.ask(submission.writes.count, deadlineMilliseconds: deadline) { ids in
             let posted = pushes.post(

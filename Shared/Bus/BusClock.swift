@@ -1,0 +1,53 @@
+internal import Foundation
+internal import Logging
+internal import Redis
+internal import Synchronization
+
+/// The clock for deadlines, which cross hosts whose own clocks may differ. It follows that of Redis,
+/// which all services share. Until Redis has told its time, it is this machine's.
+package enum BusClock {
+    /// The clock is not adjusted for less than this, so that it runs evenly.
+    private static let toleranceMilliseconds: Int64 = 100
+    private static let skewMillisecondsMax: Int64 = 2_000
+
+    /// Redis' time less `uptime`, which does not jump when this machine's clock is set. 0 if unknown.
+    private static let offset = Atomic<Int64>(0)
+    private static let wasSkewed = Atomic(false)
+
+    /// Milliseconds since 1970.
+    package static var now: UInt64 {
+        let offset = offset.load(ordering: .relaxed)
+        return offset == 0 ? wallClockMilliseconds() : UInt64(clamping: uptime + offset)
+    }
+
+    static var uptime: Int64 {
+        var time = timespec()
+        clock_gettime(CLOCK_BOOTTIME, &time)
+        return Int64(time.tv_sec) * 1_000 + Int64(time.tv_nsec) / 1_000_000
+    }
+
+    /// Takes Redis' answer to `TIME`. A Redis that was set up by 0.2.0 refuses that command, and is
+    /// not followed until its users are renewed.
+    ///
+    /// - Parameter asked: `uptime` before the command was sent.
+    static func follow(_ reply: RedisValue, asked: Int64, logger: Logger) {
+        let numbers = (reply.array ?? []).compactMap { $0.string.flatMap { Int64($0) } }
+        guard numbers.count == 2 else { return }
+        let told = numbers[0] * 1_000 + numbers[1] / 1_000
+        let answered = uptime
+        // Redis read its clock at some time between the two.
+        let (least, most) = (told - answered, told - asked)
+        let present = Int64(clamping: now) - answered
+        let isRight =
+            present >= least - toleranceMilliseconds && present <= most + toleranceMilliseconds
+        let next = isRight ? present : (least + most) / 2
+        offset.store(next, ordering: .relaxed)
+
+        let ahead = Int64(clamping: wallClockMilliseconds()) - (answered + next)
+        let isSkewed = abs(ahead) > skewMillisecondsMax
+        guard wasSkewed.exchange(isSkewed, ordering: .relaxed) != isSkewed, isSkewed else { return }
+        logger.warning(
+            "This machine's clock differs from Redis' clock",
+            metadata: ["secondsAhead": "\(ahead / 1_000)"])
+    }
+}
