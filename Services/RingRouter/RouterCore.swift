@@ -211,9 +211,17 @@ package struct RouterCore: ~Copyable {
 
     // MARK: - Time and placement
 
+    /// An alarm that is further away than any is set dates from before the clock was put back.
+    private mutating func popDueAlarm(_ now: UInt64) -> Alarm? {
+        if let first = alarms.min, first.at <= now { return alarms.popMin() }
+        guard let last = alarms.max, last.at > now + MessagePart.waitMillisecondsMax else {
+            return nil
+        }
+        return alarms.popMax()
+    }
+
     private mutating func ring(_ now: UInt64, _ effects: inout [Effect]) {
-        while let alarm = alarms.min, alarm.at <= now {
-            alarms.removeMin()
+        while let alarm = popDueAlarm(now) {
             guard let operation = operations[alarm.operation] else { continue }
             switch (operation.course, alarm.reason) {
             case (.write, .deadline): advance(write: alarm.operation, .deadline, now, &effects)

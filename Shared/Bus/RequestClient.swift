@@ -124,7 +124,9 @@ package final class RequestClient: Service {
         while await alarm.wait() {
             let now = BusClock.now
             let (late, next) = open.withLock { open in
-                let ids = open.questions.filter { $0.value.deadlineMilliseconds <= now }.keys
+                // Deadlines beyond this date from before the clock was put back.
+                let coming = now + 1...now + MessagePart.waitMillisecondsMax
+                let ids = open.questions.filter { !coming.contains($1.deadlineMilliseconds) }.keys
                 let late = ids.compactMap { open.questions.removeValue(forKey: $0) }
                 return (late, open.questions.values.lazy.map(\.deadlineMilliseconds).min())
             }

@@ -26,6 +26,8 @@ struct AccessTableTests {
         #expect(table.value(of: id, .list, now: 2_999) != nil)
         #expect(table.value(of: id, .list, now: 3_000) == nil)
         #expect(table.value(of: id, .shelf, now: 1_000) == nil, "of another kind")
+        table.insert(access(3, asOf: 86_400_000), for: id, now: 86_400_000)
+        #expect(table.value(of: id, .list, now: 1_000) == nil, "the clock was put back")
     }
 
     @Test("That a document does not exist is not remembered")

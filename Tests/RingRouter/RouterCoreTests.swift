@@ -29,6 +29,18 @@ struct RouterCoreTests {
         #expect(result.context == Self.dots)
     }
 
+    @Test("A request that nobody answers ends although the clock was put back by a day")
+    func clockPutBack() throws {
+        let bench = try Bench()
+        var part = bench.part(Bench.write().encoded)
+        part.deadlineMilliseconds = 86_403_000
+        bench.feed(.request(.write, from: "asker", part), now: 86_400_000)
+        bench.feed(.tick, now: 1_000)
+        #expect(
+            try bench.replies.map { try WriteResult(decoding: $0.payload).status } == [.unconfirmed]
+        )
+    }
+
     @Test("Homes take turns at being read, so that reading mends each of them")
     func turns() throws {
         let bench = try Bench()

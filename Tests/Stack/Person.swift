@@ -12,13 +12,24 @@ package struct Person: Sendable {
     package var id: UserID { UserID(hex: user) ?? .zero }
 
     package static func registered(_ name: String, at stack: Stack) async throws -> Person {
+        try await entered(name, by: "/v1/users", expecting: 201, stack)
+    }
+
+    /// A new session of somebody who has registered.
+    package static func loggedIn(_ name: String, at stack: Stack) async throws -> Person {
+        try await entered(name, by: "/v1/sessions", expecting: 200, stack)
+    }
+
+    private static func entered(
+        _ name: String, by path: String, expecting status: Int, _ stack: Stack
+    ) async throws -> Person {
         let answer = try await HTTP.send(
-            "POST", "\(stack.address)/v1/users",
+            "POST", stack.address + path,
             json: ["username": name, "password": "a password of \(name)"])
-        guard answer.status == 201, let token = answer.json["accessToken"] as? String,
+        guard answer.status == status, let token = answer.json["accessToken"] as? String,
             let user = (answer.json["user"] as? [String: Any])?["id"] as? String
         else {
-            throw TestSupportError("\(name) is not registered: \(answer.status) \(answer.json)")
+            throw TestSupportError("\(name) has no session: \(answer.status) \(answer.json)")
         }
         return Person(name: name, user: user, token: token, address: stack.address)
     }

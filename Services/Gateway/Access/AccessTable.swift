@@ -83,7 +83,9 @@ package struct AccessTable: Sendable {
     }
 
     private static func isBelieved(_ access: Access, _ now: UInt64) -> Bool {
-        now < access.asOfMilliseconds + GatewayLimits.accessMillisecondsMax
+        // The clock may have been put back.
+        max(now, access.asOfMilliseconds) - min(now, access.asOfMilliseconds)
+            < GatewayLimits.accessMillisecondsMax
     }
 }
 

@@ -26,6 +26,12 @@ package final class ReplicaLife: Sendable {
         dot: Dot, stamp: Stamp
     ) {
         state.withLock { state in
+            // A time in the future must not spread to other lists.
+            if state.clock.next(now: now).milliseconds > now
+                + GatewayLimits.stampAheadMillisecondsMax
+            {
+                state.clock = HybridClock(replica: replica)
+            }
             if let seen { state.clock.observe(seen) }
             let counter = max(state.counters[document, default: 0], known) &+ 1
             state.counters[document] = counter

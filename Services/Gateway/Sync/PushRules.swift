@@ -19,6 +19,9 @@ package struct PushRules: Sendable {
     package let caller: Caller
     package let replica: ReplicaID
     package let now: UInt64
+    /// The time of the document's latest stamp, if it was looked up. It is in the future if a
+    /// server's clock was wrong. Edits must be stamped later, and are not to blame for that.
+    var latestMilliseconds: UInt64 = 0
 
     package init(caller: Caller, replica: ReplicaID, now: UInt64) {
         self.caller = caller
@@ -59,7 +62,8 @@ package struct PushRules: Sendable {
     }
 
     func isAhead(_ stamp: Stamp) -> Bool {
-        stamp.milliseconds > now + GatewayLimits.stampAheadMillisecondsMax
+        let limit = now + GatewayLimits.stampAheadMillisecondsMax
+        return stamp.milliseconds > (latestMilliseconds > limit ? latestMilliseconds + 1 : limit)
     }
 
     private func isHeadLight(_ delta: Delta, _ access: Access) -> Bool {

@@ -44,7 +44,10 @@ extension SyncHandler {
         _ delta: Delta, _ part: SyncRequest.Part, _ access: Access, _ sender: Sender,
         isLastWord: Bool
     ) async -> Step {
-        switch rules(sender).judge(delta, to: part.id, against: access) {
+        guard let verdict = await verdict(on: delta, part, access, sender) else {
+            return .settled(.init(id: part.id, status: .notConfirmed))
+        }
+        switch verdict {
         case .refused(let status, let reason):
             return refuse(part, status, reason, access, sender)
         case .unknownDots where isLastWord:
@@ -61,6 +64,21 @@ extension SyncHandler {
         case .allowed: return await admit(delta, part, access, sender)
         case .allowedIfOwnReplica: return await admitLegacy(delta, part, access, sender)
         }
+    }
+
+    /// Nil if the document had to be read and could not be.
+    private func verdict(
+        on delta: Delta, _ part: SyncRequest.Part, _ access: Access, _ sender: Sender
+    ) async -> PushVerdict? {
+        var rules = rules(sender)
+        let verdict = rules.judge(delta, to: part.id, against: access)
+        guard case .refused(.clockAhead, _) = verdict, access.exists else { return verdict }
+        rates.charge(sender.caller.user, bytes: access.weight)
+        let question = ReadPayload(part.kind, .whole)
+        let result = await ring.read(part.id, question, trace: sender.caller.trace)
+        guard result.status == .found else { return nil }
+        rules.latestMilliseconds = result.delta?.latestStamp?.milliseconds ?? 0
+        return rules.judge(delta, to: part.id, against: access)
     }
 
     private func admitLegacy(

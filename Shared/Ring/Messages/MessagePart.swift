@@ -22,6 +22,9 @@ package enum MessageKind: String, Sendable, CaseIterable {
 
 /// A message about one document. Several travel together in one entry of a Redis stream.
 package struct MessagePart: Sendable, Equatable {
+    /// No deadline is set further ahead than this.
+    package static let waitMillisecondsMax: UInt64 = 60_000
+
     /// The correlation id that the asker chose. The answer repeats it.
     package var id: UInt64
     package var document: DocumentID
