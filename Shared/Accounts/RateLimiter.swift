@@ -52,6 +52,9 @@ package struct RateRule: Hashable, Sendable {
     /// Lists that one person shares with the members of another list, without asking them.
     package static let listsSharedAlike = RateRule(
         name: "shared-alike", burst: 20, interval: .seconds(600))
+    /// Edits of one person with an `Idempotency-Key`, each of which Redis keeps for an hour.
+    package static let keyedRequests = RateRule(
+        name: "keyed-request", burst: 5_000, interval: .milliseconds(100))
     /// What the app asks about the identity provider, from one address.
     package static let providerQuestions = RateRule(
         name: "provider-address", burst: 120, interval: .seconds(1))

@@ -36,9 +36,23 @@ struct Call: Sendable {
     var trace: UInt64 { context.trace.rawValue }
 
     func json<Body: Decodable>(_ type: Body.Type = Body.self) async throws -> Body {
+        try JSONBody.decode(type, from: try await jsonBytes())
+    }
+
+    /// The same for a route that honours `Idempotency-Key`.
+    func keyedJSON<Body: Decodable>(_ type: Body.Type, by caller: Caller) async throws
+        -> (Body, KeyedRequest?)
+    {
+        let bytes = try await jsonBytes()
+        return (
+            try JSONBody.decode(type, from: bytes),
+            KeyedRequest(request, body: Array(bytes), by: caller)
+        )
+    }
+
+    private func jsonBytes() async throws -> ByteBufferView {
         _ = try request.headers.bodyType("application/json")
-        let body = try await request.body.collect(upTo: GatewayLimits.bodyBytesMax)
-        return try JSONBody.decode(type, from: body.readableBytesView)
+        return try await request.body.collect(upTo: GatewayLimits.bodyBytesMax).readableBytesView
     }
 
     /// Reads an identifier from the path. Text that cannot be an identifier names nothing that

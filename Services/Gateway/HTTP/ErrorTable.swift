@@ -54,7 +54,7 @@ extension APIError {
     /// For when fewer than two of a document's three shards answered in time.
     package static let notConfirmed = APIError(
         .notConfirmed,
-        "Too few storage shards answered in time. What you sent may or may not have been saved: send it again."
+        "Too few storage shards answered in time. What you sent may or may not have been saved. A request with an Idempotency-Key can be sent again; without one, look first."
     )
     static let wrongCredentials = APIError(
         .wrongCredentials, "The user name or the password is wrong.")

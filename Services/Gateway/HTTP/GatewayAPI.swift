@@ -92,7 +92,9 @@ package struct GatewayAPI: Sendable {
                 ring: parts.ring, access: access, room: library.room, rates: rates,
                 logger: parts.logger, now: parts.now),
             logger: parts.logger)
-        let lists = ListHandler(library: library, shelves: shelves, publicURL: parts.publicURL)
+        let lists = ListHandler(
+            library: library, shelves: shelves, keyed: KeyedRequests(redis: parts.redis),
+            publicURL: parts.publicURL)
         let log = SecurityLog(proxies: parts.proxies)
         let administration = AdministrationHandler(
             accounts: accounts, resets: PasswordResets(parts.key))

@@ -12,10 +12,14 @@ struct ItemRoutes: Sendable {
     var routes: [Route] {
         [
             .signedIn(.post, Self.path) { call, caller in
-                .json(try await add(call.json(), to: call.list, by: caller), status: .created)
+                let (item, request) = try await call.keyedJSON(NewItemBody.self, by: caller)
+                return .json(
+                    try await add(item, to: call.list, once: request, by: caller), status: .created)
             },
             .signedIn(.patch, Self.path + "/{item}") { call, caller in
-                .json(try await change(call.item, of: call.list, call.json(), by: caller))
+                let (item, list) = try (call.item, call.list)
+                let (changes, request) = try await call.keyedJSON(ItemChanges.self, by: caller)
+                return .json(try await change(item, of: list, changes, once: request, by: caller))
             },
             .signedIn(.delete, Self.path + "/{item}") { call, caller in
                 try await remove(call.item, of: call.list, by: caller)
@@ -24,15 +28,14 @@ struct ItemRoutes: Sendable {
         ]
     }
 
-    private func add(_ item: NewItemBody, to list: DocumentID, by caller: Caller) async throws
-        -> ItemAnswer
-    {
+    private func add(
+        _ item: NewItemBody, to list: DocumentID, once request: KeyedRequest?, by caller: Caller
+    ) async throws -> ItemAnswer {
         // Edits of the same entry wait for one another. New items need not, so each is added under
         // a random key that nobody else waits for.
         let place = EntryKey(.items, .random())
-        var key = place
-        let reading = try await handler.edit(
-            list, at: place, reading: .whole, by: caller
+        let edited = try await handler.edit(
+            once: request, list, at: place, reading: .whole, by: caller
         ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
             let order = ItemOrder(edit.document)
@@ -41,20 +44,23 @@ struct ItemRoutes: Sendable {
             }
             let gap = try order.gap(after: item.after)
             let changes = try item.changes(in: edit.document)
-            key = edit.add(to: .items) { dot in
+            return edit.add(to: .items) { dot in
                 changes + [.set(.position, .bytes(Position.between(gap.left, gap.right, dot: dot)))]
             }
         }
-        return try answer(key, reading, caller)
+        return try answer(edited.key, edited.reading, caller)
     }
 
     private func change(
-        _ item: EntryID, of list: DocumentID, _ changes: ItemChanges, by caller: Caller
+        _ item: EntryID, of list: DocumentID, _ changes: ItemChanges,
+        once request: KeyedRequest?, by caller: Caller
     ) async throws -> ItemAnswer {
         let key = EntryKey(.items, item)
         let what: ReadPayload.What =
             changes.after == nil ? .entries([key]) : .whole
-        let reading = try await handler.edit(list, at: key, reading: what, by: caller) { edit in
+        let edited = try await handler.edit(
+            once: request, list, at: key, reading: what, by: caller
+        ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
             try require(key, edit.reading)
             let made = try changes.changes(in: edit.document)
@@ -72,8 +78,9 @@ struct ItemRoutes: Sendable {
             if changes.checked == true, let view = edit.document.item(item) {
                 edit.change(key, view.ticking(on: today ?? CivilDate(milliseconds: edit.now)))
             }
+            return key
         }
-        return try answer(key, reading, caller)
+        return try answer(key, edited.reading, caller)
     }
 
     private func remove(_ item: EntryID, of list: DocumentID, by caller: Caller) async throws {

@@ -57,23 +57,26 @@ package struct Library: Sendable {
     /// as it is after two of its three shards have committed the edit.
     ///
     /// - Parameter key: the edited entry. Edits of the same entry run one after the other.
+    /// - Parameter beforeWriting: the last step that may refuse the edit.
     func edit(
         _ id: DocumentID, _ kind: DocumentKind = .list, at key: EntryKey,
         reading what: ReadPayload.What,
-        by caller: Caller, _ change: (inout DocumentEdit) throws -> Void
+        by caller: Caller, _ change: (inout DocumentEdit) throws -> Void,
+        beforeWriting: (DocumentEdit) async throws -> Void = { _ in }
     ) async throws -> DocumentReading {
         try await entryLocks.withLock(KeyedLock.Key(document: id, entry: key)) {
             let reading = try await read(id, kind, what, trace: caller.trace)
             var edit = DocumentEdit(id, reading, life: replica.current(), now: now())
             try change(&edit)
-            return try await submit(edit, of: reading, by: caller)
+            return try await submit(edit, of: reading, by: caller, beforeWriting)
         }
     }
 
     /// - Parameter reading: the document before the edit.
-    private func submit(_ edit: DocumentEdit, of reading: DocumentReading, by caller: Caller)
-        async throws -> DocumentReading
-    {
+    private func submit(
+        _ edit: DocumentEdit, of reading: DocumentReading, by caller: Caller,
+        _ beforeWriting: (DocumentEdit) async throws -> Void
+    ) async throws -> DocumentReading {
         guard !edit.delta.isEmpty else { return edit.reading }
         try edit.delta.checkPush(from: edit.life.replica)
         let members = edit.document.memberCount
@@ -91,21 +94,33 @@ package struct Library: Sendable {
             throw APIError.listFull
         }
         defer { room.leave(edit.delta, edit.id) }
-        let submission = Submission(
-            author: caller.user, username: caller.username, replica: edit.life.replica,
-            trace: caller.trace,
-            writes: [Submission.Write(document: edit.id, delta: edit.delta)])
-        let result = await ring.write(submission).first
-        guard let result, result.status == .committed else {
+        let context: Context
+        do {
+            try await beforeWriting(edit)
+            context = try await write(edit.delta, to: edit.id, as: edit.life.replica, by: caller)
+        } catch {
             replica.end(edit.life)
-            throw APIError.notConfirmed
+            throw error
         }
         if isCounted {
             recent.merge(edit.delta, into: edit.id)
             rates.wrote(edit.delta, by: caller.user, now: now())
         }
         return DocumentReading(
-            document: edit.reading.document, context: edit.reading.context.union(result.context))
+            document: edit.reading.document, context: edit.reading.context.union(context))
+    }
+
+    /// Returns the document's context once the operations are committed.
+    func write(_ delta: Delta, to id: DocumentID, as replica: ReplicaID, by caller: Caller)
+        async throws -> Context
+    {
+        let submission = Submission(
+            author: caller.user, username: caller.username, replica: replica, trace: caller.trace,
+            writes: [Submission.Write(document: id, delta: delta)])
+        guard let result = await ring.write(submission).first, result.status == .committed else {
+            throw APIError.notConfirmed
+        }
+        return result.context
     }
 }
 

@@ -8,6 +8,7 @@ internal import Ring
 struct ListHandler: Sendable {
     let library: Library
     let shelves: ShelfKeeper
+    let keyed: KeyedRequests
     /// Where people reach the gateway. Links begin with it. A function, because it may be known
     /// only after the server has started.
     let publicURL: @Sendable () -> String

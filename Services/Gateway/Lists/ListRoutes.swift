@@ -45,7 +45,8 @@ struct ListRoutes: Sendable {
                 .json(ListsAnswer(lists: try await summaries(for: $1)))
             },
             .signedIn(.post, "/v1/lists") { call, caller in
-                .json(try await create(call.json(), by: caller), status: .created)
+                let (list, request) = try await call.keyedJSON(NewList.self, by: caller)
+                return .json(try await create(list, once: request, by: caller), status: .created)
             },
             .signedIn(.get, Self.path) { .json(try await handler.answer($0.list, for: $1)) },
             .signedIn(.patch, Self.path) { call, caller in
@@ -85,7 +86,9 @@ struct ListRoutes: Sendable {
         } catch { return .failure(APIError(error)) }
     }
 
-    private func create(_ wanted: NewList, by caller: Caller) async throws -> ListAnswer {
+    private func create(_ wanted: NewList, once request: KeyedRequest?, by caller: Caller)
+        async throws -> ListAnswer
+    {
         let name = try ListHandler.name(wanted.name, of: "a list")
         let own = DocumentID(ofListBy: caller.user, random: .random(in: .min ... .max))
         guard let list = wanted.id.map({ DocumentID(hex: $0) }) ?? own else {
@@ -98,7 +101,7 @@ struct ListRoutes: Sendable {
         guard list.mayBeFounded(by: caller.user) else {
             throw APIError(.listExists, "The field `id` names a list of another person.")
         }
-        let reading = try await handler.edit(list, at: .head, by: caller) { edit in
+        let made = try await handler.edit(once: request, list, at: .head, by: caller) { edit in
             guard !edit.reading.exists else {
                 throw APIError(.listExists, "There is a list with this id already.")
             }
@@ -111,9 +114,12 @@ struct ListRoutes: Sendable {
                     .set(.role, .int(Role.owner.rawValue)),
                     .set(.memberName, .string(caller.username)),
                 ])
+            return .head
         }
-        try await handler.shelves.keep(caller.user, list, username: caller.username, by: caller)
-        return ListAnswer(list, reading, role: .owner)
+        try await handler.shelves.keep(
+            caller.user, made.list, username: caller.username, by: caller)
+        return ListAnswer(
+            made.list, made.reading, role: try ListHandler.role(of: caller, in: made.reading))
     }
 
     private func change(_ list: DocumentID, _ changes: Changes, by caller: Caller) async throws {

@@ -1,0 +1,98 @@
+internal import Accounts
+internal import Crypto
+internal import Foundation
+internal import HTTPTypes
+internal import Hummingbird
+internal import ListCRDT
+internal import Redis
+
+/// A request with an `Idempotency-Key`.
+struct KeyedRequest: Sendable {
+    static let header = HTTPField.Name("Idempotency-Key")
+
+    /// Names the person and their key.
+    fileprivate let name: String
+    /// Tells a repeat from another request with the same key.
+    fileprivate let fingerprint: String
+
+    init?(_ request: Request, body: some DataProtocol, by caller: Caller) {
+        guard let key = Self.header.flatMap({ request.headers[$0] }), !key.isEmpty else {
+            return nil
+        }
+        name = "larder:claim:request:\(caller.user.hex):\(Self.digest(Data(key.utf8)))"
+        fingerprint = Self.digest(Data("\(request.method) \(request.uri.path)\n".utf8) + body)
+    }
+
+    private static func digest(_ data: Data) -> String {
+        Data(SHA256.hash(data: data)).base64EncodedString()
+    }
+}
+
+/// Remembers in Redis, for all gateways, which edit each keyed request has made.
+struct KeyedRequests: Sendable {
+    /// The edit of a keyed request.
+    struct Edit: Sendable {
+        let list: DocumentID
+        let key: EntryKey
+        /// Its operations, while they are not known to be committed.
+        var unconfirmed: (delta: Delta, replica: ReplicaID)?
+    }
+
+    private struct Stored: Codable {
+        let fingerprint: String
+        let list, entry: String
+        let collection: UInt8
+        let delta: Data?
+        let replica: UInt64?
+    }
+
+    private static let lifetimeSeconds: Int64 = 3_600
+
+    let redis: RedisClient
+
+    /// Throws if the key was used for another request.
+    func recall(_ request: KeyedRequest) async throws -> Edit? {
+        guard let bytes = try await redis.send(RedisCommand("GET", .string(request.name))).bytes
+        else { return nil }
+        let stored = try JSONDecoder().decode(Stored.self, from: Data(bytes))
+        guard stored.fingerprint == request.fingerprint, let list = DocumentID(hex: stored.list),
+            let entry = EntryID(hex: stored.entry)
+        else {
+            throw APIError(
+                .invalidField, "This Idempotency-Key was used for another request. Take a new one.")
+        }
+        var edit = Edit(
+            list: list, key: EntryKey(DocumentCollection(rawValue: stored.collection), entry))
+        if let delta = stored.delta, let replica = stored.replica {
+            edit.unconfirmed = (try Delta(decoding: [UInt8](delta)), ReplicaID(rawValue: replica))
+        }
+        return edit
+    }
+
+    /// Notes an edit before it is written. False if the key has one already.
+    func claim(_ edit: Edit, for request: KeyedRequest, by caller: Caller, now: UInt64)
+        async throws -> Bool
+    {
+        try await RateLimiter(redis: redis).admit([(.keyedRequests, caller.user.hex)], now: now)
+        return try await set(edit, for: request, "NX")
+    }
+
+    /// Drops the operations of a committed edit, which take far more room than the rest.
+    func confirm(_ edit: Edit, for request: KeyedRequest) async throws {
+        _ = try await set(Edit(list: edit.list, key: edit.key), for: request, "XX")
+    }
+
+    private func set(_ edit: Edit, for request: KeyedRequest, _ condition: RedisArgument)
+        async throws -> Bool
+    {
+        let stored = Stored(
+            fingerprint: request.fingerprint, list: edit.list.hex, entry: edit.key.id.hex,
+            collection: edit.key.collection.rawValue,
+            delta: edit.unconfirmed.map { Data($0.delta.encoded()) },
+            replica: edit.unconfirmed?.replica.rawValue)
+        let command = RedisCommand(
+            "SET", .string(request.name), .bytes([UInt8](try JSONEncoder().encode(stored))),
+            condition, "EX", .int(Self.lifetimeSeconds))
+        return try await !redis.send(command).isNull
+    }
+}

@@ -1,0 +1,65 @@
+internal import Accounts
+internal import ListCRDT
+internal import Ring
+
+/// Edits that must happen once, however often their request is sent.
+///
+/// A repeat does not edit again. It submits the operations of the first attempt, which shards take
+/// only once, so it does not matter whether that attempt was committed, lost, or is still under way.
+extension ListHandler {
+    /// What a request has edited, and how that is now.
+    struct Edited {
+        let list: DocumentID
+        let key: EntryKey
+        let reading: DocumentReading
+    }
+
+    /// - Parameter change: returns the entry that the answer is about.
+    func edit(
+        once request: KeyedRequest?, _ list: DocumentID, at lock: EntryKey,
+        reading what: ReadPayload.What = .access, by caller: Caller,
+        _ change: (inout DocumentEdit) throws -> EntryKey
+    ) async throws -> Edited {
+        if let request, let earlier = try await keyed.recall(request) {
+            return try await finish(earlier, of: request, by: caller)
+        }
+        var made = KeyedRequests.Edit(list: list, key: lock)
+        var isClaimed = false
+        let reading: DocumentReading
+        do {
+            reading = try await library.edit(list, at: lock, reading: what, by: caller) { edit in
+                made = KeyedRequests.Edit(list: list, key: try change(&edit))
+            } beforeWriting: { edit in
+                guard let request else { return }
+                made.unconfirmed = (edit.delta, edit.life.replica)
+                isClaimed = try await keyed.claim(made, for: request, by: caller, now: edit.now)
+                guard isClaimed else { throw APIError.notConfirmed }
+            }
+        } catch {
+            // Another attempt may have come in between.
+            guard let request, !isClaimed, let earlier = try await keyed.recall(request) else {
+                throw error
+            }
+            return try await finish(earlier, of: request, by: caller)
+        }
+        if let request, isClaimed { try await keyed.confirm(made, for: request) }
+        return Edited(list: list, key: made.key, reading: reading)
+    }
+
+    private func finish(_ edit: KeyedRequests.Edit, of request: KeyedRequest, by caller: Caller)
+        async throws -> Edited
+    {
+        if let (delta, replica) = edit.unconfirmed {
+            let before = try await library.read(edit.list, .list, .access, trace: caller.trace)
+            if !delta.context.isSubset(of: before.context) {
+                if before.exists || edit.key != .head { try Self.editor(caller, in: before) }
+                _ = try await library.write(delta, to: edit.list, as: replica, by: caller)
+            }
+            try await keyed.confirm(edit, for: request)
+        }
+        let what: ReadPayload.What = edit.key == .head ? .whole : .entries([edit.key])
+        let reading = try await library.read(edit.list, .list, what, trace: caller.trace)
+        _ = try Self.role(of: caller, in: reading)
+        return Edited(list: edit.list, key: edit.key, reading: reading)
+    }
+}
