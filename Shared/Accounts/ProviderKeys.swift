@@ -11,6 +11,10 @@ package struct ProvidersPerson: Hashable, Sendable {
 package enum IdentityTokenError: Error, Hashable, Sendable {
     /// The provider may have new keys: get them and try again.
     case unknownKey
+    /// The provider may have replaced a key and kept its id: get them and try again.
+    case wrongSignature
+    /// The claim with this name does not fit the log-in.
+    case wrongClaim(String)
     case invalid
 }
 
@@ -70,13 +74,16 @@ package struct ProviderKeys: Sendable {
         // JWTKit would try another key.
         if let id = header.kid, !ids.contains(id) { throw .unknownKey }
         guard let claims = try? await keys.verify(token, as: Claims.self, iteratingKeys: true)
-        else { throw .invalid }
+        else { throw .wrongSignature }
         let seconds = Double(now) / 1_000
-        guard claims.iss == issuer, claims.aud.clients.contains(client),
-            claims.azp ?? client == client, claims.azp != nil || claims.aud.clients.count == 1,
-            claims.nonce == nonce, seconds < claims.exp + Self.leewaySeconds,
-            claims.iat < seconds + Self.leewaySeconds, (1...255).contains(claims.sub.utf8.count)
-        else { throw .invalid }
+        let checks: KeyValuePairs = [
+            "iss": claims.iss == issuer, "aud": claims.aud.clients.contains(client),
+            "azp": claims.azp.map { $0 == client } ?? (claims.aud.clients.count == 1),
+            "nonce": claims.nonce == nonce, "exp": seconds < claims.exp + Self.leewaySeconds,
+            "iat": claims.iat < seconds + Self.leewaySeconds,
+            "sub": (1...255).contains(claims.sub.utf8.count),
+        ]
+        if let failed = checks.first(where: { !$0.value }) { throw .wrongClaim(failed.key) }
         return ProvidersPerson(subject: claims.sub, name: claims.preferredName)
     }
 

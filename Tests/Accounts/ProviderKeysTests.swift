@@ -70,11 +70,14 @@ struct ProviderKeysTests {
             { $0.nonce = nil }, { $0.exp = 1_440 }, { $0.iat = 1_560 }, { $0.sub = "" },
             { $0.sub = String(repeating: "x", count: 256) },
         ]
+        let named = [
+            "iss", "aud", "aud", "azp", "azp", "nonce", "nonce", "exp", "iat", "sub", "sub",
+        ]
         for (index, change) in changes.enumerated() {
             var claims = Claims()
             change(&claims)
             let token = try await signed(claims)
-            await #expect(throws: IdentityTokenError.invalid, "\(index)") {
+            await #expect(throws: IdentityTokenError.wrongClaim(named[index]), "\(index)") {
                 try await verify(token, by: keys)
             }
         }
@@ -95,7 +98,12 @@ struct ProviderKeysTests {
         ).sign(Claims())
         let parts = try await signed(Claims()).split(separator: ".")
         let none = Data(#"{"alg":"none"}"#.utf8).base64EncodedString().prefix { $0 != "=" }
-        for token in [stranger, shared, "\(none).\(parts[1]).", "", "..", "a.b.c"] {
+        for token in [stranger, shared, "\(none).\(parts[1])."] {
+            await #expect(throws: IdentityTokenError.wrongSignature, "\(token)") {
+                try await verify(token, by: keys)
+            }
+        }
+        for token in ["", "..", "a.b.c"] {
             await #expect(throws: IdentityTokenError.invalid, "\(token)") {
                 try await verify(token, by: keys)
             }

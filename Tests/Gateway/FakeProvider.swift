@@ -5,7 +5,7 @@ import Foundation
 import Gateway
 import JWTKit
 import Logging
-
+import Observability
 import Synchronization
 import TestSupport
 
@@ -29,9 +29,12 @@ final class FakeProvider: Sendable {
         var isAway = false
         var passed: UInt64 = 0
         var fetched: [String] = []
+        var key = ES256PrivateKey()
+        var method = "client_secret_basic"
     }
 
-    private let key = ES256PrivateKey()
+    private var key: ES256PrivateKey { state.withLock { $0.key } }
+    private var method: String { state.withLock { $0.method } }
     private let state = Mutex(State())
 
     var fetched: [String] { state.withLock { $0.fetched } }
@@ -41,13 +44,28 @@ final class FakeProvider: Sendable {
 
     func setAway(_ isAway: Bool) { state.withLock { $0.isAway = isAway } }
 
-    func asGatewaySees(only: Bool = false) -> IdentityProvider {
-        IdentityProvider(
-            ProviderSettings(
-                issuer: "https://login.test", clientID: "larder", secret: "s+1", name: "Home",
-                isOnlyWay: only),
+    /// Takes a new key with the same id.
+    func replaceKey() { state.withLock { $0.key = ES256PrivateKey() } }
+
+    /// Sets the only way in which the secret may be sent.
+    func require(method: String) { state.withLock { $0.method = method } }
+
+    func asGatewaySees(
+        only: Bool = false, log: @escaping @Sendable (String) -> Void = { _ in },
+        _ change: (inout ProviderSettings) -> Void = { _ in }
+    ) -> IdentityProvider {
+        var settings = ProviderSettings(
+            issuer: "https://login.test", clientID: "larder", secret: "s+1", name: "Home",
+            isOnlyWay: only)
+        change(&settings)
+        let identity = ServiceIdentity(role: "gateway", instance: "test")
+        return IdentityProvider(
+            settings,
             now: { self.state.withLock { $0.passed } + wallClockMilliseconds() },
-            logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+            logger: Logger(label: "test") {
+                StructuredLogHandler(
+                    label: $0, identity: identity, level: .notice, format: .text, write: log)
+            },
             fetch: fetch)
     }
 
@@ -81,7 +99,8 @@ final class FakeProvider: Sendable {
             return answer(
                 """
                 {"issuer":"https://login.test","authorization_endpoint":"https://login.test/authorize",
-                "token_endpoint":"https://login.test/token","jwks_uri":"https://login.test/keys"}
+                "token_endpoint":"https://login.test/token","jwks_uri":"https://login.test/keys",
+                "token_endpoint_auth_methods_supported":["private_key_jwt","\(method)"]}
                 """)
         case "https://login.test/keys":
             let point = key.publicKey.parameters
@@ -98,7 +117,12 @@ final class FakeProvider: Sendable {
     private func exchange(_ request: ProviderRequest) async throws -> ProviderResponse {
         let form = Self.fields(request.form ?? "")
         let client = Data("larder:s%2B1".utf8).base64EncodedString()
-        guard request.authorization == "Basic \(client)" else {
+        let isKnown =
+            method == "client_secret_basic"
+            ? request.authorization == "Basic \(client)" && form["client_secret"] == nil
+            : request.authorization == nil && form["client_id"] == "larder"
+                && form["client_secret"] == "s+1"
+        guard isKnown else {
             return answer(#"{"error":"invalid_client"}"#, status: 401)
         }
         let hash = Data(SHA256.hash(data: Data((form["code_verifier"] ?? "").utf8)))

@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// A browser on its way to the provider and back. It keeps the one cookie of the log-in.
-private struct Browser {
+struct Browser {
     let gateway: GatewayHarness
     var cookie = ""
 

@@ -15,6 +15,15 @@ package struct ProviderSettings: Sendable {
     package var name: String
     /// Whether people can enter in no other way.
     package var isOnlyWay: Bool
+    /// The address that the provider had when accounts were linked, if that was another.
+    package var firstIssuer: String?
+    /// How the secret is sent. If nil, the provider's description decides.
+    package var authentication: Authentication?
+
+    package enum Authentication: String, Sendable, CaseIterable {
+        case basic = "client_secret_basic"
+        case post = "client_secret_post"
+    }
 
     package init(
         issuer: String, clientID: String, secret: String?, name: String, isOnlyWay: Bool
@@ -51,7 +60,7 @@ package final class IdentityProvider: Sendable {
 
     /// How long the provider's description and keys are used.
     private static let lifetimeMilliseconds: UInt64 = 3_600_000
-    /// They are fetched anew for a token with an unknown key, but not more often than this.
+    /// They are fetched anew for a token that they do not verify, but not more often than this.
     private static let renewalMilliseconds: UInt64 = 60_000
     /// How long nothing is fetched after the provider did not answer.
     private static let pauseMilliseconds: UInt64 = 2_000
@@ -59,12 +68,21 @@ package final class IdentityProvider: Sendable {
     private struct Description: Decodable {
         let issuer: String
         let authorizationEndpoint, tokenEndpoint, jwksUri: String
+        let authentications: [String]?
 
         private enum CodingKeys: String, CodingKey {
             case issuer
             case authorizationEndpoint = "authorization_endpoint"
             case tokenEndpoint = "token_endpoint"
             case jwksUri = "jwks_uri"
+            case authentications = "token_endpoint_auth_methods_supported"
+        }
+
+        /// The first of ours that is offered. Discovery 1.0, 3: if none is named, that is basic.
+        var authentication: ProviderSettings.Authentication {
+            ProviderSettings.Authentication.allCases.first {
+                authentications?.contains($0.rawValue) == true
+            } ?? .basic
         }
     }
 
@@ -127,18 +145,31 @@ package final class IdentityProvider: Sendable {
             ("grant_type", "authorization_code"), ("code", code), ("redirect_uri", callback),
             ("code_verifier", flow.verifier),
         ]
-        var request = ProviderRequest(url: try await known().description.tokenEndpoint)
-        if let secret = settings.secret {
+        let description = try await known().description
+        var request = ProviderRequest(url: description.tokenEndpoint)
+        let authentication = settings.authentication ?? description.authentication
+        if let secret = settings.secret, authentication == .basic {
             // RFC 6749, 2.3.1: both are encoded like a form before they are joined.
             let pair = "\(Self.encoded(settings.clientID)):\(Self.encoded(secret))"
             request.authorization = "Basic \(Data(pair.utf8).base64EncodedString())"
         } else {
             fields.append(("client_id", settings.clientID))
+            if let secret = settings.secret { fields.append(("client_secret", secret)) }
         }
         request.form = Self.form(fields)
         let token = try await ask(request, Tokens.self).idToken
-        do { return try await verify(token, flow, known()) } catch IdentityTokenError.unknownKey {
-            return try await verify(token, flow, known(within: Self.renewalMilliseconds))
+        do {
+            do { return try await verify(token, flow, known()) } catch IdentityTokenError
+                .unknownKey,
+                IdentityTokenError.wrongSignature
+            {
+                return try await verify(token, flow, known(within: Self.renewalMilliseconds))
+            }
+        } catch let error as IdentityTokenError {
+            logger.warning(
+                "A token of the identity provider is refused", metadata: ["cause": "\(error.cause)"]
+            )
+            throw error
         }
     }
 
@@ -233,6 +264,19 @@ package final class IdentityProvider: Sendable {
         let plain = CharacterSet(
             charactersIn: "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-._~")
         return text.addingPercentEncoding(withAllowedCharacters: plain) ?? ""
+    }
+}
+
+extension IdentityTokenError {
+    fileprivate var cause: String {
+        switch self {
+        case .unknownKey: "the provider does not publish the key that signed it"
+        case .wrongSignature: "its signature fits none of the provider's public keys"
+        case .wrongClaim(let name) where name == "exp" || name == "iat":
+            "its claim \(name) does not fit this machine's clock"
+        case .wrongClaim(let name): "its claim \(name) does not fit this client or log-in"
+        case .invalid: "it cannot be read"
+        }
     }
 }
 

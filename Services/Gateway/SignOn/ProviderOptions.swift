@@ -13,6 +13,20 @@ struct ProviderOptions: ParsableArguments {
     var oidcIssuer = ""
 
     @Option(
+        variable: "LARDER_OIDC_FIRST_ISSUER",
+        help:
+            "After the provider has moved: the address under which its people got their accounts.",
+        valueName: "url")
+    var oidcFirstIssuer = ""
+
+    @Option(
+        variable: "LARDER_OIDC_AUTH_METHOD",
+        help:
+            "How the secret is sent: client_secret_basic or client_secret_post. If not set, as the provider offers.",
+        valueName: "method")
+    var oidcAuthMethod = ""
+
+    @Option(
         variable: "LARDER_OIDC_CLIENT_ID", help: "Larder's client id at the provider.",
         valueName: "id")
     var oidcClientId = "larder"
@@ -36,7 +50,13 @@ struct ProviderOptions: ParsableArguments {
         valueName: "true|false")
     var oidcOnly = false
 
+    private var authentication: ProviderSettings.Authentication? { .init(rawValue: oidcAuthMethod) }
+
     func validate() throws {
+        guard oidcAuthMethod.isEmpty || authentication != nil else {
+            throw ValidationError(
+                "--oidc-auth-method is client_secret_basic or client_secret_post.")
+        }
         guard !oidcIssuer.isEmpty else {
             if oidcOnly { throw ValidationError("--oidc-only needs --oidc-issuer.") }
             return
@@ -53,9 +73,11 @@ struct ProviderOptions: ParsableArguments {
     /// nothing if there is none.
     func connect(_ parts: inout GatewayAPI.Parts) throws -> [NamedService] {
         guard !oidcIssuer.isEmpty else { return [] }
-        let settings = ProviderSettings(
+        var settings = ProviderSettings(
             issuer: oidcIssuer, clientID: oidcClientId, secret: try secret(), name: oidcName,
             isOnlyWay: oidcOnly)
+        settings.firstIssuer = oidcFirstIssuer.isEmpty ? nil : oidcFirstIssuer
+        settings.authentication = authentication
         let client = ProviderClient()
         parts.provider = IdentityProvider(
             settings, now: parts.now, logger: parts.logger, fetch: client.fetch)

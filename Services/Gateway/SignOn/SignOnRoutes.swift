@@ -126,7 +126,7 @@ struct SignOnRoutes: Sendable {
         else { throw APIError.signOnFailed }
         try await handler.useOnce(flow.state)
         let person = ProvedPerson(
-            issuer: provider.settings.issuer,
+            issuer: provider.settings.firstIssuer ?? provider.settings.issuer,
             try await provider.person(code: code, of: flow, returnedTo: callback))
         if let account = flow.account, let user = UserID(hex: account.user) {
             let owner = Caller(user: user, username: account.username, trace: call.trace)
