@@ -47,7 +47,8 @@ struct EditOptions: ParsableArguments {
         var done: [String]
         var list: String
         var items: [String]?
-        /// `here` if the edit is only on this device, `shards` if it is on two of three shards.
+        /// `here` if the edit is only on this device, `shards` if it is on two of three shards,
+        /// `refused` if the server has not taken all of it.
         var saved: String
         var pending: Int
     }
@@ -63,14 +64,15 @@ struct EditOptions: ParsableArguments {
             outcome = try await store.sync(.pending, patience: .zero, limit: Self.timeLeft).outcome
         }
         let pending = try await store.pendingChanges(of: list).count
-        let refused = try await store.status().refused.count { $0.list == list }
+        let isRefused = try await store.status().refused.count { $0.list == list } > refusedBefore
         let report = Report(
             done: done, list: list.hex, items: items?.map(\.hex),
-            saved: pending == 0 ? "shards" : "here",
+            saved: isRefused ? "refused" : pending == 0 ? "shards" : "here",
             pending: pending)
         let quiet = Terminal.dim(
-            Self.words(outcome, pending: pending, isRefused: refused > refusedBefore))
+            Self.words(outcome, pending: pending, isRefused: isRefused))
         try device.write(report, (done.map { TerminalText($0) } + [quiet]).joined(separator: "\n"))
+        if isRefused { throw ExitCode(ExitStatus.refused) }
     }
 
     private static func words(_ outcome: SyncMachine.Outcome?, pending: Int, isRefused: Bool)

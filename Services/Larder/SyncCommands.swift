@@ -13,6 +13,7 @@ struct SyncCommand: AsyncParsableCommand {
         var complete: Bool
         var acknowledged: Int
         var pending: Int
+        var refused: Int
         /// How many changes the server had lost and got back from this device, and when the oldest
         /// was made.
         var returned: UInt64
@@ -25,7 +26,7 @@ struct SyncCommand: AsyncParsableCommand {
         let report = try await store.sync(.everything, patience: .seconds(max(0, patience)))
         let reason: String? =
             switch report.outcome {
-            case .complete: nil
+            case .complete: report.refusalWords
             case .unfinished(let why), .refused(let why): why
             case .signedOut:
                 "Your session has ended. Log in again with: larder login \(store.username)"
@@ -35,13 +36,13 @@ struct SyncCommand: AsyncParsableCommand {
         try device.write(
             Report(
                 complete: report.outcome == .complete, acknowledged: report.acknowledged,
-                pending: report.pending, returned: report.returned,
+                pending: report.pending, refused: report.refused, returned: report.returned,
                 returnedSince: report.returnedSinceMilliseconds, reason: reason),
             reason.map { "\(words): \($0)" } ?? "\(words).")
         switch report.outcome {
-        case .complete: break
+        case .complete where report.refused == 0: break
         case .unfinished: throw ExitCode(ExitStatus.tryAgain)
-        case .signedOut, .refused: throw ExitCode(ExitStatus.refused)
+        case .complete, .signedOut, .refused: throw ExitCode(ExitStatus.refused)
         }
     }
 }

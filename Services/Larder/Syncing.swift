@@ -1,5 +1,12 @@
 import ReplicaStore
 
+extension SyncEngine.Report {
+    /// Nil if the server has refused nothing.
+    var refusalWords: String? {
+        refused == 0 ? nil : "\(refused) not accepted by the server · see: larder status"
+    }
+}
+
 extension ReplicaStore {
     /// Syncs with the server. If that had lost changes and this device has returned them, standard
     /// error says so, whatever the command is. With `--json` it has only errors.

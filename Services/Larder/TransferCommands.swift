@@ -23,7 +23,7 @@ struct ImportCommand: AsyncParsableCommand {
     @Option(help: "Seconds to go on trying without any progress.") var patience: Int64 = 30
 
     private struct Report: Encodable {
-        var lists, items, made, acknowledged, pending: Int
+        var lists, items, made, acknowledged, pending, refused: Int
         var seconds: Double
     }
 
@@ -35,31 +35,29 @@ struct ImportCommand: AsyncParsableCommand {
         let bar = ProgressBar(silent: device.json)
         let made = try await ListImport(lists, prefix: prefix, username: store.username)
             .run(into: store) { bar.show("saved here", $0.done, of: $0.total, unit: "lists") }
-        let (outcome, acknowledged) = try await send(store, bar)
+        let sent = offline ? nil : try await send(store, bar)
         bar.end()
         let report = Report(
             lists: lists.count, items: lists.reduce(0) { $0 + $1.items.count }, made: made,
-            acknowledged: acknowledged,
-            pending: try await store.pendingCount(),
+            acknowledged: sent?.acknowledged ?? 0,
+            pending: try await store.pendingCount(), refused: sent?.refused ?? 0,
             seconds: Double((ContinuousClock.now - start).milliseconds) / 1_000
         )
         let size = "\(report.lists) lists with \(report.items) items"
         let first = made == 0 ? "\(size): imported before" : "\(size) in \(report.seconds) s"
         let way = report.pending == 0 ? "on 2 of 3 shards" : "\(report.pending) operations waiting"
-        try device.write(report, "\(first)\n\(Terminal.dim("saved here · \(way)"))")
-        if !offline, outcome != .complete { throw ExitCode(ExitStatus.tryAgain) }
+        let state = sent?.refusalWords ?? "saved here · \(way)"
+        try device.write(report, "\(first)\n\(Terminal.dim(state))")
+        if report.refused > 0 { throw ExitCode(ExitStatus.refused) }
+        if let sent, sent.outcome != .complete { throw ExitCode(ExitStatus.tryAgain) }
     }
 
-    private func send(_ store: ReplicaStore, _ bar: ProgressBar) async throws -> (
-        SyncMachine.Outcome, Int
-    ) {
-        guard !offline else { return (.complete, 0) }
+    private func send(_ store: ReplicaStore, _ bar: ProgressBar) async throws -> SyncEngine.Report {
         let total = try await store.pendingCount()
-        let report = try await store.sync(.pending, patience: .seconds(max(0, patience))) {
+        return try await store.sync(.pending, patience: .seconds(max(0, patience))) {
             pending in
             bar.show("on 2 of 3 shards", max(0, total - pending), of: total, unit: "operations")
         }
-        return (report.outcome, report.acknowledged)
     }
 
     private static func read(_ file: String) throws -> String {

@@ -34,11 +34,11 @@ package struct GatewayTransport: SyncTransport {
         }
     }
 
-    package func refreshSession() async -> Bool {
+    package func refreshSession() async throws -> Bool {
         do {
             try await store.refreshSession(refused: try await store.accessToken())
             return true
-        } catch {
+        } catch let error as DeviceError where error.kind != .tryAgain {
             return false
         }
     }

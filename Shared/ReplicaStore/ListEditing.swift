@@ -34,7 +34,7 @@ extension ReplicaWriter {
 
     /// Creates a list that this person owns, and puts it on their shelf (their list of lists).
     package mutating func newList(named name: String, username: String) throws -> DocumentID {
-        let name = try checked(name, of: "list")
+        let name = try Self.checked(name, of: "list")
         let id = DocumentID(ofListBy: user, random: .random(in: .min ... .max))
         keep(DocumentRow(id: id, kind: .list))
         try edit(
@@ -48,7 +48,7 @@ extension ReplicaWriter {
     }
 
     package mutating func renameList(_ list: DocumentID, to name: String) throws {
-        let name = try checked(name, of: "list")
+        let name = try Self.checked(name, of: "list")
         try editable(list)
         try edit(list, .head, [.set(.name, .string(name))])
         let shelf = Shelf.document(of: user)
@@ -68,6 +68,12 @@ extension ReplicaWriter {
         let dot = try nextDot(of: list)
         let position = Position.between(
             try positions(of: list, descending: true, limit: 1).first, nil, dot: dot)
+        let id = EntryID(dot: dot)
+        try edit(list, EntryKey(.items, id), try Self.changes(adding: item, at: position))
+        return id
+    }
+
+    static func changes(adding item: NewItem, at position: [UInt8]) throws -> [FieldChange] {
         var changes: [FieldChange] = [
             .set(.name, .string(try checked(item.name, of: "item"))),
             .set(.position, .bytes(position)),
@@ -79,16 +85,16 @@ extension ReplicaWriter {
         if let target = item.target { changes.append(.setTarget(.quantity, target)) }
         if item.acquired > 0 { changes.append(.add(.quantity, item.acquired)) }
         if item.checked { changes.append(.set(.checked, .bool(true))) }
-        let id = EntryID(dot: dot)
-        try edit(list, EntryKey(.items, id), changes)
-        return id
+        return changes
     }
 
     package mutating func change(_ item: EntryID, of list: DocumentID, _ changes: [FieldChange])
         throws
     {
         try editable(list)
-        for case .set(.name, .string(let name)) in changes { _ = try checked(name, of: "item") }
+        for case .set(.name, .string(let name)) in changes {
+            _ = try Self.checked(name, of: "item")
+        }
         try edit(list, EntryKey(.items, item), changes)
     }
 
@@ -140,7 +146,7 @@ extension ReplicaWriter {
         }
     }
 
-    private func checked(_ name: String, of what: String) throws -> String {
+    static func checked(_ name: String, of what: String) throws -> String {
         let trimmed = name.trimmingPrefix(while: \.isWhitespace)
         guard !trimmed.isEmpty else {
             throw DeviceError.refused("empty_name", "The \(what) needs a name.")

@@ -32,12 +32,14 @@ package struct ListImport: Sendable {
         package var total: Int
     }
 
-    /// Returns how many lists it created, which is 0 if the file was imported before.
+    /// Returns how many lists it created, which is 0 if the file was imported before. Creates
+    /// none if any is beyond a limit.
     package func run(into store: ReplicaStore, progress: (Progress) -> Void) async throws -> Int {
         let first = try await store.read { db in
             try Int.fetchOne(
                 db, sql: "SELECT lines FROM imported WHERE source = ?", arguments: [source]) ?? 0
         }
+        for list in lists.dropFirst(first) { try list.checkLimits(named: name(of: list)) }
         var done = first
         while done < lists.count {
             let next = min(done + Self.chunk, lists.count)
@@ -53,9 +55,10 @@ package struct ListImport: Sendable {
         return lists.count - first
     }
 
+    private func name(of list: FileList) -> String { list.name ?? "\(prefix) \(list.line)" }
+
     private func make(_ list: FileList, _ writer: inout ReplicaWriter) throws {
-        let id = try writer.newList(
-            named: list.name ?? "\(prefix) \(list.line)", username: username)
+        let id = try writer.newList(named: name(of: list), username: username)
         for item in list.items { _ = try writer.add(item, to: id) }
         for shop in list.shops {
             let name = shop.name.map { FieldChange.set(.name, .string($0)) }

@@ -26,10 +26,12 @@ extension ReplicaWriter {
     ///   taken a new id since, only the steps that do not depend on the id are applied.
     mutating func apply(
         _ answer: SyncResponse.Part, of sent: SentPart, from replica: ReplicaID,
-        clocks: ClockReading
+        clocks: ClockReading, attempt: SyncAttempt
     ) throws -> SyncMachine.Verdict {
         let before = try pendingSize(of: answer.id).operations
-        for consequence in SyncConsequence.read(answer, of: sent) {
+        var attempt = attempt
+        let consequences = SyncConsequence.read(answer, of: sent)
+        for consequence in consequences {
             switch consequence {
             case .join: if let delta = answer.delta { try join(delta, into: answer.id) }
             case .acknowledge: try acknowledge(answer, of: sent, from: replica, clocks)
@@ -38,17 +40,23 @@ extension ReplicaWriter {
             case .findOut: try takeWhole(answer.id, .findingOut)
             case .replay: try replay(answer.id, whole: answer.delta, of: sent)
             case .restamp: try restamp(answer.id, clocks)
-            case .verify: try takeWhole(answer.id, .afresh, after: answer.status)
+            case .verify: try verify(answer, of: sent, &attempt.portion)
             case .tryAgain: try change(answer.id) { $0.wasRefused = true }
-            case .setAside: try setAside(answer.id, sent.trouble ?? .invalid)
+            case .setAside: try setAside(answer.id, sent.trouble ?? .invalid, attempt.portion)
             case .note(let status): try note(status, of: answer.id)
             case .returnLost: try change(answer.id) { $0.held = answer.context }
             }
         }
-        if replica != device.replica {
-            return try work(on: answer.id).map { .more($0) } ?? .settled
+        let isFewer = try pendingSize(of: answer.id).operations < before
+        attempt.note(answer.status, isProgress: isFewer || consequences.contains(.tellReturned))
+        if isFewer, sent.pushedThrough > 0 {
+            attempt.portion = attempt.portion.map { min(2 * $0, SyncFormat.operationsMax) }
         }
-        return try verdict(on: answer, of: sent, before: before)
+        if replica != device.replica {
+            return try work(on: answer.id).map { SyncMachine.Verdict.more($0).after(attempt) }
+                ?? .settled
+        }
+        return try verdict(on: answer, of: sent, before: before).after(attempt)
     }
 
     private mutating func verdict(
@@ -136,19 +144,5 @@ extension ReplicaWriter {
     private mutating func restamp(_ id: DocumentID, _ clocks: ClockReading) throws {
         correctClock(server: clocks.server, wallClock: clocks.device)
         try takeWhole(id, .restamping)
-    }
-
-    /// Moves the document's operations from the outbox to `setAside`, where their author can see
-    /// them.
-    private func setAside(_ id: DocumentID, _ status: SyncStatus) throws {
-        try db.run(
-            """
-            INSERT INTO setAside (document, collection, entry, name, intent, at, status)
-            SELECT operation.document, operation.collection, operation.entry, entry.name, intent, at, ?
-            FROM operation LEFT JOIN entry ON entry.document = operation.document
-                AND entry.collection = operation.collection AND entry.id = operation.entry
-            WHERE operation.document = ? ORDER BY sequence
-            """, [status.rawValue, id.blob])
-        try db.run("DELETE FROM operation WHERE document = ?", [id.blob])
     }
 }

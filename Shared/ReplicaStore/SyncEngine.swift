@@ -6,8 +6,8 @@ package import SyncProtocol
 package protocol SyncTransport: Sendable {
     func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncMachine.Failure)
         -> SyncResponse
-    /// Returns false if the person has to log in again.
-    func refreshSession() async -> Bool
+    /// Returns false if the person has to log in again, and throws if that is not known.
+    func refreshSession() async throws -> Bool
 }
 
 /// Runs a sync between a store and a server. `SyncMachine` decides what is sent and when; this type
@@ -19,6 +19,8 @@ package struct SyncEngine: Sendable {
         package var acknowledged: Int
         /// How many operations still wait.
         package var pending: Int
+        /// How many operations the server has refused for good during this sync.
+        package var refused = 0
         /// How many changes the server had lost and has taken back from this device, and when the
         /// oldest was made (see `ReturnedChanges`).
         package var returned: UInt64 = 0
@@ -54,12 +56,15 @@ package struct SyncEngine: Sendable {
         }
         defer { _ = lock }
         let before = try await store.acknowledgedCount()
+        let refusedBefore = try await store.refusedCount()
         let deadline = limit.map { clock.now + $0 }
         let (outcome, returned) = try await drive(scope, patience, deadline, progress)
         if outcome == .complete { try await store.noteSynced() }
         return Report(
             outcome: outcome, acknowledged: try await store.acknowledgedCount() - before,
-            pending: try await store.pendingCount(), returned: returned.count,
+            pending: try await store.pendingCount(),
+            refused: max(0, try await store.refusedCount() - refusedBefore),
+            returned: returned.count,
             returnedSinceMilliseconds: returned.sinceMilliseconds)
     }
 
@@ -110,7 +115,10 @@ package struct SyncEngine: Sendable {
     {
         switch effect {
         case .send(let batch, let claims): return try await exchange(batch, claims, deadline)
-        case .refreshSession: return .machine(.refreshed(await transport.refreshSession()))
+        case .refreshSession:
+            do { return .machine(.refreshed(try await transport.refreshSession())) } catch {
+                return .machine(.notRefreshed(DeviceError(explaining: error).description))
+            }
         case .wake(let at):
             try await Task.sleep(for: .milliseconds(at - min(at, now)))
             return .machine(.woken)

@@ -18,6 +18,7 @@ package struct SyncMachine: Sendable {
         package var operations: Int
         /// Size of these operations.
         package var bytes: Int
+        var attempt = SyncAttempt()
 
         package init(id: DocumentID, kind: DocumentKind, operations: Int = 0, bytes: Int = 0) {
             self.id = id
@@ -32,6 +33,7 @@ package struct SyncMachine: Sendable {
         package var id: DocumentID
         package var operations: Int
         package var bytes: Int
+        var attempt: SyncAttempt
     }
 
     package enum Verdict: Hashable, Sendable {
@@ -54,6 +56,8 @@ package struct SyncMachine: Sendable {
         case answered(batch: Int, [Verdict])
         case failed(batch: Int, Failure)
         case refreshed(Bool)
+        /// The server could not say whether the session goes on.
+        case notRefreshed(String)
         case woken
     }
 
@@ -126,6 +130,9 @@ package struct SyncMachine: Sendable {
         case .refreshed(let succeeded):
             refreshing = false
             guard succeeded else { return finish(.signedOut) }
+        case .notRefreshed(let why):
+            (refreshing, refreshedThrough) = (false, nil)
+            _ = setBack(.unreachable(why), of: lastBatch, now)
         case .woken: wakeAt = nil
         }
         return advance(now)
@@ -144,7 +151,9 @@ package struct SyncMachine: Sendable {
             switch verdict {
             case .settled: break
             case .more(let work): waiting.append(work)
-            case .unconfirmed(let work): unconfirmed.append(work)
+            case .unconfirmed(let work):
+                unconfirmed.append(work)
+                reason = work.attempt.reason ?? reason
             }
         }
         if unconfirmed.count < verdicts.count {
@@ -230,11 +239,13 @@ package struct SyncMachine: Sendable {
         var bytes = limits.bytes
         while claims.count < limits.documents, let work = waiting.first {
             let share = waiting.count > 1 ? 2 : 1
-            let wanted = min(work.operations, limits.operations / share)
+            let wanted = min(
+                work.operations, work.attempt.portion ?? .max, limits.operations / share)
             let size = work.operations == 0 ? 0 : work.bytes / work.operations * wanted
             guard claims.isEmpty || (wanted <= operations && size <= bytes) else { break }
             let room = min(bytes, limits.bytes / share)
-            claims.append(Claim(id: work.id, operations: wanted, bytes: room))
+            claims.append(
+                Claim(id: work.id, operations: wanted, bytes: room, attempt: work.attempt))
             taken.append(work)
             waiting.removeFirst()
             operations -= wanted

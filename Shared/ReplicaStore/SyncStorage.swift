@@ -28,10 +28,11 @@ extension ReplicaStore {
             var returnBytes = ReturnPart.bytesMax
             for claim in claims {
                 guard let (part, sent) = try writer.part(for: claim, &returnBytes),
-                    let work = try writer.work(on: claim.id)
+                    var work = try writer.work(on: claim.id)
                 else {
                     continue
                 }
+                work.attempt = claim.attempt
                 packed.request.documents.append(part)
                 packed.sent[claim.id] = sent
                 packed.works.append(work)
@@ -54,7 +55,8 @@ extension ReplicaStore {
                     return .unconfirmed(work)
                 }
                 return try writer.apply(
-                    answer, of: sent, from: packed.request.replica, clocks: clocks)
+                    answer, of: sent, from: packed.request.replica, clocks: clocks,
+                    attempt: work.attempt)
             }
             return (try writer.patient(verdicts), writer.returned)
         }
@@ -78,6 +80,10 @@ extension ReplicaStore {
 
     package func pendingCount() async throws -> Int {
         try await read { db in try Int.fetchOne(db, sql: "SELECT count(*) FROM operation") ?? 0 }
+    }
+
+    func refusedCount() async throws -> Int {
+        try await read { db in try Int.fetchOne(db, sql: "SELECT count(*) FROM setAside") ?? 0 }
     }
 
     func acknowledgedCount() async throws -> Int {

@@ -149,6 +149,18 @@ struct SyncMachineTests {
             ])
     }
 
+    @Test("A refresh that gets no answer is tried again after a pause, and logs nobody out")
+    func refreshLost() throws {
+        var machine = Self.machine()
+        _ = machine.handle(.wanted([Self.list(1)]), now: 0)
+        _ = machine.handle(.failed(batch: 1, .unauthorised), now: 1)
+        let pause = machine.handle(.notRefreshed("down"), now: 2)
+        #expect(Self.words(pause).first?.hasPrefix("wake") == true)
+        #expect(Self.words(machine.handle(.woken, now: 500)) == ["send 2: 1+0"])
+        #expect(
+            Self.words(machine.handle(.failed(batch: 2, .unauthorised), now: 501)) == ["refresh"])
+    }
+
     @Test("A busy server is left alone for as long as it says")
     func busy() {
         var machine = Self.machine()
