@@ -5,6 +5,8 @@ import pytest
 from homeassistant.exceptions import HomeAssistantError
 from homeassistant.util import dt as dt_util
 
+from custom_components.larder.api import LarderError
+
 GROCERIES = "todo.groceries"
 
 
@@ -32,6 +34,24 @@ async def test_lists_appear_and_what_happens_in_larder_shows_live(home, person, 
     await home.eventually(lambda: home.state("todo.packing"), None, within=5)
     await person.call("PATCH", f"/lists/{packing}", {"trashed": False})
     await home.eventually(lambda: home.state("todo.holidays") or home.state("todo.packing"), "1", within=5)
+
+
+async def test_an_edit_whose_answer_is_lost_is_repeated_and_happens_once(home, person, groceries, monkeypatch):
+    client = (await home.log_in(person)).runtime_data.client
+    send, posts = client._send, []
+
+    async def lose_first_answer(method, path, *rest):
+        answer = await send(method, path, *rest)
+        if path.endswith("/items"):
+            posts.append(path)
+            if len(posts) == 1:
+                raise LarderError("offline", "The answer was lost")
+        return answer
+
+    monkeypatch.setattr(client, "_send", lose_first_answer)
+    await home.act("add_item", GROCERIES, item="bread")
+    assert len(posts) == 2
+    assert await person.names(groceries) == ["milk", "apples", "bread"]
 
 
 async def test_what_is_done_in_home_assistant_is_in_larder(home, person, groceries, hass_ws_client):

@@ -5,6 +5,7 @@ from collections.abc import Callable
 import json
 import time
 from typing import Any
+from uuid import uuid4
 
 from aiohttp import ClientError, ClientSession, ClientSSLError, ClientTimeout
 
@@ -14,6 +15,8 @@ from homeassistant.helpers.aiohttp_client import async_get_clientsession
 TIMEOUT = ClientTimeout(total=30)
 # An access token is replaced this long before it runs out.
 MARGIN_SECONDS = 120
+# An edit whose outcome is unknown is sent again after each of these pauses.
+RETRY_SECONDS = (0.5, 2)
 
 
 class LarderError(Exception):
@@ -32,8 +35,8 @@ class SessionEnded(LarderError):
 class LarderClient:
     """Sends requests, and renews the tokens that they need.
 
-    A refresh token is good once, and using it a second time ends the session. So `keep` is called
-    with the used token and the next one as soon as there is one, and a refresh is never cancelled.
+    Using a refresh token after its successor ends the session. So `keep` is called with the used
+    token and the next one as soon as there is one, and a refresh is never cancelled.
     """
 
     def __init__(
@@ -73,15 +76,29 @@ class LarderClient:
         if self._refreshing:
             await asyncio.wait([self._refreshing])
 
-    async def request(self, method: str, path: str, body: Any = None) -> Any:
+    async def edit(self, method: str, path: str, body: Any = None) -> Any:
+        """Send an edit, again if its outcome is unknown. It takes effect once."""
+        key = str(uuid4())
+        for pause in RETRY_SECONDS:
+            try:
+                return await self.request(method, path, body, key)
+            except LarderError as error:
+                if error.code not in ("not_confirmed", "offline"):
+                    raise
+            await asyncio.sleep(pause)
+        return await self.request(method, path, body, key)
+
+    async def request(
+        self, method: str, path: str, body: Any = None, key: str | None = None
+    ) -> Any:
         """Send a request as the person, and return the answer."""
         token = await self.access_token()
         try:
-            return await self._send(method, path, body, token)
+            return await self._send(method, path, body, token, key)
         except LarderError as error:
             if error.code not in ("unauthorized", "token_expired"):
                 raise
-        return await self._send(method, path, body, await self.access_token(refused=token))
+        return await self._send(method, path, body, await self.access_token(refused=token), key)
 
     async def access_token(self, refused: str | None = None) -> str:
         """Return a token that is good for some time, and another one than the `refused` one."""
@@ -108,9 +125,16 @@ class LarderClient:
         self._keep(used, answer["refreshToken"])
 
     async def _send(
-        self, method: str, path: str, body: Any = None, token: str | None = None
+        self,
+        method: str,
+        path: str,
+        body: Any = None,
+        token: str | None = None,
+        key: str | None = None,
     ) -> Any:
         headers = {"Authorization": f"Bearer {token}"} if token else {}
+        if key:
+            headers["Idempotency-Key"] = key
         try:
             async with self.session.request(
                 method, self._url + path, json=body, headers=headers, timeout=TIMEOUT

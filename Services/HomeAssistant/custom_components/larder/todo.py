@@ -156,7 +156,7 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         try:
             for method, path, body in requests:
                 try:
-                    await self.coordinator.client.request(method, path, body)
+                    await self.coordinator.client.edit(method, path, body)
                 except LarderError as error:
                     # Somebody else may have removed the item a moment before.
                     if method != "DELETE" or error.code != "item_not_found":
