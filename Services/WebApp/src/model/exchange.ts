@@ -137,6 +137,8 @@ export interface Applied {
     more: string[];
     /** Documents that the server could not confirm. They are tried again later. */
     unconfirmed: string[];
+    /** Documents of which something was delivered, or taken back by the server. */
+    progressed: Set<string>;
     /** The server's clock when it answered. */
     serverMilliseconds: number;
 }
@@ -152,13 +154,14 @@ export async function apply(writer: ReplicaWriter, packed: PackedRequest, answer
         const sent = packed.sent.get(id);
         return sent ? [{ id, status, sent, ...writer.module.answer(index, sent) }] : [];
     });
-    const applied: Applied = { more: [...packed.left], unconfirmed: [], serverMilliseconds: response.serverMilliseconds };
+    const applied: Applied = { more: [...packed.left], unconfirmed: [], progressed: new Set(), serverMilliseconds: response.serverMilliseconds };
     const answered = new Set(answers.map(({ id }) => id));
     applied.unconfirmed.push(...[...packed.sent.keys()].filter((id) => !answered.has(id)));
     for (const each of answers) {
         const before = await writer.pendingCount(each.id);
         for (const meaning of each.meanings) await carryOut(writer, packed, each, meaning, response.serverMilliseconds, portions);
         await judge(writer, packed, each, before, applied);
+        if (await writer.pendingCount(each.id) < before || each.meanings.includes(consequences.tellReturned)) applied.progressed.add(each.id);
         if (each.status === statuses.ok && portions.has(each.id)) portions.set(each.id, Math.max(1, each.sent.pushed) * 2);
         if (await writer.pendingCount(each.id) === 0) portions.delete(each.id);
     }

@@ -9,6 +9,11 @@ import { Unconfirmed, type SyncReport } from "./syncReport";
 
 const pauseMillisecondsMin = 1_000;
 const pauseMillisecondsMax = 15_000;
+/**
+ * Requests in a row that may get nothing of a document delivered before each further one has to
+ * wait. `SyncAttempt` has the same limit for the command line.
+ */
+const idleRoundsMax = 20;
 
 export class SyncQueue {
     /** Called after each exchange with the server. */
@@ -18,6 +23,7 @@ export class SyncQueue {
     isRunning = false;
     isClosed = false;
     private readonly portions: Portions = new Map();
+    private readonly idleRounds = new Map<string, number>();
     private readonly wanted = new Set<string>();
     private wantsEverything = false;
     private pause = pauseMillisecondsMin;
@@ -42,6 +48,7 @@ export class SyncQueue {
     /** Begins with the shortest pause again, because there is reason to hope for the server. */
     hurry(): void {
         this.pause = pauseMillisecondsMin;
+        this.idleRounds.clear();
     }
 
     forgetRetry(): void {
@@ -143,6 +150,7 @@ export class SyncQueue {
     private async exchangeAll(ids: readonly string[], isEverything: boolean): Promise<void> {
         const known = new Set(this.replica.library.shelved);
         let unconfirmed: string[] = [];
+        const stalled: string[] = [];
         for (let left = [...ids]; left.length > 0;) {
             const packed = await this.replica.read(async (transaction) =>
                 pack(await ReplicaWriter.open(this.replica.module, transaction), left, this.portions));
@@ -151,7 +159,12 @@ export class SyncQueue {
             const applied = await this.replica.write((writer) => apply(writer, packed, answer, this.portions));
             this.replica.serverAhead = applied.serverMilliseconds - Date.now();
             unconfirmed = [...unconfirmed, ...applied.unconfirmed];
-            left = applied.more;
+            for (const id of packed.sent.keys()) {
+                const isIdle = !applied.progressed.has(id) && (applied.more.includes(id) || applied.unconfirmed.includes(id));
+                if (!isIdle) this.idleRounds.delete(id);
+                else if (applied.more.includes(id) && this.isStalledAfterIdleRound(id)) stalled.push(id);
+            }
+            left = applied.more.filter((id) => !stalled.includes(id));
         }
         // Lists that this exchange has added to the shelf.
         const found = this.replica.library.shelved.filter((id) => !known.has(id));
@@ -159,6 +172,12 @@ export class SyncQueue {
         this.onExchanged();
         await this.report.showSetAside();
         if (!this.report.isLeader) this.replica.tell({ kind: "aside" });
-        if (unconfirmed.length > 0) throw new Unconfirmed(unconfirmed);
+        if (unconfirmed.length + stalled.length > 0) throw new Unconfirmed([...unconfirmed, ...stalled], stalled.length > 0);
+    }
+
+    private isStalledAfterIdleRound(id: string): boolean {
+        const rounds = (this.idleRounds.get(id) ?? 0) + 1;
+        this.idleRounds.set(id, rounds);
+        return rounds > idleRoundsMax;
     }
 }

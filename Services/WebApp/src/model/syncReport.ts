@@ -7,7 +7,8 @@ import { ModelError, type SyncStatus } from "./types";
 
 /** The server was reached, but did not confirm these documents on two of three copies. */
 export class Unconfirmed extends Error {
-    constructor(readonly documents: readonly string[]) {
+    /** `isStalled` is set if the server keeps answering, and that leads nowhere. */
+    constructor(readonly documents: readonly string[], readonly isStalled: boolean) {
         super("two of three copies did not confirm");
     }
 }
@@ -51,7 +52,7 @@ export class SyncReport {
     /** Says why a sync has failed. */
     sayFailure(error: unknown): void {
         const problem = error instanceof ModelError ? error.code : "internal";
-        if (error instanceof Unconfirmed) this.say({ phase: "unconfirmed", problem: null });
+        if (error instanceof Unconfirmed) this.say(error.isStalled ? { phase: "refused", problem: "stalled" } : { phase: "unconfirmed", problem: null });
         else if (error instanceof GatewayError && error.status === 0) this.say({ phase: "offline", problem: null });
         else if (error instanceof GatewayError && mayPass(error)) this.say({ phase: "unconfirmed", problem });
         else this.say({ phase: "refused", problem }); // by the server, or this device's storage is full, which is reported separately
