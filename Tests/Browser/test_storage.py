@@ -232,6 +232,33 @@ def test_an_import_beyond_the_browsers_own_quota_is_refused_whole_and_its_text_i
     equals(lambda: sorted(person.names(groceries)), ["apples", "bread", "coffee", "milk"], "the server has the small edit alone")
 
 
+# Closes all connections as the browser does when their process ends, and leaves the data.
+NOTE_CONNECTIONS = """
+const connections = new Set();
+const begin = IDBDatabase.prototype.transaction;
+IDBDatabase.prototype.transaction = function (...given) {
+    connections.add(this);
+    return begin.apply(this, given);
+};
+globalThis.endProcess = () => {
+    for (const connection of [...connections]) {
+        connections.delete(connection);
+        connection.close();
+        connection.dispatchEvent(new Event("close"));
+    }
+};
+"""
+
+
+def test_when_the_browser_has_only_closed_the_database_the_app_goes_on(open_device, person, groceries):
+    device = open_device(person, init=NOTE_CONNECTIONS).open_list(groceries)
+    for name in "tea", "rice":
+        device.page.evaluate("endProcess()")
+        device.add(name)
+        equals(lambda: name in person.names(groceries), True, "the server has it")
+    expect(device.page.get_by_text("This browser has removed your lists")).to_have_count(0)
+
+
 def test_when_the_browser_has_thrown_the_data_away_the_app_says_so_and_a_login_brings_it_back(device, person, groceries):
     """The data may be removed by the browser or by the person while the app is open. New edits are
     not shown as saved, and a log-in fetches what had been synced."""

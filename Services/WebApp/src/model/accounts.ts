@@ -1,6 +1,6 @@
 // The accounts that were used in this browser. This is all that the log-in needs of the model; the
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
-import { openIndexed } from "./database";
+import { Connection } from "./indexed";
 import { post, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
 import { Cell } from "./stores";
@@ -27,9 +27,9 @@ export class BrowserAccounts implements Accounts {
     private opened: OpenAccount | null = null;
     /** The last log-in, switch or log-out. The next one waits for it. */
     private turn: Promise<unknown> = Promise.resolve();
-    private readonly registry = openIndexed("larder", (database) => {
+    private readonly registry = new Connection("larder", (database) => {
         database.createObjectStore("account", { keyPath: "user" });
-    }, () => undefined).catch(() => null);
+    }, () => undefined);
 
     /** Opens the account that this tab had open, or the one that was used last, if there is one. */
     readonly ready = this.inTurn(async () => {
@@ -164,7 +164,7 @@ export class BrowserAccounts implements Accounts {
     }
 
     private async registryRun(body: (store: IDBObjectStore) => void): Promise<void> {
-        const registry = await this.registry;
+        const registry = await this.registry.database().catch(() => null);
         if (registry) await new Promise<void>((resolve) => {
             const transaction = registry.transaction("account", "readwrite");
             transaction.oncomplete = () => resolve();

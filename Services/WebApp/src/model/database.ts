@@ -1,5 +1,8 @@
 // Stores the rows of a replica: in the browser's IndexedDB, or in memory if the browser refuses
 // to keep anything.
+import { Connection, StorageError } from "./indexed";
+
+export { StorageError };
 
 export type RowKey = string | number | readonly (string | number)[];
 
@@ -43,13 +46,6 @@ const schema = {
 } as const;
 export type Table = keyof typeof schema;
 const tables = Object.keys(schema) as Table[];
-const version = 1;
-
-export class StorageError extends Error {
-    constructor(readonly reason: "refused" | "full" | "blocked" | "evicted", cause: unknown) {
-        super(`storage ${reason}: ${String(cause)}`);
-    }
-}
 
 function promised<Result>(request: IDBRequest<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
@@ -58,44 +54,15 @@ function promised<Result>(request: IDBRequest<Result>): Promise<Result> {
     });
 }
 
-/** Opens a database of IndexedDB, or creates it. */
-export function openIndexed(
-    name: string, upgrade: (database: IDBDatabase) => void, onBlocked: () => void,
-): Promise<IDBDatabase> {
-    return new Promise((resolve, reject) => {
-        let request: IDBOpenDBRequest;
-        try {
-            request = indexedDB.open(name, version);
-        } catch (error) {
-            return reject(new StorageError("refused", error));
-        }
-        request.onupgradeneeded = () => upgrade(request.result);
-        request.onerror = () => {
-            const isNewer = request.error?.name === "VersionError";
-            reject(new StorageError(isNewer ? "blocked" : "refused", request.error));
-        };
-        request.onblocked = onBlocked;
-        request.onsuccess = () => {
-            // Another tab deletes the database, or runs a newer version of the app that has to
-            // change its tables.
-            request.result.onversionchange = ({ newVersion }) => {
-                request.result.close();
-                if (newVersion === null) request.result.dispatchEvent(new Event("close"));
-                else onBlocked();
-            };
-            resolve(request.result);
-        };
-    });
-}
-
 export async function openDatabase(name: string, onBlocked: () => void): Promise<Database> {
-    const database = await openIndexed(name, (database) => {
+    const connection = new Connection(name, (database) => {
         for (const table of tables) {
             const keyPath = schema[table];
             database.createObjectStore(table, { keyPath: typeof keyPath === "string" ? keyPath : [...keyPath] });
         }
     }, onBlocked);
-    return new IndexedDatabase(database);
+    await connection.database();
+    return new IndexedDatabase(connection);
 }
 
 const within = (prefix: string): IDBKeyRange => IDBKeyRange.bound([prefix], [prefix, []]);
@@ -103,22 +70,19 @@ const within = (prefix: string): IDBKeyRange => IDBKeyRange.bound([prefix], [pre
 class IndexedDatabase implements Database {
     readonly isKept = true;
     onEvicted: () => void = () => undefined;
-    private isEvicted = false;
 
-    constructor(private readonly database: IDBDatabase) {
-        database.onclose = () => {
-            this.isEvicted = true;
-            this.onEvicted();
-        };
+    constructor(private readonly connection: Connection) {
+        connection.onRemoved = () => this.onEvicted();
     }
 
     async run<Result>(mode: "readonly" | "readwrite", body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
+        const database = await this.connection.database();
         let transaction: IDBTransaction;
         try {
             // With `strict` a commit is on the disk, not only in the operating system's memory.
-            transaction = this.database.transaction(tables, mode, { durability: mode === "readwrite" ? "strict" : "default" });
+            transaction = database.transaction(tables, mode, { durability: mode === "readwrite" ? "strict" : "default" });
         } catch (error) {
-            throw new StorageError(this.isEvicted ? "evicted" : "blocked", error);
+            throw new StorageError("blocked", error);
         }
         const ended = new Promise<void>((resolve, reject) => {
             transaction.oncomplete = () => resolve();
@@ -149,7 +113,7 @@ class IndexedDatabase implements Database {
     }
 
     close(): void {
-        this.database.close();
+        this.connection.close();
     }
 }
 
