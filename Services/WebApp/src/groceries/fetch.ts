@@ -27,5 +27,8 @@ async function fetchCatalogue(): Promise<void> {
 
 export function followLanguage(): void {
     language.subscribe(() => void fetchCatalogue());
+    // On a first visit the catalogue comes before the service worker does. The browser's cache
+    // answers this second request.
+    navigator.serviceWorker?.addEventListener("controllerchange", () => void fetch(files[language.get()]).catch(() => null));
     void fetchCatalogue();
 }
