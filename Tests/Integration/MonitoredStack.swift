@@ -92,7 +92,8 @@ final class MonitoredStack: Sendable {
 
     func stuckJobs() async throws {
         let queue = "bull:sync"
-        _ = try await stack.askRedis("HSET", "\(queue):broken", "name", "push", "data", "nonsense")
+        _ = try await stack.askRedis(
+            "HSET", "\(queue):broken", "name", "announce", "data", "nonsense")
         _ = try await stack.askRedis("LPUSH", "\(queue):wait", "broken")
         try await expect("LarderJobsFailing")
         _ = try await stack.askRedis("HSET", "\(queue):meta", "paused", "1")
