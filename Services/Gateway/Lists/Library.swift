@@ -94,9 +94,9 @@ package struct Library: Sendable {
             throw APIError.listFull
         }
         defer { room.leave(edit.delta, edit.id) }
+        try await beforeWriting(edit)
         let context: Context
         do {
-            try await beforeWriting(edit)
             context = try await write(edit.delta, to: edit.id, as: edit.life.replica, by: caller)
         } catch {
             replica.end(edit.life)

@@ -1,5 +1,6 @@
 internal import Accounts
 internal import ListCRDT
+internal import Redis
 internal import Ring
 
 /// Edits that must happen once, however often their request is sent.
@@ -32,7 +33,13 @@ extension ListHandler {
             } beforeWriting: { edit in
                 guard let request else { return }
                 made.unconfirmed = (edit.delta, edit.life.replica)
-                isClaimed = try await keyed.claim(made, for: request, by: caller, now: edit.now)
+                do {
+                    isClaimed = try await keyed.claim(made, for: request, by: caller, now: edit.now)
+                } catch let error as RedisError {
+                    // Redis may have the operations, and then a repeat will submit them.
+                    library.replica.end(edit.life)
+                    throw error
+                }
                 guard isClaimed else { throw APIError.notConfirmed }
             }
         } catch {
