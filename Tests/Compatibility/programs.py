@@ -51,13 +51,14 @@ class Build:
         return self.root / ".build" / "webapp"
 
     def executables(self) -> list[Path]:
-        """Those of a deployment, without the tools for benchmarks and fault injection."""
+        """Those of a deployment, without test tools and the examples of dependencies."""
+        package = (self.root / "Package.swift").read_text()
         return sorted(
             path
             for path in self.bin.glob("*")
             if path.is_file()
             and os.access(path, os.X_OK)
-            and not path.suffix
+            and f'"{path.name}"' in package
             and not path.name.startswith(("larder-", "broken-"))
         )
 
