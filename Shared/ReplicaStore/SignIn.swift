@@ -114,7 +114,7 @@ extension ReplicaStore {
     }
 
     /// Exchanges the refresh token for a new session after the access token was refused. This
-    /// happens under a lock, because a refresh token works only once.
+    /// happens under a lock, because using an outdated refresh token ends the session.
     func refreshSession(refused: String?) async throws {
         guard let lock = try await folder.lock("session", patience: .seconds(10)) else {
             throw DeviceError.tryAgain(

@@ -185,7 +185,7 @@ export class Gateway {
         return asJson(await request("POST", "/v1/sessions/refresh", null, last));
     }
 
-    /** Runs in one tab at a time, because a refresh token works only once. */
+    /** Runs in one tab at a time, because using an outdated refresh token ends the session. */
     private exclusively<Result>(body: () => Promise<Result>): Promise<Result> {
         return navigator.locks ? navigator.locks.request(this.lockName, body) : body();
     }
