@@ -6,6 +6,7 @@ import { loadLanguage } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/accounts";
 import { App } from "./ui/App";
 import { Failure } from "./ui/Failure";
+import { HeldUp } from "./ui/HeldUp";
 import { fetchParts } from "./ui/later";
 import { applyTheme } from "./ui/theme";
 
@@ -20,6 +21,7 @@ async function start(): Promise<void> {
     // storage may find some at any moment. So the form is taken over at once, or not at all.
     const takesOver = page.hasChildNodes() && accounts.known.get().length === 0;
     if (takesOver) flushSync(() => hydrateRoot(page, <App accounts={accounts} />));
+    createRoot(document.body.appendChild(document.createElement("div"))).render(<HeldUp isHeldUp={accounts.isHeldUp} />);
     await Promise.allSettled([accounts.ready, fetchParts()]); // what fails here is tried again when it is needed
     if (!takesOver) createRoot(page).render(<App accounts={accounts} />);
 }

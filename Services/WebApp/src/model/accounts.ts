@@ -4,6 +4,7 @@ import { Connection } from "./indexed";
 import { post, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
 import { Cell } from "./stores";
+import { isHeldUp, transact } from "./transactions";
 import { ModelError, type Account, type Accounts, type ID, type Model } from "./types";
 
 /** A row of the registry, the database that names the accounts of this browser. */
@@ -24,6 +25,7 @@ export class BrowserAccounts implements Accounts {
     readonly known = new Cell<readonly Account[]>([]);
     readonly current = new Cell<Model | null>(null);
     readonly updateReady = new Cell(false);
+    readonly isHeldUp = isHeldUp;
     private opened: OpenAccount | null = null;
     /** The last log-in, switch or log-out. The next one waits for it. */
     private turn: Promise<unknown> = Promise.resolve();
@@ -165,12 +167,11 @@ export class BrowserAccounts implements Accounts {
 
     private async registryRun(body: (store: IDBObjectStore) => void): Promise<void> {
         const registry = await this.registry.database().catch(() => null);
-        if (registry) await new Promise<void>((resolve) => {
-            const transaction = registry.transaction("account", "readwrite");
+        if (registry) await transact(() => registry.transaction("account", "readwrite"), (transaction) => new Promise<void>((resolve) => {
             transaction.oncomplete = () => resolve();
             transaction.onabort = () => resolve(); // losing the registry is harmless: the lists are in the other databases
             body(transaction.objectStore("account"));
-        });
+        }));
     }
 
     // Updates of the app

@@ -1,6 +1,7 @@
 // Stores the rows of a replica: in the browser's IndexedDB, or in memory if the browser refuses
 // to keep anything.
 import { Connection, StorageError } from "./indexed";
+import { transact } from "./transactions";
 
 export { StorageError };
 
@@ -32,6 +33,7 @@ export interface Database {
     readonly isKept: boolean;
     /** Called when the data is removed while it is open: by the browser or by another tab. */
     onEvicted: () => void;
+    /** `body` runs again if its transaction was undone because the browser stopped this tab. */
     run<Result>(mode: "readonly" | "readwrite", body: (transaction: Transaction) => Promise<Result>): Promise<Result>;
     close(): void;
 }
@@ -77,13 +79,18 @@ class IndexedDatabase implements Database {
 
     async run<Result>(mode: "readonly" | "readwrite", body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
         const database = await this.connection.database();
-        let transaction: IDBTransaction;
-        try {
-            // With `strict` a commit is on the disk, not only in the operating system's memory.
-            transaction = database.transaction(tables, mode, { durability: mode === "readwrite" ? "strict" : "default" });
-        } catch (error) {
-            throw new StorageError("blocked", error);
-        }
+        const begin = (): IDBTransaction => {
+            try {
+                // With `strict` a commit is on the disk, not only in the operating system's memory.
+                return database.transaction(tables, mode, { durability: mode === "readwrite" ? "strict" : "default" });
+            } catch (error) {
+                throw new StorageError("blocked", error);
+            }
+        };
+        return transact(begin, (transaction) => IndexedDatabase.finish(transaction, body));
+    }
+
+    private static async finish<Result>(transaction: IDBTransaction, body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
         const ended = new Promise<void>((resolve, reject) => {
             transaction.oncomplete = () => resolve();
             transaction.onabort = () => reject(IndexedDatabase.failure(transaction.error));
