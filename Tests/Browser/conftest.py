@@ -11,9 +11,10 @@ import pytest
 from playwright.sync_api import Browser, Error, Playwright, sync_playwright
 
 from api import Person
-from device import Device
+from device import Device, leaders
 from profile_copy import Profile
 from stack import ROOT, Stack
+from waiting import eventually
 
 # Chromium without its own windows, which cost more than half of the time of opening the app in a
 # new profile.
@@ -163,6 +164,18 @@ def shared(device, other_device, person, other, groceries) -> tuple[Device, Devi
         one.wait_names("milk", "bread", "apples")
         one.wait_live()
     return device, other_device
+
+
+@pytest.fixture
+def tabs(device, person, groceries):
+    """Two tabs with the list open. The first one syncs for both."""
+    device.open_list(groceries)
+    device.wait_names("milk", "bread", "apples")
+    device.wait_saved()
+    second = device.new_tab(f"/list/{groceries}")
+    device.wait_names("milk", "bread", "apples", page=second)
+    eventually(lambda: len(leaders(device, person)["waiting"]) == 1, "the second tab waits for its turn")
+    return device.page, second
 
 
 # Measurements and failures

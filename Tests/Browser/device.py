@@ -283,6 +283,15 @@ class Device:
         self.open(path)
 
 
+def leaders(device, person, page=None) -> dict:
+    """Which tabs hold the lock for syncing, and which wait for it."""
+    return (page or device.page).evaluate("""async (name) => {
+        const { held, pending } = await navigator.locks.query();
+        const of = (locks) => locks.filter((lock) => lock.name === name).map(({ clientId }) => clientId);
+        return { leading: of(held), waiting: of(pending) };
+    }""", f"larder-sync-{person.user}")
+
+
 def _quietly(condition) -> bool:
     """Returns False if an element cannot be found yet."""
     try:

@@ -2,29 +2,9 @@
 when either ends."""
 import profile_copy as profile
 import pytest
+from device import leaders
 from playwright.sync_api import expect
-from waiting import equals, eventually
-
-
-@pytest.fixture
-def tabs(device, person, groceries):
-    """Two tabs with the list open. The first one syncs for both."""
-    device.open_list(groceries)
-    device.wait_names("milk", "bread", "apples")
-    device.wait_saved()
-    second = device.new_tab(f"/list/{groceries}")
-    device.wait_names("milk", "bread", "apples", page=second)
-    eventually(lambda: len(leaders(device, person)["waiting"]) == 1, "the second tab waits for its turn")
-    return device.page, second
-
-
-def leaders(device, person, page=None) -> dict:
-    """Which tabs hold the lock for syncing, and which wait for it."""
-    return (page or device.page).evaluate("""async (name) => {
-        const { held, pending } = await navigator.locks.query();
-        const of = (locks) => locks.filter((lock) => lock.name === name).map(({ clientId }) => clientId);
-        return { leading: of(held), waiting: of(pending) };
-    }""", f"larder-sync-{person.user}")
+from waiting import equals
 
 
 def test_one_tab_syncs_and_both_show_each_others_edits(device, tabs, person, groceries):

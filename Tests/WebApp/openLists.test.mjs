@@ -1,4 +1,4 @@
-// What the tabs of one account know of each other's open lists. Node has no Web Locks, so a queue
+// What the tabs of one account know of each other's open lists. Node has no Web Locks, so a promise
 // for each name stands for them.
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -18,10 +18,9 @@ function browser() {
             tell: ({ tab: id, lists }) => {
                 for (const other of tabs) if (other !== tab && other.isAlive) queueMicrotask(() => other.lists.hear(id, lists));
             },
-            exclusively: (name, body) => {
-                const done = (locks.get(name) ?? Promise.resolve()).then(() => Promise.race([body(), crashed]));
-                locks.set(name, done);
-                return done;
+            locks: {
+                exclusively: (name, body) => locks.set(name, Promise.race([body(), crashed])).get(name),
+                released: (name) => locks.get(name),
             },
         }, () => undefined);
         tabs.push(tab);

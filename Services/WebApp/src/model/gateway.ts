@@ -1,4 +1,5 @@
 // Talks to the server over HTTP on behalf of the person who is signed in.
+import { patienceMilliseconds, type Locks } from "./locks";
 import { ModelError } from "./types";
 
 export interface Session {
@@ -11,7 +12,8 @@ export interface Session {
 /** Stores the session, so that it outlives the page and other tabs can use it. */
 export interface SessionKeeper {
     load(): Promise<Session>;
-    save(session: Session): Promise<void>;
+    /** If `replaced` is given, nothing is saved unless that is still the stored session. */
+    save(session: Session, replaced?: Session): Promise<void>;
 }
 
 export interface SessionAnswer {
@@ -106,7 +108,7 @@ export class Gateway {
     private unsaved: Session | null = null;
     private refreshing: Promise<unknown> = Promise.resolve();
 
-    constructor(private readonly keeper: SessionKeeper, private readonly lockName: string, private readonly onSignedOut: () => void) {}
+    constructor(private readonly keeper: SessionKeeper, private readonly locks: Locks, private readonly onSignedOut: () => void) {}
 
     async json<Answer>(method: string, path: string, body?: object): Promise<Answer> {
         const bytes = await this.ask(method, path, body);
@@ -146,9 +148,9 @@ export class Gateway {
         return this.exclusively(() => this.keep(session));
     }
 
-    private async keep(session: Session): Promise<void> {
-        this.unsaved = session;
-        await this.keeper.save(session).then(() => (this.unsaved = null), () => undefined); // the full disk is reported elsewhere
+    private async keep(session: Session, replaced?: Session): Promise<void> {
+        // A full disk is reported elsewhere.
+        this.unsaved = await this.keeper.save(session, this.unsaved ? undefined : replaced).then(() => null, () => session);
     }
 
     /**
@@ -187,22 +189,27 @@ export class Gateway {
 
     /** Runs in one tab at a time, because using an outdated refresh token ends the session. */
     private exclusively<Result>(body: () => Promise<Result>): Promise<Result> {
-        return navigator.locks ? navigator.locks.request(this.lockName, body) : body();
+        return this.locks.exclusively("session", body);
     }
 
+    /**
+     * If this tab is stopped on the way, another takes the lock and refreshes. So a token is sent
+     * only if it has just been read, and the outcome is saved only in place of that token.
+     */
     private refresh(refused: string | null): Promise<string> {
         return this.exclusively(async () => {
-            const last = await this.load();
-            if (last.accessToken && last.accessToken !== refused) return last.accessToken; // another tab has refreshed it
-            if (!last.refreshToken) throw this.signedOut();
-            try {
-                const session = await this.rotate(last);
-                await this.keep(session);
-                return session.accessToken!;
-            } catch (error) {
-                if (!(error instanceof GatewayError) || error.status !== 401) throw error;
-                await this.keep({ accessToken: null, refreshToken: null });
-                throw this.signedOut();
+            for (;;) {
+                const readAt = Date.now();
+                const last = await this.load();
+                if (last.accessToken && last.accessToken !== refused) return last.accessToken;
+                if (!last.refreshToken) throw this.signedOut();
+                if (Date.now() - readAt >= patienceMilliseconds) continue;
+                const next = await this.rotate(last).catch((error: unknown) => {
+                    if (!(error instanceof GatewayError) || error.status !== 401) throw error;
+                    return { accessToken: null, refreshToken: null };
+                });
+                await this.keep(next, last);
+                if (next.accessToken) return next.accessToken;
             }
         });
     }

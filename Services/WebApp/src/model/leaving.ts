@@ -24,6 +24,8 @@ export function removeSent(replica: Replica): Promise<boolean> {
             transaction.put("document", { ...row, context: new Uint8Array(), counter: counter - 1 });
         }
         transaction.deleteAll("habit");
+        writer.endRound();
+        transaction.put("device", writer.device);
         return sent.length < documents.length || asides.length > 0;
     });
 }

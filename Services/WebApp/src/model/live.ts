@@ -82,6 +82,8 @@ export class Live {
         this.isWanted = false;
         clearTimeout(this.timer);
         this.socket?.close();
+        // The event comes much later without a network, when another tab may be connected.
+        if (this.socket) this.lost(this.socket);
     }
 
     /** Reconnects at once, because the network is back. */

@@ -37,15 +37,15 @@ export class OpenAccount {
     private readonly syncer: Syncer;
 
     private constructor(private readonly replica: Replica, listeners: Listeners) {
-        const { user, refreshToken } = replica.library.device;
+        const { refreshToken } = replica.library.device;
         const keeper = {
             load: (): Promise<Session> => replica.read(async (transaction) => {
                 const { accessToken, refreshToken } = (await transaction.get<DeviceRow>("device", 1))!;
                 return { accessToken, refreshToken };
             }),
-            save: (saved: Session): Promise<void> => this.keepSession(saved),
+            save: (saved: Session, replaced?: Session): Promise<void> => this.keepSession(saved, replaced),
         };
-        this.gateway = new Gateway(keeper, `larder-session-${user}`, () => {
+        this.gateway = new Gateway(keeper, replica.locks, () => {
             this.syncer.signedOut();
             listeners.onSignedOut();
         });
@@ -82,10 +82,11 @@ export class OpenAccount {
         this.syncer.signedIn();
     }
 
-    private keepSession(session: Session): Promise<void> {
+    private keepSession(session: Session, replaced?: Session): Promise<void> {
         return this.replica.run(async (transaction) => {
             const device = await transaction.get<DeviceRow>("device", 1);
-            if (device) transaction.put("device", withSession(device, session));
+            const isOvertaken = replaced && replaced.refreshToken !== device?.refreshToken;
+            if (device && !isOvertaken) transaction.put("device", withSession(device, session));
         });
     }
 
@@ -102,7 +103,7 @@ export class OpenAccount {
         if (!keepsLists) replica.tell({ kind: "left" });
         // Waits for a sync that is under way: its answer would bring back a part of
         // what is removed.
-        const staysHere = keepsLists || await replica.exclusively("exchange", () => removeSent(replica));
+        const staysHere = keepsLists || await replica.locks.exclusively("exchange", () => removeSent(replica));
         this.close();
         if (!staysHere) indexedDB.deleteDatabase(databaseName(user));
         return staysHere;

@@ -25,11 +25,12 @@ export class OpenLists {
      * crashes cannot tell them. So they may hear of this tab only once it has the lock.
      */
     start(): void {
-        void this.replica.exclusively(this.tab, () => {
+        const { locks } = this.replica;
+        locks.exclusively(this.tab, () => {
             this.isTelling = true;
             this.tell();
             return this.ended;
-        });
+        }).catch(locks.unlessClosed);
     }
 
     close(): void {
@@ -43,15 +44,22 @@ export class OpenLists {
         this.onChange();
     }
 
+    /** Forgets what the other tabs show until they tell it again, which a stopped one does not. */
+    askAgain(): void {
+        for (const tab of this.elsewhere.keys()) this.elsewhere.set(tab, []);
+        this.replica.tell({ kind: "ask", what: "open" });
+    }
+
     /** Takes in what another tab shows, until that tab ends. */
     hear(tab: string, lists: readonly string[]): void {
         const isKnown = this.elsewhere.has(tab);
         this.elsewhere.set(tab, lists);
         this.onChange();
         if (isKnown) return;
-        void this.replica.exclusively(tab, async () => {
+        const { locks } = this.replica;
+        locks.released(tab).then(() => {
             this.elsewhere.delete(tab);
             this.onChange();
-        }).catch(() => undefined); // this tab was closed first
+        }, locks.unlessClosed);
     }
 }

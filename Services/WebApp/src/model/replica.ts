@@ -3,7 +3,9 @@
 import { keyText, replicasOf } from "../core/forms";
 import type { ListModule } from "../core/listModule";
 import { StorageError, type Database, type Transaction } from "./database";
+import { isFrozen } from "./frozen";
 import { Library, type Reading } from "./library";
+import { Locks } from "./locks";
 import { ReplicaWriter, randomReplica, type Changed } from "./replicaWriter";
 import type { DeviceRow, DocumentRow, EntryRow, HabitRow, OperationRow } from "./rows";
 import { Cell } from "./stores";
@@ -16,6 +18,7 @@ const patienceMilliseconds = 50;
 export class Replica {
     readonly storage: Cell<StorageStatus>;
     readonly library: Library;
+    readonly locks: Locks;
     readonly habits = new Map<string, HabitRow>();
     /**
      * Called with the messages of other tabs, and with what this tab's own transactions changed.
@@ -31,7 +34,6 @@ export class Replica {
     /** The revision that the screen shows. */
     private revision = 0;
     private isClosed = false;
-    private readonly closing = new AbortController();
     private readonly remoteListeners = new Set<(change: RemoteChange) => void>();
     private readonly channel: BroadcastChannel | null;
     /**
@@ -47,6 +49,7 @@ export class Replica {
         });
         database.onEvicted = () => this.storage.set({ ...this.storage.get(), failure: "evicted" });
         const hasTabs = database.isKept && typeof BroadcastChannel !== "undefined";
+        this.locks = new Locks(device.user, database.isKept, (message) => this.tell(message));
         this.channel = hasTabs ? new BroadcastChannel(`larder-${device.user}`) : null;
         if (this.channel) this.channel.onmessage = ({ data }: MessageEvent<TabMessage>) => void this.hear(data);
     }
@@ -128,16 +131,6 @@ export class Replica {
 
     // Tabs
 
-    /**
-     * Runs `body` in one tab of the account at a time. Without a database to share, other tabs do
-     * not matter. Throws if the replica is closed before its turn comes.
-     */
-    exclusively<Result>(name: string, body: () => Promise<Result>): Promise<Result> {
-        const { database, library } = this;
-        if (!navigator.locks || !database.isKept) return body();
-        return navigator.locks.request(`larder-${name}-${library.device.user}`, { signal: this.closing.signal }, body);
-    }
-
     private async announce(message: Written): Promise<void> {
         this.tell(message);
         await this.show(message);
@@ -149,9 +142,10 @@ export class Replica {
     }
 
     private async hear(message: TabMessage): Promise<void> {
+        if (message.kind === "ask" && isFrozen()) return; // an answer would say that this tab works
+        this.locks.hear(message);
         if (message.kind === "changed") await this.show(message);
         if (message.kind === "left") return this.onLeft();
-        if (message.kind === "present") this.library.setPresent(message.list, message.names);
         this.onMessage(message);
     }
 
@@ -239,7 +233,7 @@ export class Replica {
      */
     close(settled: Promise<unknown>): void {
         this.isClosed = true;
-        this.closing.abort(); // ends only what still waits for a lock
+        this.locks.close();
         this.channel?.close();
         void settled.then(() => this.database.close());
     }

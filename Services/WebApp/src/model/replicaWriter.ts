@@ -53,6 +53,11 @@ export class ReplicaWriter {
         this.transaction.put("device", this.device);
     }
 
+    /** Makes sure that no answer to a request that was packed before is carried out. */
+    endRound(): void {
+        this.device.round = (this.device.round ?? 0) + 1;
+    }
+
     // Documents
 
     async row(id: string): Promise<DocumentRow | undefined> {

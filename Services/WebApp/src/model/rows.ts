@@ -31,6 +31,8 @@ export interface DeviceRow {
     clockOffset: number;
     /** Grows by one with each transaction. A tab that misses a number reads everything again. */
     revision: number;
+    /** Grows whenever the answers that are on their way become outdated. Missing at first. */
+    round?: number;
     /** Place of the last operation in the outbox. */
     sequence: number;
     accessToken: string | null;

@@ -1,6 +1,6 @@
 // The documents that have to be synced. One run syncs until nothing is left; after a failure the
 // next run waits for a while.
-import { apply, pack, type Portions } from "./exchange";
+import { apply, pack, type Applied, type PackedRequest, type Portions } from "./exchange";
 import { GatewayError, type Gateway } from "./gateway";
 import type { Replica } from "./replica";
 import { ReplicaWriter } from "./replicaWriter";
@@ -99,7 +99,7 @@ export class SyncQueue {
                 ids = this.next();
                 // Edits made during the exchange before.
                 if (ids.length === 0 && this.report.status.get().policy === "live") ids = this.waiting;
-                if (ids.length === 0 || this.isClosed) break;
+                if (ids.length === 0 || this.isClosed || !this.report.isLeader) break;
                 wasEverything ||= isEverything;
                 this.report.say({ phase: "syncing" });
                 await this.exchange(ids, isEverything);
@@ -143,7 +143,7 @@ export class SyncQueue {
      * that the answers come in the order of the requests.
      */
     exchange(ids: readonly string[], isEverything: boolean): Promise<void> {
-        return this.replica.exclusively("exchange", () => this.exchangeAll(ids, isEverything));
+        return this.replica.locks.exclusively("exchange", () => this.exchangeAll(ids, isEverything));
     }
 
     /** Sends requests until these documents have nothing left to exchange. */
@@ -152,11 +152,9 @@ export class SyncQueue {
         let unconfirmed: string[] = [];
         const stalled: string[] = [];
         for (let left = [...ids]; left.length > 0;) {
-            const packed = await this.replica.read(async (transaction) =>
-                pack(await ReplicaWriter.open(this.replica.module, transaction), left, this.portions));
-            if (!packed) break;
-            const answer = await this.gateway.sync(packed.bytes);
-            const applied = await this.replica.write((writer) => apply(writer, packed, answer, this.portions));
+            const exchanged = await this.exchangeOnce(left);
+            if (!exchanged) break;
+            const { packed, applied } = exchanged;
             this.replica.serverAhead = applied.serverMilliseconds - Date.now();
             unconfirmed = [...unconfirmed, ...applied.unconfirmed];
             for (const id of packed.sent.keys()) {
@@ -173,6 +171,25 @@ export class SyncQueue {
         await this.report.showSetAside();
         if (!this.report.isLeader) this.replica.tell({ kind: "aside" });
         if (unconfirmed.length + stalled.length > 0) throw new Unconfirmed([...unconfirmed, ...stalled], stalled.length > 0);
+    }
+
+    /**
+     * Sends a request and carries out its answer; returns null if there is nothing to send. If this
+     * tab was stopped meanwhile and another has exchanged more, the answer counts as lost.
+     */
+    private async exchangeOnce(ids: readonly string[]): Promise<{ packed: PackedRequest; applied: Applied } | null> {
+        const { packed, round } = await this.replica.read(async (transaction) => {
+            const writer = await ReplicaWriter.open(this.replica.module, transaction);
+            return { packed: await pack(writer, ids, this.portions), round: writer.device.round };
+        });
+        if (!packed) return null;
+        const answer = await this.gateway.sync(packed.bytes);
+        const applied = await this.replica.write(async (writer) => {
+            if (writer.device.round !== round) return null;
+            writer.endRound();
+            return await apply(writer, packed, answer, this.portions);
+        });
+        return applied ? { packed, applied } : this.exchangeOnce(ids);
     }
 
     private isStalledAfterIdleRound(id: string): boolean {

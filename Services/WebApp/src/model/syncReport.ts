@@ -46,7 +46,18 @@ export class SyncReport {
     }
 
     tell(): void {
-        this.replica.tell({ kind: "status", status: this.status.get() });
+        this.replica.tell({ kind: "status", status: this.status.get(), namesLocks: true });
+    }
+
+    /** Takes over what the tab that syncs says. It repeats that whenever it is asked. */
+    hear(status: SyncStatus): void {
+        if (JSON.stringify(status) !== JSON.stringify(this.status.get())) this.status.set(status);
+    }
+
+    /** The tab that syncs does not answer, so what it said last may not hold any more. */
+    doubt(): void {
+        const { phase } = this.status.get();
+        this.say({ live: false, phase: phase === "synced" ? "waiting" : phase });
     }
 
     /** Says why a sync has failed. */

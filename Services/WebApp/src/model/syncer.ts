@@ -41,25 +41,15 @@ export class Syncer {
         replica.onOpen = () => this.openLists.tell();
     }
 
-    /** Waits until no other tab syncs for this account. Then this tab does, until it is closed. */
+    /** Waits until no other tab syncs for this account. Then this tab does. */
     start(): void {
         addEventListener("online", this.onOnline);
         addEventListener("offline", this.onOffline);
         document.addEventListener("visibilitychange", this.onVisible);
         this.openLists.start();
         void this.report.showSetAside();
-        const lead = (): Promise<void> => new Promise((resolve) => {
-            this.endLeading = resolve;
-            if (this.queue.isClosed) return resolve();
-            this.report.isLeader = true;
-            // The tab before may have ended in the middle of a sync.
-            const { phase } = this.status.get();
-            this.report.say({ live: false, phase: phase === "syncing" ? "synced" : phase, policy: this.replica.library.device.policy });
-            this.live.forgetNames(); // what the tab before was told
-            this.begin();
-        });
-        this.replica.exclusively("sync", lead).catch(() => undefined); // closed before its turn
-        if (!this.report.isLeader) this.replica.tell({ kind: "ask", what: "status" });
+        this.leadInTurns().catch(this.replica.locks.unlessClosed);
+        this.replica.tell({ kind: "ask", what: "status" });
     }
 
     close(): void {
@@ -68,8 +58,7 @@ export class Syncer {
         document.removeEventListener("visibilitychange", this.onVisible);
         this.queue.close();
         this.openLists.close();
-        this.live.stop();
-        clearInterval(this.interval);
+        this.rest();
         this.endLeading();
     }
 
@@ -126,11 +115,37 @@ export class Syncer {
 
     signedOut(): void {
         this.report.say({ phase: "signed-out", live: false, problem: null });
-        this.live.stop();
-        clearInterval(this.interval);
+        this.rest();
     }
 
     // The tab that syncs
+
+    /** A visible tab takes over from one that the browser has stopped, which later waits again. */
+    private async leadInTurns(): Promise<void> {
+        const waiting = { isUrgent: () => document.visibilityState === "visible", onDoubt: () => this.report.doubt() };
+        while (!this.queue.isClosed) await this.replica.locks.exclusively("sync", (lost) => this.lead(lost), waiting);
+    }
+
+    private async lead(lost: Promise<void>): Promise<void> {
+        if (this.queue.isClosed) return;
+        this.report.isLeader = true;
+        // The tab before may have ended in the middle of a sync, or before it told of an edit.
+        const { phase } = this.status.get();
+        this.report.say({ live: false, phase: phase === "syncing" ? "synced" : phase, policy: this.replica.library.device.policy });
+        this.replica.catchUp().then(() => this.changed(), (error: unknown) => this.report.sayFailure(error));
+        this.live.forgetNames(); // what the tab before was told
+        this.openLists.askAgain();
+        this.begin();
+        await Promise.race([lost, new Promise<void>((resolve) => (this.endLeading = resolve))]);
+        this.report.isLeader = false;
+        this.rest();
+        this.openLists.tell();
+    }
+
+    private rest(): void {
+        this.live.stop();
+        clearInterval(this.interval);
+    }
 
     private begin(): void {
         clearInterval(this.interval);
@@ -169,7 +184,9 @@ export class Syncer {
 
     private hear(message: TabMessage): void {
         const { isLeader } = this.report;
-        if (message.kind === "status" && !isLeader) this.status.set(message.status);
+        if (message.kind === "status" && !isLeader) this.report.hear(message.status);
+        else if (message.kind === "present" && !isLeader) this.replica.library.setPresent(message.list, message.names);
+        else if (message.kind === "ask" && message.what === "open") this.openLists.tell();
         else if (message.kind === "changed") this.changed();
         else if (message.kind === "aside") void this.report.showSetAside();
         else if (message.kind === "signedIn" && isLeader) this.signedInElsewhere();

@@ -3,8 +3,9 @@ import type { RemoteChange, SyncStatus } from "./types";
 
 export type TabMessage =
     | Written
-    | { kind: "status"; status: SyncStatus }
-    | { kind: "ask"; what: "sync" | "status" }
+    | { kind: "status"; status: SyncStatus; namesLocks?: true }
+    | { kind: "ask"; what: "sync" | "status" | "holder" | "open" }
+    | { kind: "holding"; locks: readonly string[] }
     | { kind: "open"; tab: string; lists: readonly string[] }
     | { kind: "present"; list: string; names: readonly string[] }
     | { kind: "signedIn" }
