@@ -3,8 +3,28 @@
 from playwright.sync_api import Page
 from waiting import eventually
 
+# Defines `stopWhenIdle`, which stops the tab once it has no transaction open, and calls `goOn`
+# when it wakes. Otherwise it would be left to chance whether the tab blocks the database.
+STOP_WHEN_IDLE = """{
+    const { transaction } = IDBDatabase.prototype;
+    let open = 0;
+    IDBDatabase.prototype.transaction = function (...given) {
+        const begun = transaction.apply(this, given);
+        open += 1;
+        for (const end of ["complete", "abort"]) begun.addEventListener(end, () => (open -= 1));
+        return begun;
+    };
+    globalThis.stopWhenIdle = (goOn) => {
+        if (open > 0) return setTimeout(stopWhenIdle, 5, goOn);
+        debugger;
+        goOn?.();
+    };
+}"""
+
 
 class Freezer:
+    """The page needs `STOP_WHEN_IDLE` as an init script."""
+
     def __init__(self, page: Page) -> None:
         self.page = page
         self._session = page.context.new_cdp_session(page)
@@ -19,7 +39,11 @@ class Freezer:
             self._session.send("Page.setWebLifecycleState", {"state": "frozen"})
 
     def suspend(self) -> None:
-        """Stops the tab without any event, as iOS does."""
+        """Stops the tab without any event, as iOS does, between two transactions."""
+        self.page.evaluate("setTimeout(stopWhenIdle)")
+        self.wait_suspended()
+
+    def suspend_at_once(self) -> None:
         self.page.evaluate("setTimeout(() => { debugger; })")
         self.wait_suspended()
 

@@ -8,7 +8,7 @@ import pytest
 from api import Person
 from conftest import DESKTOP, HEADLESS
 from device import Device, leaders
-from freezing import Freezer
+from freezing import STOP_WHEN_IDLE, Freezer
 from playwright.sync_api import APIResponse, Page, Playwright, Route, expect
 from stack import Stack, free_port
 from waiting import equals, eventually
@@ -41,8 +41,9 @@ STOP_BEFORE_REFRESH = """() => {
             IDBDatabase.prototype.transaction = function (...given) {
                 IDBDatabase.prototype.transaction = transaction;
                 const reading = transaction.apply(this, given);
-                reading.addEventListener("complete", () => { debugger; });
-                return reading;
+                const set = (goOn) =>
+                    reading.addEventListener("complete", () => stopWhenIdle(goOn));
+                return Object.defineProperty(reading, "oncomplete", { set });
             };
             return body(lock);
         });
@@ -61,6 +62,7 @@ def device(
     size = "--window-size={width},{height}".format(**DESKTOP)
     with playwright.chromium.launch(executable_path=HEADLESS, args=[*options, size]):
         browser = playwright.chromium.connect_over_cdp(f"http://127.0.0.1:{port}", no_defaults=True)
+        browser.contexts[0].add_init_script(STOP_WHEN_IDLE)
         devices.append(Device(browser.contexts[0], stack.url, person, "phone"))
         devices[-1].expects("Page entered Back-Forward Cache")  # of a frozen tab's WebSocket
         yield devices[-1].open().log_in()
@@ -211,7 +213,7 @@ def test_a_tab_says_so_if_one_that_was_stopped_in_an_edit_without_notice_holds_i
     device: Device, tabs: Tabs, person: Person, groceries: str
 ) -> None:
     first, second = tabs
-    freezer = stop_in_transaction(device, first, Freezer.suspend)
+    freezer = stop_in_transaction(device, first, Freezer.suspend_at_once)
     second.reload()
     notice = second.get_by_role("alert").filter(has_text="Another tab of Larder is using")
     expect(notice).to_be_visible()
