@@ -1,0 +1,62 @@
+"""The core story in the engine of Safari."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from api import Person
+from relay import Relay
+from stack import Stack
+from waiting import equals, eventually
+from webkit import WebKit, launch
+
+
+@pytest.fixture
+def network(stack: Stack) -> Iterator[Relay]:
+    with Relay(stack.url) as relay:
+        yield relay
+
+
+@pytest.fixture
+def webkit(tmp_path: Path) -> Iterator[WebKit]:
+    with launch(tmp_path) as browser:
+        yield browser
+
+
+@pytest.mark.filterwarnings("ignore:setting remote_server_addr")  # within Selenium
+def test_in_webkit_one_logs_in_edits_reloads_offline_and_sees_changes_live(
+    network: Relay, webkit: WebKit, person: Person, groceries: str
+) -> None:
+    names = ["milk", "bread", "apples"]
+    webkit.open(network.url)
+    webkit.log_in(person)
+    webkit.click("Groceries")
+    webkit.wait_names(*names)
+
+    webkit.add("coffee")
+    names.append("coffee")
+    equals(lambda: sorted(person.names(groceries)), sorted(names), "the edit arrives")
+    webkit.wait_sync("Saved")
+    webkit.wait_for("navigator.serviceWorker.controller !== null", "the app is kept")
+
+    network.cut()
+    webkit.add("tea")
+    names.append("tea")
+    assert webkit.errors == []
+    webkit.reload()
+    webkit.wait_names(*names)
+    webkit.click("More", among="[data-item] button")
+    webkit.wait_sync("Offline · 2 waiting")
+    assert "tea" not in person.names(groceries)
+
+    network.mend()
+    webkit.wait_sync("Saved")
+    assert sorted(person.names(groceries)) == sorted(names)
+    assert person.item(groceries, "apples")["quantity"]["target"] == 4
+
+    webkit.click("Sync: ")
+    live = "Changes by others appear at once"
+    eventually(lambda: live in "".join(webkit.texts("dialog")), "it is live", within=30)
+    person.add(groceries, "rice")
+    webkit.wait_names(*names, "rice")
+    assert webkit.errors == []
