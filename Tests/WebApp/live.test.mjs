@@ -9,7 +9,7 @@ import { Live } from "../../Services/WebApp/src/model/live";
 const [shelf, list] = ["c".repeat(32), "a".repeat(32)];
 
 /** A connection that is ready, and the lists that it has asked the bridge to follow. */
-async function connected() {
+async function connected(page = "http://localhost", named = "") {
     const library = new Library({ user: "f".repeat(32), username: "ada", shelf }, () => undefined);
     const row = (id, kind) => ({ id, kind, context: new Uint8Array(), trouble: null });
     const view = { fields: { registers: new Map(), counters: new Map() }, updated: 1, updatedBy: "", clashes: [] };
@@ -22,21 +22,22 @@ async function connected() {
     globalThis.WebSocket = class {
         static OPEN = 1;
         readyState = 1;
-        constructor() { socket = this; }
+        constructor(url) { socket = Object.assign(this, { url }); }
         send(frame) { followed.push(...(JSON.parse(frame).follow ?? []).map((each) => each.list)); }
     };
     // The timers of a connection would keep the test running.
     const { setTimeout } = globalThis;
     globalThis.window = globalThis;
+    globalThis.location = new URL(page);
     globalThis.setTimeout = (...given) => setTimeout(...given).unref();
-    const live = new Live({ library, serverAhead: 0, onOpen: () => undefined }, { json: async () => ({ live: "" }), token: async () => "" });
+    const live = new Live({ library, serverAhead: 0, onOpen: () => undefined }, { json: async () => ({ live: named }), token: async () => "" });
     const behind = [];
     live.onBehind = (documents) => behind.push(...documents);
     live.start();
     await new Promise(setImmediate);
     const hear = (frame) => socket.onmessage({ data: JSON.stringify(frame) });
     hear({ ready: { expiresAt: new Date().toISOString() } });
-    return { live, hear, behind, followed };
+    return { live, hear, behind, followed, url: socket.url };
 }
 
 test("a list whose access was revoked is followed again if it is still on the shelf after the next sync", async () => {
@@ -49,4 +50,16 @@ test("a list whose access was revoked is followed again if it is still on the sh
     assert.deepEqual(followed.splice(0), [list]);
     live.afterSync();
     assert.deepEqual(followed, []);
+});
+
+test("an HTTPS page connects with TLS to its own host and port, and to any other as the server says", async () => {
+    for (const [page, named, wanted = named] of [
+        ["https://nas.test", "ws://nas.test/v1/live", "wss://nas.test/v1/live"],
+        ["https://nas.test", "ws://nas.test:443/v1/live", "wss://nas.test:443/v1/live"],
+        ["https://nas.test:8443", "ws://nas.test:8443/v1/live", "wss://nas.test:8443/v1/live"],
+        ["https://nas.test:8443", "ws://nas.test:8081/v1/live"],
+        ["https://nas.test", "ws://127.0.0.1/v1/live"],
+        ["https://nas.test", "wss://live.test/v1/live"],
+        ["http://nas.test:8080", "ws://nas.test:8080/v1/live"],
+    ]) assert.equal((await connected(page, named)).url, wanted);
 });

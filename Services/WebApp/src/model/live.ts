@@ -3,6 +3,7 @@
 import { fromBase64, toBase64 } from "../core/bytes";
 import { collections } from "../core/forms";
 import type { Gateway } from "./gateway";
+import { liveAddress } from "./liveAddress";
 import type { Replica } from "./replica";
 import { statuses } from "./rows";
 import type { RemoteChange } from "./types";
@@ -100,7 +101,7 @@ export class Live {
                 this.gateway.json<{ live: string }>("GET", "/v1/endpoints"), this.gateway.token(this.refusedToken),
             ]);
             if (!this.isWanted || this.socket) return;
-            const socket = new WebSocket(live);
+            const socket = new WebSocket(liveAddress(live, location));
             this.socket = socket;
             socket.onopen = () => socket.send(JSON.stringify({ token }));
             socket.onmessage = ({ data }) => this.hear(JSON.parse(String(data)) as Frame);
