@@ -39,7 +39,7 @@ const gzipped = (path) => execFileSync("zopfli", ["-c", path], { maxBuffer: 1 <<
 function esbuild(...options) {
     execFileSync("esbuild", [
         "--bundle", "--minify", "--format=esm", "--target=es2022", "--charset=utf8", "--log-level=warning", "--legal-comments=none",
-        "--define:process.env.NODE_ENV=\"production\"", ...options,
+        "--define:process.env.NODE_ENV=\"production\"", "--alias:assert=./src/core/assert.cjs", ...options,
     ], { stdio: "inherit", cwd: work, env: { ...process.env, NODE_PATH: `${work}/node:${debian}` } });
 }
 

@@ -1,8 +1,9 @@
 // Turns commands such as "add these items" into operations on entries, and determines
 // what undoes them.
-import { fromHex, toHex } from "../core/bytes";
+import { fromHex } from "../core/bytes";
 import { isDate, parseRepeat } from "../core/dates";
 import { asChanges, collections, fields, idOfDot, replicasOf, type Change, type Fields, type Intent, type Key, type Kind } from "../core/forms";
+import { randomHex } from "../core/random";
 import type { Transaction } from "./database";
 import { headKey, type ReplicaWriter } from "./replicaWriter";
 import { text, type DocumentRow, type EntryRow, type HabitRow } from "./rows";
@@ -22,7 +23,7 @@ const length = (value: string): number => value.length <= limits.unit ? value.le
 export const item = (id: ID): Key => ({ collection: collections.items, id });
 
 /** An id for a new list, which names the person as its founder; see ListID.swift. */
-export const newListId = (user: ID): ID => `${toHex(crypto.getRandomValues(new Uint8Array(8)))}${replicasOf(user)}6c697374`;
+export const newListId = (user: ID): ID => `${randomHex(8)}${replicasOf(user)}6c697374`;
 
 /** Performs the operations of one command within a transaction, and notes those that undo it. */
 export class DeedWriter {

@@ -1,5 +1,6 @@
 // An account that is open: its database, its replica, and what syncs it.
-import { fromHex, toHex } from "../core/bytes";
+import Sha256 from "hash.js/lib/hash/sha/256";
+import { fromHex } from "../core/bytes";
 import wasmURL from "../core/listcrdt.wasm";
 import { ListModule } from "../core/listModule";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "./database";
@@ -123,7 +124,7 @@ async function openStore(user: ID, session: SessionAnswer | null, onOutdated: ()
         if (!(error instanceof StorageError) || error.reason === "blocked" || !session) throw error;
         database = new MemoryDatabase();
     }
-    const shelf = await shelfOf(user);
+    const shelf = shelfOf(user);
     await database.run("readwrite", async (transaction) => {
         const found = await transaction.get<DeviceRow>("device", 1);
         if (!found && !session) throw new ModelError("unknown_account", "This account is not on this device any more.");
@@ -153,8 +154,7 @@ const withSession = (device: DeviceRow, { accessToken, refreshToken, user }: Ses
  * The id of the person's shelf, the document that names their lists. It is derived from the user's
  * id, so that every device and the server know it.
  */
-async function shelfOf(user: ID): Promise<ID> {
+function shelfOf(user: ID): ID {
     const input = new Uint8Array([...new TextEncoder().encode("larder.shelf."), ...fromHex(user)]);
-    const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", input));
-    return `${toHex(digest.slice(0, 14))}5e1f`;
+    return `${new Sha256().update(input).digest("hex").slice(0, 28)}5e1f`;
 }

@@ -1,8 +1,9 @@
 // Which lists this account's tabs have on the screen, so that the tab that syncs can tell others.
+import { randomHex } from "../core/random";
 import type { Replica } from "./replica";
 
 export class OpenLists {
-    private readonly tab = crypto.randomUUID();
+    private readonly tab = randomHex(16);
     private readonly elsewhere = new Map<string, readonly string[]>();
     private isTelling = false;
     private end: () => void = () => undefined;

@@ -6,7 +6,8 @@ import {
     type Kind,
 } from "../core/forms";
 import { ListError, type Handle, type ListModule } from "../core/listModule";
-import { equalBytes, toHex } from "../core/bytes";
+import { equalBytes } from "../core/bytes";
+import { randomHex } from "../core/random";
 import type { Transaction } from "./database";
 import { integer, replays, text, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
 import { viewOf } from "./views";
@@ -23,7 +24,7 @@ export interface Changed {
     waiting: Map<string, Map<string, number>>;
 }
 
-export const randomReplica = (user: string): string => replicasOf(user) + toHex(crypto.getRandomValues(new Uint8Array(4)));
+export const randomReplica = (user: string): string => replicasOf(user) + randomHex(4);
 
 export const headKey: Key = { collection: collections.head, id: "0".repeat(32) };
 
