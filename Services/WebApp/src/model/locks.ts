@@ -1,6 +1,7 @@
-// The Web Locks among the tabs of one account. A browser may stop a tab without notice, and the tab
+// The locks among the tabs of one account. A browser may stop a tab without notice, and the tab
 // keeps its locks then. So whoever waits for a lock asks whether its holder still runs, and takes
 // the lock if nobody answers. What is done under a lock has to be safe against losing it.
+import { StoredLocks } from "./storedLocks";
 import type { TabMessage } from "./tabMessages";
 
 const askMilliseconds = 500;
@@ -9,6 +10,9 @@ const unansweredMax = 5;
 const unansweredForDoubt = 2;
 /** A tab keeps its locks if it is stopped for less than this. */
 export const patienceMilliseconds = askMilliseconds * unansweredMax;
+
+let storedLocks: StoredLocks | undefined;
+const manager = (): Pick<StoredLocks, "request"> => navigator.locks ?? (storedLocks ??= new StoredLocks());
 
 export interface Waiting {
     /** Whether the lock is worth taking from a stopped tab now. It always is, if this is missing. */
@@ -115,9 +119,9 @@ export class Locks {
         const lost = new Promise<void>((resolve) => (lose = resolve));
         return new Promise((grant, refuse) => {
             const hold = (): Promise<void> => new Promise((release) => grant({ lost, release }));
-            if (!this.isShared || !navigator.locks) return grant({ lost, release: () => undefined });
+            if (!this.isShared) return grant({ lost, release: () => undefined });
             // A request fails before it is granted if it is aborted, and afterwards if it is robbed.
-            navigator.locks.request(`larder-${name}-${this.user}`, options, hold).catch((error: unknown) => {
+            manager().request(`larder-${name}-${this.user}`, options, hold).catch((error: unknown) => {
                 refuse(error);
                 lose();
             });

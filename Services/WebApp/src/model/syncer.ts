@@ -1,6 +1,7 @@
 // Decides when to sync: by the person's policy, the network, and what other tabs ask for. Of all
 // tabs with the same account, one does it for all of them.
 import { GatewayError, type Gateway } from "./gateway";
+import { StorageError } from "./indexed";
 import { Live } from "./live";
 import { OpenLists } from "./openLists";
 import type { Replica } from "./replica";
@@ -8,10 +9,13 @@ import type { Cell } from "./stores";
 import { SyncQueue } from "./syncQueue";
 import { SyncReport, Unconfirmed } from "./syncReport";
 import type { TabMessage } from "./tabMessages";
-import type { SyncPolicy, SyncStatus } from "./types";
+import { ModelError, type SyncPolicy, type SyncStatus } from "./types";
 
 const askAgainMilliseconds = 5000;
 const askAgainPauseMilliseconds = 300;
+const leadAgainMilliseconds = 5000;
+
+const wait = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 export class Syncer {
     readonly status: Cell<SyncStatus>;
@@ -84,7 +88,6 @@ export class Syncer {
      */
     async askAgain(): Promise<void> {
         const end = Date.now() + askAgainMilliseconds;
-        const wait = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
         const ask = async (): Promise<void> => {
             while (Date.now() < end) {
                 try {
@@ -123,7 +126,16 @@ export class Syncer {
     /** A visible tab takes over from one that the browser has stopped, which later waits again. */
     private async leadInTurns(): Promise<void> {
         const waiting = { isUrgent: () => document.visibilityState === "visible", onDoubt: () => this.report.doubt() };
-        while (!this.queue.isClosed) await this.replica.locks.exclusively("sync", (lost) => this.lead(lost), waiting);
+        while (!this.queue.isClosed) {
+            try {
+                await this.replica.locks.exclusively("sync", (lost) => this.lead(lost), waiting);
+            } catch (error) {
+                // On plain HTTP the locks are stored, and the disk may have room again later.
+                if (!(error instanceof StorageError)) throw error;
+                this.report.sayFailure(new ModelError(`storage_${error.reason}`, error.message));
+                await wait(leadAgainMilliseconds);
+            }
+        }
     }
 
     private async lead(lost: Promise<void>): Promise<void> {
