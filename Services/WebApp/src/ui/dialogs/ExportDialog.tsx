@@ -4,6 +4,7 @@ import { t } from "../../i18n/i18n";
 import { fileList, fileName, formats, mediaTypes, writeLists } from "../../io";
 import type { Format } from "../../io";
 import type { ID, Model } from "../../model/types";
+import { copyText } from "../clipboard";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
 import { toast } from "../kit/Toasts";
@@ -24,7 +25,7 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
         if (await carryOut(writeLists(lists, format))) closeOverlay();
     };
     const copy = async (text: string) => {
-        const isCopied = await done(navigator.clipboard.writeText(text));
+        const isCopied = await done(copyText(text));
         if (isCopied) toast({ text: t("export.copied") });
         return isCopied;
     };
@@ -34,11 +35,11 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
     };
     const ways = [{ icon: "download", label: t("export.download"), carryOut: save }, { icon: "copy", label: t("export.copy"), carryOut: copy }] as const;
     // One list is mostly pasted into a message, all of them are kept in a file.
-    const [other, main] = list === undefined || !navigator.clipboard ? [ways[1], ways[0]] : ways;
+    const [other, main] = list === undefined ? [ways[1], ways[0]] : ways;
     return (
         <Dialog title={list === undefined ? t("storage.export") : t("export.title")} onClose={closeOverlay}
             onSubmit={() => void write(main.carryOut)} footer={<>
-                <Button icon={other.icon} label={other.label} disabled={!navigator.clipboard} onClick={() => void write(other.carryOut)} />
+                <Button icon={other.icon} label={other.label} onClick={() => void write(other.carryOut)} />
                 <Button kind="primary" type="submit" icon={main.icon} label={main.label} />
             </>}>
             <fieldset className="options">

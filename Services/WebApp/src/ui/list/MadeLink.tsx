@@ -1,6 +1,7 @@
 // A link to pass on: by the system's share dialog or the clipboard, or as a QR code to be scanned.
 import { useLayoutEffect, useRef, useState } from "react";
 import { t } from "../../i18n/i18n";
+import { copyText } from "../clipboard";
 import { Button, Field, IconButton, announce } from "../kit";
 import { done } from "../run";
 import { QRCode } from "./QRCode";
@@ -23,8 +24,7 @@ export function MadeLink({ url, title, message, hint, onSent }: MadeLinkProps) {
         if (document.activeElement?.matches("dialog h2")) send.current!.focus();
     }, []);
     const copy = async () => {
-        // Without https there is no clipboard.
-        if (!await done((async () => navigator.clipboard.writeText(url))())) return;
+        if (!await done(copyText(url))) return;
         setCopied(url);
         announce(t("export.copied"));
         onSent?.();

@@ -5,6 +5,7 @@ import type { Model } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Notice } from "../kit/Show";
 import { useStore } from "../kit/store";
+import { PlainHttpNotice } from "./PlainHttpNotice";
 import { ReturnedNotice } from "./ReturnedNotice";
 import { showOverlay } from "../overlay";
 import { problemText } from "../run";
@@ -32,6 +33,7 @@ export function Banners({ model }: { model: Model }) {
             {phase === "refused" && <Notice icon="alert" kind="warning" action={details}>{problemText(problem ?? "internal")}</Notice>}
             {setAside.length > 0 && <Notice icon="alert" kind="warning" action={details}>{t("sync.setAside", { count: setAside.length })}</Notice>}
             {returned > 0 && <ReturnedNotice model={model} />}
+            <PlainHttpNotice />
         </div>
     );
 }
