@@ -22,6 +22,9 @@ HEADLESS = os.environ.get("LARDER_TEST_CHROMIUM", "/usr/bin/chromium-headless-sh
 # For tests that need a profile on the disk.
 CHROMIUM = "/usr/bin/chromium"
 ARTEFACTS = ROOT / ".build" / "tests" / "browser"
+# A name that Chromium takes for another machine, so that its pages are no secure context.
+HOME_SERVER = "nas.test"
+OPTIONS = ["--no-sandbox", "--no-proxy-server", f"--host-resolver-rules=MAP {HOME_SERVER} 127.0.0.1"]
 DESKTOP = {"width": 1280, "height": 800}
 PHONE = {"width": 390, "height": 844}
 
@@ -60,6 +63,12 @@ def stack(shared_stack: Stack) -> Stack:
     return shared_stack
 
 
+@pytest.fixture
+def address(stack: Stack) -> str:
+    """Where the test's devices open the app."""
+    return stack.url
+
+
 @pytest.fixture(scope="session")
 def playwright():
     with sync_playwright() as running:
@@ -68,7 +77,7 @@ def playwright():
 
 @pytest.fixture(scope="session")
 def browser(playwright: Playwright):
-    running = playwright.chromium.launch(executable_path=HEADLESS, args=["--no-sandbox"])
+    running = playwright.chromium.launch(executable_path=HEADLESS, args=OPTIONS)
     yield running
     running.close()
 
@@ -91,7 +100,7 @@ def register(stack: Stack) -> Callable[[str], Person]:
 
 
 @pytest.fixture
-def open_device(stack: Stack, browser: Browser, devices: list[Device]) -> OpenDevice:
+def open_device(address: str, browser: Browser, devices: list[Device]) -> OpenDevice:
     """Opens the app in a new browser profile, and logs the person in. Nothing moves by itself, which
     costs a tenth less time; tests about motion ask for it.
 
@@ -102,11 +111,13 @@ def open_device(stack: Stack, browser: Browser, devices: list[Device]) -> OpenDe
                  log_in: bool = True, name: str | None = None, browser: Browser = browser, **options) -> Device:
         context = browser.new_context(**{"viewport": DESKTOP, "locale": "en-GB", "reduced_motion": "reduce", **options})
         if profile:
-            profile.restore_into(context, stack.url)
+            profile.restore_into(context, address)
         if init:
             context.add_init_script(init)
-        device = Device(context, stack.url, person, name or f"device {len(devices) + 1}")
+        device = Device(context, address, person, name or f"device {len(devices) + 1}")
         devices.append(device)
+        if HOME_SERVER in address:
+            device.expects("Cross-Origin-Opener-Policy header has been ignored")
         device.open(path)
         if person and log_in and not profile:
             device.log_in()

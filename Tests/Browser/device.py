@@ -285,11 +285,15 @@ class Device:
 
 def leaders(device, person, page=None) -> dict:
     """Which tabs hold the lock for syncing, and which wait for it."""
-    return (page or device.page).evaluate("""async (name) => {
+    page, name = page or device.page, f"larder-sync-{person.user}"
+    if not page.evaluate("isSecureContext"):
+        queue = [row["tab"] for row in profile_copy.rows(page, "larder.locks", "claim") if row["name"] == name]
+        return {"leading": queue[:1], "waiting": queue[1:]}
+    return page.evaluate("""async (name) => {
         const { held, pending } = await navigator.locks.query();
         const of = (locks) => locks.filter((lock) => lock.name === name).map(({ clientId }) => clientId);
         return { leading: of(held), waiting: of(pending) };
-    }""", f"larder-sync-{person.user}")
+    }""", name)
 
 
 def _quietly(condition) -> bool:

@@ -116,9 +116,13 @@ def _plain(value):
         case _: return {key: _plain(each) for key, each in of}
 
 
+def rows(page: Page, database: str, name: str) -> list[dict]:
+    return _plain(_call(page, READ, "{ name, table }", {"name": database, "table": name}))
+
+
 def table(page: Page, user: str, name: str) -> list[dict]:
     """All rows of a table in the person's database."""
-    return _plain(_call(page, READ, "{ name, table }", {"name": f"larder-{user}", "table": name}))
+    return rows(page, f"larder-{user}", name)
 
 
 def waiting(page: Page) -> int:

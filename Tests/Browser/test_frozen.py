@@ -6,15 +6,13 @@ from collections.abc import Callable, Iterator
 import profile_copy as profile
 import pytest
 from api import Person
-from conftest import DESKTOP, HEADLESS
-from device import Device, leaders
+from conftest import DESKTOP, HEADLESS, OPTIONS
+from device import Device
 from freezing import STOP_WHEN_IDLE, Freezer
-from playwright.sync_api import APIResponse, Page, Playwright, Route, expect
-from stack import Stack, free_port
-from waiting import equals, eventually
-
-Tabs = tuple[Page, Page]
-GROCERIES = ["milk", "bread", "apples"]
+from playwright.sync_api import Page, Playwright, expect
+from stack import free_port
+from two_tabs import GROCERIES, Tabs, expect_everywhere, hold_answer, renew_session
+from waiting import eventually
 
 # Keeps the next transaction that adds to the outbox open, until `mayCommit` is set.
 PROLONG_TRANSACTION = """() => {
@@ -53,50 +51,19 @@ STOP_BEFORE_REFRESH = """() => {
 
 @pytest.fixture
 def device(
-    playwright: Playwright, stack: Stack, devices: list[Device], person: Person
+    playwright: Playwright, address: str, devices: list[Device], person: Person
 ) -> Iterator[Device]:
     """The person's phone. Playwright keeps the pages of its own profiles visible, so that they
     cannot freeze. It leaves alone the default profile of a browser that it connects to."""
     port = free_port()
-    options = ["--no-sandbox", "--accept-lang=en-GB", f"--remote-debugging-port={port}"]
+    options = [*OPTIONS, "--accept-lang=en-GB", f"--remote-debugging-port={port}"]
     size = "--window-size={width},{height}".format(**DESKTOP)
     with playwright.chromium.launch(executable_path=HEADLESS, args=[*options, size]):
         browser = playwright.chromium.connect_over_cdp(f"http://127.0.0.1:{port}", no_defaults=True)
         browser.contexts[0].add_init_script(STOP_WHEN_IDLE)
-        devices.append(Device(browser.contexts[0], stack.url, person, "phone"))
+        devices.append(Device(browser.contexts[0], address, person, "phone"))
         devices[-1].expects("Page entered Back-Forward Cache")  # of a frozen tab's WebSocket
         yield devices[-1].open().log_in()
-
-
-def hold_answer(page: Page, path: str) -> Callable[[], Callable[[], None]]:
-    """Lets the tab's next request to `path` reach the server, and holds the answer back. Returns a
-    function that waits for that, and which returns one that delivers the answer."""
-    held: list[tuple[Route, APIResponse]] = []
-    page.route(f"**{path}", lambda route: held.append((route, route.fetch())), times=1)
-
-    def wait() -> Callable[[], None]:
-        eventually(lambda: held, "it is answered", while_waiting=lambda: page.wait_for_timeout(20))
-        route, answer = held[0]
-        return lambda: route.fulfill(response=answer)
-
-    return wait
-
-
-def renew_session(device: Device, person: Person, page: Page, item: str) -> None:
-    """Lets the access token run out, and adds an item, for which it has to be renewed."""
-    device.expects(r"status of 401")
-    profile.change_device_row(page, person.user, accessToken=f"expired before {item}")
-    device.add(item, page=page)
-
-
-def expect_everywhere(device: Device, person: Person, list_id: str, *added: str) -> None:
-    """Both tabs and the server have each item once, and only one of the tabs syncs."""
-    names = sorted([*GROCERIES, *added])
-    for page in device.context.pages:
-        device.wait_names(*names, page=page)
-        device.wait_saved(page)
-    assert sorted(person.names(list_id)) == names
-    equals(lambda: [len(each) for each in leaders(device, person).values()], [1, 1], "one syncs")
 
 
 @pytest.mark.parametrize("stop", [Freezer.freeze, Freezer.suspend])

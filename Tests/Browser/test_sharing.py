@@ -4,7 +4,8 @@ from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
 from device import words
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import expect
+from share_sheet import link_in, open_sheet
 from waiting import equals, eventually
 
 SMALL_PHONE = {"width": 360, "height": 640}
@@ -16,17 +17,6 @@ COUNT_PRESSES = """
 globalThis.presses = 0;
 addEventListener("click", ({ isTrusted }) => { globalThis.presses += isTrusted ? 1 : 0; }, true);
 """
-
-
-def open_sheet(device, name: str = "Share") -> Locator:
-    """Opens the sheet that shares the open list."""
-    device.page.get_by_role("button", name=name, exact=True).click()
-    return device.page.get_by_role("dialog", name="Share")
-
-
-def link_in(sheet: Locator) -> str:
-    expect(sheet.get_by_role("img", name="QR code of the link")).to_be_visible()
-    return sheet.get_by_label("Link", exact=True).input_value()
 
 
 def test_a_link_is_sent_with_two_taps_and_a_stranger_on_a_phone_ticks_an_item_in_the_list(open_device, person, groceries):
