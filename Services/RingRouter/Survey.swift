@@ -11,6 +11,8 @@ internal import Ring
 ///    each of them.
 /// 5. A shard that is behind is told which partitions are equal on all three homes. From then on it
 ///    votes there again.
+/// 6. A shard that is whole again takes no returns from devices, unless another home of its
+///    partitions does: only two homes together can have lost a confirmed write.
 final class Survey {
     enum Event {
         case answered(ShardID, SurveyResult)
@@ -52,6 +54,8 @@ final class Survey {
         case listing
         case joining
         case resting
+        /// Waits for these shards to say whether they take returns.
+        case closing(Set<ShardID>)
     }
 
     /// A partition that is compared document by document.
@@ -81,6 +85,9 @@ final class Survey {
     /// How many partitions could not be compared because a shard did not answer.
     private var unfinished = 0
     private var comparison: Comparison?
+    /// Shards that this survey has made whole, and the shards that have said they take no returns.
+    private var refilled: [(shard: ShardID, owner: Int64)] = []
+    private var unharmed: Set<ShardID> = []
     private var report = SurveyReport()
     /// When the next alarm is wanted. The core keeps it, so that earlier alarms can be told apart.
     var wakesAt: UInt64 = 0
@@ -116,6 +123,12 @@ final class Survey {
             return giveUp(silent ?? [])
         case (.joining, .joined(_, let isWhole)): return joined(isWhole)
         case (.resting, .alarm): return joinMore()
+        case (.closing(var awaited), .answered(let shard, let result)):
+            guard awaited.remove(shard) != nil else { return [] }
+            if result == .takesReturns(false) { unharmed.insert(shard) }
+            phase = .closing(awaited)
+            return awaited.isEmpty ? end() : []
+        case (.closing, .alarm): return end()
         default: return []
         }
     }
@@ -167,6 +180,10 @@ final class Survey {
             guard let told = sums[shard] else { return nil }
             let whole = told.behind.intersection(partitions)
             sums[shard]?.behind.subtract(whole)
+            let lacking = told.behind.intersection(table.partitions(of: shard))
+            if !lacking.isEmpty, lacking.isSubset(of: whole) {
+                refilled.append((shard, told.owner))
+            }
             return whole.isEmpty ? nil : .tell(shard, .whole(whole, owner: told.owner))
         }
     }
@@ -174,7 +191,7 @@ final class Survey {
     // MARK: - Documents
 
     private func nextPartition() -> [Effect] {
-        guard let partition = left.popLast() else { return [.report(current(isOver: true))] }
+        guard let partition = left.popLast() else { return close() }
         comparison = Comparison(partition: partition, homes: homes(of: partition))
         return nextPage()
     }
@@ -242,7 +259,23 @@ final class Survey {
         return (isWhole ? areWhole([comparison.partition]) : []) + nextPartition()
     }
 
-    // MARK: - Reporting
+    // MARK: - Ending
+
+    private func close() -> [Effect] {
+        if refilled.isEmpty { return end() }
+        phase = .closing(Set(present))
+        return present.map { .ask($0, .takesReturns) }
+            + [.wait(milliseconds: Self.answerMilliseconds)]
+    }
+
+    private func end() -> [Effect] {
+        let safe = refilled.filter { shard, _ in
+            table.partitions(of: shard).allSatisfy { partition in
+                table.home(of: partition).allSatisfy { $0 == shard || unharmed.contains($0) }
+            }
+        }
+        return safe.map { .tell($0, .refilled(owner: $1)) } + [.report(current(isOver: true))]
+    }
 
     private func current(isOver: Bool = false) -> SurveyReport {
         report.partitionsLeft = unfinished + (isOver ? 0 : left.count + 1)

@@ -142,7 +142,7 @@ package struct ShardHandler: Sendable {
             if epoch < keeper.epoch {
                 reply(.applied, WriteResult(.staleEpoch).encoded, to: part, from)
             } else if let payload = try? WritePayload(decoding: part.payload),
-                payload.returned == nil || memory.owner.takesReturns(now: wallClockMilliseconds())
+                payload.returned == nil || memory.takesReturns(now: wallClockMilliseconds())
             {
                 let request = ApplyRequest(
                     document: part.document, payload: payload, isMend: kind == .mend)
@@ -253,7 +253,9 @@ package struct ShardHandler: Sendable {
         for (from, _, _, part) in items.flatMap(\.parts) {
             guard let question = try? SurveyPayload(decoding: part.payload) else { continue }
             var result: SurveyResult?
-            do throws(ShardFailure) { result = try await survey.answer(question) } catch {
+            do throws(ShardFailure) {
+                result = try await survey.answer(question, now: wallClockMilliseconds())
+            } catch {
                 if case .ownershipLost = error { throw error }
                 if !Task.isCancelled {
                     logger.warning("A survey was not answered", metadata: ["error": "\(error)"])

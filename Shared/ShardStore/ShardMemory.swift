@@ -13,6 +13,7 @@ package final class ShardMemory: Sendable {
         var batches: ClosedRange<Int64>
         var sums = PartitionSums()
         var behind: Set<Partition>
+        var isRefilled = false
     }
 
     package let owner: ShardOwner
@@ -43,6 +44,14 @@ package final class ShardMemory: Sendable {
     package func isBehind(_ document: DocumentID) -> Bool {
         standing.withLock { $0.behind.contains(Partition(of: document)) }
     }
+
+    /// Whether devices may return what the shard has lost.
+    package func takesReturns(now: UInt64) -> Bool {
+        owner.takesReturns(now: now) && !standing.withLock { $0.isRefilled }
+    }
+
+    /// To be called once the tables say the same.
+    package func endReturns() { standing.withLock { $0.isRefilled = true } }
 
     /// Remembers what a batch changed.
     package func committed(_ plan: ApplyPlan, batch: Int64) {

@@ -12,6 +12,14 @@ package struct ShardSchema: Sendable {
         name = "shard_" + shard.name.replacing("-", with: "_")
     }
 
+    /// Nil if this is not the name of a shard's schema.
+    package init?(name: String) {
+        guard let shard = ShardID(String(name.dropFirst(6)).replacing("_", with: "-")),
+            ShardSchema(shard).name == name
+        else { return nil }
+        self.init(shard)
+    }
+
     /// The configuration of connections to this schema on the server with the given address.
     package func configuration(server url: String) throws(PostgresError) -> PostgresConfiguration {
         // The statements name tables without their schema.

@@ -51,6 +51,10 @@ package enum ShardStatements {
     package static let putBehind = Statement(
         "put_behind", "UPDATE owner SET behind = $2 WHERE number = $1 RETURNING number")
 
+    /// Notes that the shard takes no returns, unless there is another owner than $1.
+    package static let endReturns = Statement(
+        "end_returns", "UPDATE owner SET restored = 0 WHERE number = $1 RETURNING number")
+
     // MARK: Documents
 
     package static let documents = Statement(
@@ -226,6 +230,10 @@ package enum ShardStatements {
 
     // MARK: Placement
 
+    /// The schemas of all shards on a server.
+    package static let schemas = Statement(
+        "schemas",
+        "SELECT schemaname::text FROM pg_tables WHERE tablename = 'placement' ORDER BY 1")
     package static let placement = Statement("placement", "SELECT body FROM placement")
     package static let putPlacement = Statement(
         "put_placement",

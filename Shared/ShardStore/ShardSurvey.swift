@@ -18,7 +18,9 @@ package struct ShardSurvey: Sendable {
     }
 
     /// Returns nil if there is nothing to answer.
-    package func answer(_ question: SurveyPayload) async throws(ShardFailure) -> SurveyResult? {
+    package func answer(_ question: SurveyPayload, now: UInt64) async throws(ShardFailure)
+        -> SurveyResult?
+    {
         do {
             switch question {
             case .sums:
@@ -28,6 +30,10 @@ package struct ShardSurvey: Sendable {
                 return try await marks(partition, after: document)
             case .whole(let partitions, let owner):
                 if owner == memory.owner.number { try await note(whole: partitions) }
+                return nil
+            case .takesReturns: return .takesReturns(memory.takesReturns(now: now))
+            case .refilled(let owner):
+                if owner == memory.owner.number { try await endReturns() }
                 return nil
             }
         } catch { throw ShardFailure(error) }
@@ -72,6 +78,12 @@ package struct ShardSurvey: Sendable {
             return DocumentMark(id, try ShardRows.kind(row, 1), context)
         }
         return .marks(marks, isEnd: marks.count < Self.marksMax)
+    }
+
+    private func endReturns() async throws {
+        let noted = try await pool.query(ShardStatements.endReturns, .int(memory.owner.number))
+        guard !noted.rows.isEmpty else { throw ShardFailure.ownershipLost }
+        memory.endReturns()
     }
 
     private func note(whole partitions: Set<Partition>) async throws {

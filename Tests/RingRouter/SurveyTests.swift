@@ -42,10 +42,33 @@ struct SurveyTests {
         bench.feed(.survey, now: 0)
         let returned = bench.home[1]
         try tell(everybody, now: 1) { sums(of: $0, has: dots, isBehind: $0 == returned) }
+        try tell(everybody, now: 2) { _ in .takesReturns(true) }
         #expect(bench.reports.map(\.isWhole) == [true])
-        let news = try #require(bench.asked(returned, .survey))
-        #expect(try SurveyPayload(decoding: news.payload) == .whole([partition], owner: 7))
+        #expect(try said(to: returned) == [.sums, .whole([partition], owner: 7), .takesReturns])
         #expect(bench.core.operationCount == 0)
+    }
+
+    private func said(to shard: ShardID) throws -> [SurveyPayload] {
+        try bench.sent.filter { $0.0 == .survey && $0.2 == .shard(shard) }.map {
+            try SurveyPayload(decoding: $0.1.payload)
+        }
+    }
+
+    @Test(
+        "A refilled shard stops taking returns only if all other homes say that they take none",
+        arguments: [false, true, nil] as [Bool?])
+    func refilled(otherTakesReturns: Bool?) throws {
+        bench.feed(.survey, now: 0)
+        let (returned, other) = (bench.home[1], bench.home[2])
+        try tell(everybody, now: 1) { sums(of: $0, has: dots, isBehind: $0 == returned) }
+        try tell(everybody.filter { $0 != other }, now: 2) { .takesReturns($0 == returned) }
+        if let otherTakesReturns {
+            try tell([other], now: 3) { _ in .takesReturns(otherTakesReturns) }
+        }
+        bench.feed(.tick, now: 3_000)
+        #expect(bench.reports.map(\.isWhole) == [true])
+        #expect(
+            try said(to: returned).contains(.refilled(owner: 7)) == (otherTakesReturns == false))
     }
 
     @Test("It is due when a shard has an owner again, also if that happens during another one")

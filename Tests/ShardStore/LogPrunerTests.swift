@@ -116,7 +116,7 @@ extension ShardFixture {
     }
 
     fileprivate func sums() async throws -> [UInt64]? {
-        _ = try await ShardSurvey(pool: pool, memory: memory).answer(.sums)
+        _ = try await ShardSurvey(pool: pool, memory: memory).answer(.sums, now: 1)
         return memory.sums?.sums
     }
 

@@ -43,7 +43,7 @@ struct RestoredShardTests {
 
             let whole: Set = [Partition(of: list)]
             let survey = ShardSurvey(pool: shard.pool, memory: next)
-            #expect(try await survey.answer(.whole(whole, owner: next.owner.number)) == nil)
+            #expect(try await survey.answer(.whole(whole, owner: next.owner.number), now: 1) == nil)
             #expect(!next.isBehind(list))
             let later = try await shard.takeOver(knownBatch: next.lastBatch)
             #expect(later.behind == Set(Partition.all).subtracting(whole))
@@ -131,12 +131,13 @@ struct RestoredShardTests {
                         _ = try await writer.apply([.init(document: document, payload: payload)])
                     }
                 }
-                for _ in 0..<20 { _ = try await survey.answer(.sums) }
+                for _ in 0..<20 { _ = try await survey.answer(.sums, now: 1) }
                 try await group.waitForAll()
             }
-            let followed = try await survey.answer(.sums)
+            let followed = try await survey.answer(.sums, now: 1)
             let anew = ShardMemory(shard.memory.owner)
-            let counted = try await ShardSurvey(pool: shard.pool, memory: anew).answer(.sums)
+            let counted = try await ShardSurvey(pool: shard.pool, memory: anew).answer(
+                .sums, now: 1)
             #expect(followed == counted)
             #expect(shard.memory.sums?.sums.count { $0 != 0 } ?? 0 > 10)
         }

@@ -30,7 +30,13 @@ struct TwinTests {
                         // A survey makes it whole again. That it was restored stays noted.
                         let survey = ShardSurvey(pool: shard.pool, memory: memory)
                         let news = SurveyPayload.whole(owner.behind, owner: owner.number)
-                        #expect(try await survey.answer(news) == twin.answer(news))
+                        #expect(try await survey.answer(news, now: 1) == twin.answer(news, now: 1))
+                        // Unless it was refilled.
+                        let refilled = SurveyPayload.refilled(owner: owner.number)
+                        for more in step > 60 ? [refilled, .takesReturns] : [.takesReturns] {
+                            let answer = try await survey.answer(more, now: 1)
+                            #expect(try answer == twin.answer(more, now: 1))
+                        }
                     }
                     let writes = script.writes()
                     let writer = ShardWriter(pool: shard.pool, memory: memory)
@@ -45,7 +51,7 @@ struct TwinTests {
                     let partition = Partition(of: question.document)
                     let marks = SurveyPayload.marks(partition, after: .zero)
                     #expect(
-                        try await survey.answer(marks) == twin.answer(marks),
+                        try await survey.answer(marks, now: 1) == twin.answer(marks, now: 1),
                         "step \(step), \(seed)")
                 }
             }

@@ -70,6 +70,10 @@ struct ShardTables {
             restoredMilliseconds: owner.restoredMilliseconds)
     }
 
+    mutating func endReturns() {
+        owner = ShardOwner(number: owner.number, batch: owner.batch, behind: owner.behind)
+    }
+
     // MARK: - Writing
 
     /// Writes what a batch changes, as one transaction. Returns false and changes nothing if the

@@ -102,13 +102,15 @@ package final class ShardTwin {
     }
 
     /// Whether devices may return what the shard has lost.
-    func takesReturns(now: UInt64) -> Bool { memory.owner.takesReturns(now: now) }
+    func takesReturns(now: UInt64) -> Bool { memory.takesReturns(now: now) }
 
     /// Whether the worker answers reads of this document as one that is behind.
     func isBehind(_ document: DocumentID) -> Bool { memory.isBehind(document) }
 
     /// Answers a survey. Nil if there is nothing to answer.
-    package func answer(_ question: SurveyPayload) throws(ShardFailure) -> SurveyResult? {
+    package func answer(_ question: SurveyPayload, now: UInt64) throws(ShardFailure)
+        -> SurveyResult?
+    {
         switch question {
         case .sums:
             if memory.sums == nil {
@@ -124,6 +126,13 @@ package final class ShardTwin {
             try check()
             tables.note(behind: memory.behind.subtracting(partitions))
             memory.areWhole(partitions)
+            return nil
+        case .takesReturns: return .takesReturns(takesReturns(now: now))
+        case .refilled(let owner):
+            guard owner == memory.owner.number else { return nil }
+            try check()
+            tables.endReturns()
+            memory.endReturns()
             return nil
         }
     }

@@ -70,7 +70,7 @@ extension Simulator {
             guard let asked = try? SurveyPayload(decoding: part.payload) else { return nil }
             // Workers may wait for this shard to be whole.
             defer { stirWorkers() }
-            return try owner.store.answer(asked).map { (.surveyed, $0.encoded) }
+            return try owner.store.answer(asked, now: now).map { (.surveyed, $0.encoded) }
         }
         guard let asked = try? ReadPayload(decoding: part.payload) else { return nil }
         var result = try owner.store.fetch(FetchRequest(document: part.document, question: asked))

@@ -105,6 +105,8 @@ struct TailFilter: Sendable {
         case .sums: "the sums of all documents"
         case .marks(let partition, _): "the documents of partition \(partition)"
         case .whole(let partitions, _): "\(partitions.count) partitions are whole"
+        case .takesReturns: "whether it takes returns"
+        case .refilled: "it was refilled"
         }
     }
 
@@ -113,6 +115,7 @@ struct TailFilter: Sendable {
         case .unknown: "unknown"
         case .sums: "sums"
         case .marks(let marks, _): "\(marks.count) documents"
+        case .takesReturns(let isTaking): isTaking ? "takes returns" : "takes no returns"
         }
     }
 

@@ -10,6 +10,11 @@ package enum SurveyPayload: Sendable, Equatable {
     /// All homes of these partitions have been joined since the shard's owner with this number said
     /// that the shard is behind. Not answered.
     case whole(Set<Partition>, owner: Int64)
+    /// Whether devices may return to the shard what it has lost. Workers of 0.2.0 do not answer.
+    case takesReturns
+    /// The shard was filled from homes that lost nothing, so devices have nothing to return to it.
+    /// Not answered.
+    case refilled(owner: Int64)
 }
 
 /// Names the state of one copy of a document in few bytes. Copies that contain the same operations
@@ -45,6 +50,7 @@ package enum SurveyResult: Sendable, Equatable {
     case sums(ShardSums)
     /// - Parameter isEnd: whether the partition has no more documents after these.
     case marks([DocumentMark], isEnd: Bool)
+    case takesReturns(Bool)
 }
 
 /// What a shard has, partition by partition.
@@ -78,6 +84,10 @@ extension SurveyPayload {
             writer.byte(2)
             writer.bytes(partitions.sorted().map(\.number))
             writer.fixed64(UInt64(bitPattern: owner))
+        case .takesReturns: writer.byte(3)
+        case .refilled(let owner):
+            writer.byte(4)
+            writer.fixed64(UInt64(bitPattern: owner))
         }
         return writer.bytes
     }
@@ -92,6 +102,8 @@ extension SurveyPayload {
         case 2:
             let partitions = Set(try reader.bytes().map(Partition.init(number:)))
             self = .whole(partitions, owner: Int64(bitPattern: try reader.fixed64()))
+        case 3: self = .takesReturns
+        case 4: self = .refilled(owner: Int64(bitPattern: try reader.fixed64()))
         default: throw .malformed(.tag)
         }
         guard reader.atEnd else { throw .trailingBytes }
@@ -116,6 +128,7 @@ extension SurveyResult {
                 writer.byte(mark.kind.rawValue)
                 writer.fixed64(mark.hash)
             }
+        case .takesReturns(let isTaking): writer.byte(isTaking ? 5 : 4)
         }
         return writer.bytes
     }
@@ -127,6 +140,7 @@ extension SurveyResult {
         case 0: self = .unknown
         case 1: self = .sums(try ShardSums(from: &reader))
         case 2, 3: self = .marks(try Self.marks(&reader), isEnd: tag == 3)
+        case 4, 5: self = .takesReturns(tag == 5)
         default: throw .malformed(.tag)
         }
         guard reader.atEnd else { throw .trailingBytes }

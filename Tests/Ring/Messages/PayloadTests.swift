@@ -48,13 +48,15 @@ struct PayloadTests {
         let partitions: Set = [Partition(number: 3), Partition(number: 200)]
         let id = DocumentID(high: 8, low: 9)
         for question in [
-            SurveyPayload.sums, .marks(Partition(number: 255), after: id),
+            SurveyPayload.sums, .takesReturns, .refilled(owner: 9),
+            .marks(Partition(number: 255), after: id),
             .whole(partitions, owner: 3),
         ] { #expect(try SurveyPayload(decoding: question.encoded) == question) }
         let sums = (0..<Partition.count).map { UInt64($0) << 50 }
         let mark = DocumentMark(id, .shelf, delta.context)
         for answer in [
-            SurveyResult.unknown, .sums(ShardSums(owner: 9, sums: sums, behind: partitions)),
+            SurveyResult.unknown, .takesReturns(true), .takesReturns(false),
+            .sums(ShardSums(owner: 9, sums: sums, behind: partitions)),
             .marks([mark], isEnd: true), .marks([mark, mark], isEnd: false),
         ] { #expect(try SurveyResult(decoding: answer.encoded) == answer) }
         let result = WriteResult(.committed, context: delta.context)
