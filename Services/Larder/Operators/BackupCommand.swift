@@ -101,7 +101,7 @@ struct BackupMakeCommand: AsyncParsableCommand {
         _ = try SigningKey.load(path: servers.signingKey)
         let key = folder.appending(path: BackupManifest.keyName)
         try BackupFolder.write(Data(contentsOf: URL(filePath: servers.signingKey)), to: key)
-        let table = try await servers.redis.withRedis { try await servers.redis.placement($0) }
+        let table = try await servers.postgres.storedPlacement()
         var dumps: [BackupManifest.Dump] = []
         var silent: [SilentShard] = []
         // One after the other, so that people notice nothing.

@@ -18,11 +18,15 @@ struct OpenShard: Sendable {
         }
         self.shard = shard
         server = url
-        var configuration = try ShardSchema(shard.id).configuration(server: url)
+        connection = Self.connection(try ShardSchema(shard.id).configuration(server: url))
+    }
+
+    static func connection(_ configuration: PostgresConfiguration) -> PostgresConnection {
+        var configuration = configuration
         // Report at once that a server cannot be reached, instead of trying for a while.
         configuration.reconnectTimeout = .zero
         let quiet = Logger(label: "larder") { _ in SwiftLogNoOpLogHandler() }
-        connection = PostgresConnection(configuration, logger: quiet)
+        return PostgresConnection(configuration, logger: quiet)
     }
 
     /// Asks all shards at the same time. If some do not answer, the answers of the others are

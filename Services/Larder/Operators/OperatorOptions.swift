@@ -36,12 +36,16 @@ struct RedisOptions: ParsableArguments {
     /// is none yet.
     func placement(_ redis: RedisClient) async throws -> PlacementTable {
         guard let table = try await RingView(redis: redis).placement() else {
-            throw DeviceError.tryAgain(
-                "not_founded",
-                "There is no placement table: the ring is founded once all its shards have owners.")
+            throw DeviceError.notFounded
         }
         return table
     }
+}
+
+extension DeviceError {
+    static let notFounded = tryAgain(
+        "not_founded",
+        "There is no placement table: the ring is founded once all its shards have owners.")
 }
 
 /// The option that says where the shards' Postgres servers are.
