@@ -75,6 +75,47 @@ def test_all_keys_survive_a_stop_and_a_crash_and_nobody_is_logged_out():
         assert status == 200, body
 
 
+def last_write_cut_off(data):
+    return data[:-3]
+
+
+def unknown_command(data):
+    return data.replace(b"SET", b"SXT", 1)
+
+
+def zeroed_block(data):
+    return data[:20] + bytes(20) + data[40:]
+
+
+@pytest.mark.parametrize(
+    ("file", "damage", "kept"),
+    [
+        ("*.incr.aof", last_write_cut_off, b"1"),
+        ("*.incr.aof", unknown_command, None),
+        ("*.incr.aof", zeroed_block, None),
+        ("*.base.rdb", zeroed_block, None),
+        ("*.manifest", zeroed_block, None),
+    ],
+)
+def test_redis_starts_with_a_damaged_file_and_keeps_it(file, damage, kept):
+    with deployed(TODAY) as servers:
+        servers.shell("start_redis")
+        with client(servers, "gateway") as gateway:
+            for key in "first", "last":
+                gateway.execute_command("SET", f"larder:claim:{key}", "1")
+        servers.shell("stop redis TERM")
+        folder = servers.home / "redis"
+        (path,) = folder.glob(f"appendonlydir/{file}")
+        damaged = damage(path.read_bytes())
+        path.write_bytes(damaged)
+
+        servers.shell("start_redis")
+        with client(servers, "gateway") as gateway:
+            assert gateway.get("larder:claim:first") == kept
+        aside = [found.read_bytes() for found in folder.glob(f"damaged-*/{file}")]
+        assert aside == ([] if kept else [damaged])
+
+
 def test_a_stranger_can_only_ping_also_while_redis_starts():
     with deployed(TODAY) as servers:
         servers.shell("await() { :; }; start_redis")
