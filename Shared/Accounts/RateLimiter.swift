@@ -158,18 +158,26 @@ package struct RateLimiter: Sendable {
             "larder:limit:\(rule.name):\(hash.map { String($0, radix: 16) }.joined(separator: "-"))"
     }
 
+    /// A key holds the time at which it will have its whole burst again. If that is further away than
+    /// an empty bucket has it, a clock was ahead, and the key's expiry tells how long it really takes.
+    private static let common = """
+        local now = tonumber(ARGV[1])
+        local function filled(key, most)
+            local at = math.max(now, tonumber(redis.call('GET', key)) or now)
+            if at <= now + most then return at end
+            return now + math.min(most, math.max(0, redis.call('PTTL', key)))
+        end
+
+        """
+
     private static let script = RedisScript(
         "rate-admit",
-        source: """
+        source: common + """
             -- Guarantees: all keys are counted, or none is. Returns 0, or the milliseconds to wait.
-            -- A key holds the time at which it will have its whole burst again. No clock that is ahead may put it
-            -- further away than an empty bucket has it.
-            local now = tonumber(ARGV[1])
             local wait, full = 0, {}
             for i, key in ipairs(KEYS) do
                 local interval, burst = tonumber(ARGV[2 * i]), tonumber(ARGV[2 * i + 1])
-                local at = math.max(now, tonumber(redis.call('GET', key)) or now)
-                at = math.min(at, now + interval * burst) + interval
+                local at = filled(key, interval * burst) + interval
                 wait = math.max(wait, at - interval * burst - now)
                 full[i] = at
             end
@@ -182,11 +190,10 @@ package struct RateLimiter: Sendable {
 
     private static let forgivingScript = RedisScript(
         "rate-forgive",
-        source: """
+        source: common + """
             -- Guarantees: no key comes to have more than its whole burst.
-            local now = tonumber(ARGV[1])
             for i, key in ipairs(KEYS) do
-                local at = (tonumber(redis.call('GET', key)) or now) - tonumber(ARGV[2 * i])
+                local at = filled(key, ARGV[2 * i] * ARGV[2 * i + 1]) - ARGV[2 * i]
                 if at > now then
                     redis.call('SET', key, string.format('%.0f', at), 'PX', string.format('%.0f', at - now))
                 else
@@ -198,7 +205,7 @@ package struct RateLimiter: Sendable {
 }
 
 extension Duration {
-    fileprivate var milliseconds: Int64 {
+    var milliseconds: Int64 {
         components.seconds * 1000 + components.attoseconds / 1_000_000_000_000_000
     }
 }

@@ -61,12 +61,17 @@ struct RateLimiterTests {
         }
     }
 
-    @Test("A clock that was an hour ahead shuts no one out for longer than an empty bucket does")
+    @Test("What was counted by a clock an hour ahead counts once, and can be forgiven")
     func skew() async throws {
         try await withRedis { redis, _ in
             let limiter = RateLimiter(redis: redis)
             _ = try await limiter.refusal(["ada"], at: 3_600_000)
-            #expect(try await limiter.refusal(["ada"], at: 0) == 10)
+            #expect(try await limiter.refusal(["ada"], at: 0) == 0)
+            let use = [(rule: RateRule.guessesPerAddress, key: "bob")]
+            for _ in 0..<2 { try await limiter.admit(use, now: 3_600_000) }
+            try await limiter.forgive(use, now: 0)
+            for _ in 0..<9 { try await limiter.admit(use, now: 0) }
+            await #expect(throws: RateLimitError.self) { try await limiter.admit(use, now: 0) }
         }
     }
 
