@@ -73,11 +73,11 @@ package struct BridgeCommand: AsyncParsableCommand {
             let subscriber = try ZeroMQSubscriber(bind: changesBind, logger: context.logger)
             let presence = PresenceExchange(
                 redis: bus.redis, instance: context.identity.instance, logger: context.logger)
+            let access = LiveAccess(requestClient: requestClient)
             let hub = LiveHub(
-                subscriber: subscriber, access: LiveAccess(requestClient: requestClient),
-                presence: presence,
-                logger: context.logger)
-            let verifier = await AccessTokenVerifier(key)
+                subscriber: subscriber, access: access, presence: presence, logger: context.logger,
+                isClockSet: { BusClock.isSet })
+            let verifier = await AccessTokenVerifier(key, sessions: access)
             let endings = NewsTail(
                 bus.redis, stream: EndedSessions.stream, from: .after("0"), logger: context.logger
             ) { entry in

@@ -28,14 +28,18 @@ package final class LiveHub: Service {
     let access: LiveAccess
     let presence: PresenceExchange
     package let connected = ConnectedSessions()
+    /// Whether tokens can be checked by the clock that all services share.
+    let isClockSet: @Sendable () -> Bool
     private let subscriber: ZeroMQSubscriber
     private let logger: Logger
     private let follows = Mutex(Follows())
     private let bytesWaiting = Atomic(0)
 
     package init(
-        subscriber: ZeroMQSubscriber, access: LiveAccess, presence: PresenceExchange, logger: Logger
+        subscriber: ZeroMQSubscriber, access: LiveAccess, presence: PresenceExchange,
+        logger: Logger, isClockSet: @escaping @Sendable () -> Bool = { true }
     ) {
+        self.isClockSet = isClockSet
         self.subscriber = subscriber
         self.access = access
         self.presence = presence

@@ -19,6 +19,8 @@ package struct LiveEnding: Equatable, Sendable {
         code: .policyViolation, reason: "another person's token", isFinal: true)
     static let endedSession = LiveEnding(
         code: .policyViolation, reason: "the session has ended", isFinal: true)
+    static let uncheckedToken = LiveEnding(
+        code: .unknown(1013), reason: "the token cannot be checked now: try again")
     static let tooSlow = LiveEnding(
         code: .unknown(1013), reason: "too slow: sync, then follow again")
     static let gone = LiveEnding(code: .goingAway, reason: "")

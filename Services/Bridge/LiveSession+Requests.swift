@@ -46,8 +46,9 @@ extension LiveSession {
     }
 
     private func take(_ token: String, _ answer: LiveAnswer) async {
+        guard hub.isClockSet() else { return end(.uncheckedToken) }
         do throws(AccessTokenError) {
-            let claims = try await verifier.verify(token, now: wallClockMilliseconds())
+            let claims = try await verifier.verify(token, now: BusClock.now)
             let last = state.withLock { state in
                 let last = state.claims
                 if last?.user ?? claims.user == claims.user { state.claims = claims }
@@ -63,7 +64,12 @@ extension LiveSession {
             onWelcome()
             welcome(claims, answer)
         } catch {
-            end(error == .expired ? .expiredToken : error == .ended ? .endedSession : .badToken)
+            switch error {
+            case .expired: end(.expiredToken)
+            case .ended: end(.endedSession)
+            case .invalid: end(.badToken)
+            case .unconfirmed: end(.uncheckedToken)
+            }
         }
     }
 

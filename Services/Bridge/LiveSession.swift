@@ -191,7 +191,7 @@ package final class LiveSession: Sendable {
         if state.withLock({ $0.claims == nil }) { end(.noToken) }
         while !isStuck {
             guard (try? await Task.sleep(for: Self.pingInterval)) != nil else { return }
-            let now = wallClockMilliseconds()
+            let now = BusClock.now
             let isExpired = state.withLock { state in
                 state.isPingDue = true
                 return (state.claims?.expiresMilliseconds ?? 0) < now

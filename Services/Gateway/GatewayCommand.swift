@@ -95,6 +95,8 @@ package struct GatewayCommand: AsyncParsableCommand {
                 addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { origin.text },
                 liveURLs: { try await instances.live(role: "bridge").compactMap(\.liveURL) },
                 now: wallClockMilliseconds, logger: context.logger)
+            parts.sharedNow = { BusClock.now }
+            parts.isSharedClockSet = { BusClock.isSet }
             parts.proxies = TrustedProxies(trustedProxies.values)
             parts.requestsPerSecond = userRequests
             parts.registration = registration
@@ -134,7 +136,7 @@ package struct GatewayCommand: AsyncParsableCommand {
     ) -> [NamedService] {
         let logger = context.logger
         return [
-            NamedService("legacy-sessions", LegacySessionIndexer(redis: redis, logger: logger)),
+            NamedService("sessions", SessionSweeper(sessions: gateway.sessions, logger: logger)),
             NamedService(
                 "ring", RingWatch(redis: redis, readiness: context.readiness, logger: logger)),
             NamedService(

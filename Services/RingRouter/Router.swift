@@ -99,7 +99,7 @@ package final class Router: Service {
             }
         case .refreshPlacement: refresh.set(at: 0)
         case .surveyed(let report):
-            sender.post(board.commands(for: report, now: wallClockMilliseconds()))
+            sender.post(board.commands(for: report, now: BusClock.now))
             guard report.isOver, report.documentsMended > 0 else { return }
             Counter(label: "larder_ring_documents_mended_total").increment(
                 by: report.documentsMended)
@@ -147,7 +147,7 @@ package final class Router: Service {
 
     private func watchRing() async {
         var table: PlacementTable?
-        var survey = (at: wallClockMilliseconds(), isRefused: false)
+        var survey = (at: BusClock.now, isRefused: false)
         repeat {
             let isCalm = await look(&table)
             await takeTurn(&survey)
@@ -203,7 +203,7 @@ package final class Router: Service {
                 metadata: ["error": "\(error)"])
             latest.isRefused = true
         }
-        let now = wallClockMilliseconds()
+        let now = BusClock.now
         surveyAge.record(Double(now - min(now, latest.at)) / 1_000)
     }
 }

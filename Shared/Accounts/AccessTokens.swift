@@ -10,6 +10,7 @@ package struct AccessClaims: Hashable, Sendable {
     package let username: String
     /// The session in which the token was issued.
     package let family: Identifier
+    let issuedMilliseconds: UInt64
     package let expiresMilliseconds: UInt64
 }
 
@@ -21,6 +22,8 @@ package enum AccessTokenError: Error, Hashable, Sendable {
     case ended
     /// The token was not signed with our key, was changed, or is not a token at all.
     case invalid
+    /// Too few shards have answered to tell whether the session has ended. The client tries again.
+    case unconfirmed
 }
 
 package enum AccessTokens {
@@ -68,32 +71,67 @@ package struct AccessTokenIssuer: Sendable {
 
 /// Verifies access tokens and remembers the verified ones, because a client sends the same token
 /// for fifteen minutes.
+///
+/// Redis tells at once of sessions that end, but may forget them. So the ring is asked as well: when
+/// a token is first shown, and then every minute.
 package final class AccessTokenVerifier: Sendable {
+    private static let recheckMilliseconds: UInt64 = 60_000
+
+    private struct Verified {
+        let claims: AccessClaims
+        let checkedAt: UInt64
+
+        func isFresh(now: UInt64) -> Bool {
+            max(now, checkedAt) - min(now, checkedAt) < recheckMilliseconds
+        }
+    }
+
     /// The sessions whose tokens are refused although they have not run out.
     package let ended = EndedSessions()
     private let keys: JWTKeyCollection
-    private let verified: Mutex<GenerationCache<String, AccessClaims>>
+    private let sessions: any AccountReader
+    private let verified: Mutex<GenerationCache<String, Verified>>
 
-    package init(_ key: VerifyingKey, cacheMax: Int = AccessTokens.cacheMax) async {
+    package init(
+        _ key: VerifyingKey, sessions: any AccountReader, cacheMax: Int = AccessTokens.cacheMax
+    ) async {
         keys = await JWTKeyCollection().add(eddsa: key.key)
+        self.sessions = sessions
         verified = Mutex(GenerationCache(countMax: cacheMax))
     }
 
-    /// Returns the claims of a token that was verified before and has not expired. If it returns
+    /// Returns the claims of a token that was verified lately and has not expired. If it returns
     /// nil, the token has to be verified.
     package func known(_ token: String, now: UInt64) -> AccessClaims? {
-        verified.withLock { $0.value(for: token) }.flatMap { try? checked($0, now: now) }
+        guard let known = verified.withLock({ $0.value(for: token) }), known.isFresh(now: now)
+        else { return nil }
+        return try? checked(known.claims, now: now)
     }
 
     package func verify(_ token: String, now: UInt64) async throws(AccessTokenError) -> AccessClaims
     {
         if let known = verified.withLock({ $0.value(for: token) }) {
-            return try checked(known, now: now)
+            let claims = try checked(known.claims, now: now)
+            if known.isFresh(now: now) { return claims }
+            // Other requests do not wait for the ring, and if it is silent, its last answer holds.
+            verified.withLock { $0.insert(Verified(claims: claims, checkedAt: now), for: token) }
+            await askRing(about: claims, now: now)
+            return try checked(claims, now: now)
         }
-        guard let claims = await payload(of: token)?.claims(now: now) else { throw .invalid }
-        let current = try checked(claims, now: now)
-        verified.withLock { $0.insert(claims, for: token) }
-        return current
+        guard let signed = await payload(of: token)?.claims(now: now) else { throw .invalid }
+        let claims = try checked(signed, now: now)
+        guard await askRing(about: claims, now: now) else { throw .unconfirmed }
+        verified.withLock { $0.insert(Verified(claims: claims, checkedAt: now), for: token) }
+        return try checked(claims, now: now)
+    }
+
+    /// Notes it if the session has ended. Returns false if too few shards answer.
+    @discardableResult
+    private func askRing(about claims: AccessClaims, now: UInt64) async -> Bool {
+        guard let document = await sessions.read(.sessionsDocument(of: claims.user), claims.family)
+        else { return false }
+        if SessionBook(document, now: now).refuses(claims) { ended.note(claims.family, at: now) }
+        return true
     }
 
     /// Returns the claims of a token that may have run out, if it was issued together with this
@@ -162,6 +200,7 @@ struct AccessPayload: JWTPayload {
             iat <= Int(now / 1000) + AccessTokens.leewaySeconds
         else { return nil }
         return AccessClaims(
-            user: user, username: name, family: family, expiresMilliseconds: UInt64(exp) * 1000)
+            user: user, username: name, family: family, issuedMilliseconds: UInt64(iat) * 1000,
+            expiresMilliseconds: UInt64(exp) * 1000)
     }
 }

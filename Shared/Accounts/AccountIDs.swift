@@ -55,6 +55,30 @@ extension Identifier {
         hashing(Array("larder.shelf.".utf8) + user.bytes, ending: shelfEnding)
     }
 
+    /// The document of a person's sessions.
+    package static func sessionsDocument(of user: UserID) -> DocumentID {
+        sessionsDocument(naming: newSession(of: user))
+    }
+
+    /// The document in which a session is looked for. Its id is made of `larder.sessions.` and the
+    /// first 8 bytes of the session's id, and ends like an account's.
+    static func sessionsDocument(naming session: Identifier) -> DocumentID {
+        hashing(Array("larder.sessions.".utf8) + session.bytes.prefix(8), ending: accountEnding)
+    }
+
+    /// The ids of a person's sessions begin alike, so that a refresh token leads to their document:
+    /// with 8 bytes of SHA-256 of `larder.session.` and the user id. The other 8 are random.
+    static func newSession(of user: UserID) -> Identifier {
+        let start = hashing(Array("larder.session.".utf8) + user.bytes, ending: 0).high
+        return Identifier(high: start, low: secureRandom().low)
+    }
+
+    /// The document of a person's newest requests with an `Idempotency-Key`. Its id is made of
+    /// `larder.requests.` and the 16 bytes of the user id, and ends like an account's.
+    package static func requestsDocument(of user: UserID) -> DocumentID {
+        hashing(Array("larder.requests.".utf8) + user.bytes, ending: accountEnding)
+    }
+
     package static func newUser() -> UserID { secureRandom() }
 
     /// Whoever runs the servers, in access tokens that they have signed with the servers' own key.

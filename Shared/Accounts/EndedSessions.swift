@@ -5,8 +5,8 @@ import Synchronization
 /// The sessions that have ended so lately that their access tokens have not run out. Each gateway
 /// and each bridge remembers them, and refuses those tokens.
 ///
-/// They hear of them by the stream `EndedSessions.stream`, which holds no others. So a program that
-/// was restarted, or was cut off from Redis, reads there what it has missed.
+/// They hear of them by the stream `EndedSessions.stream`, which holds no others, and from the ring
+/// (`AccessTokenVerifier`).
 package final class EndedSessions: Sendable {
     package static let stream = "larder:sessions-ended"
     /// For how long an access token may be accepted after its session has ended.
@@ -32,6 +32,11 @@ package final class EndedSessions: Sendable {
         guard let family = entry.text("session").flatMap({ Identifier(hex: $0) }),
             let at = entry.id.split(separator: "-").first.flatMap({ UInt64($0) })
         else { return nil }
+        note(family, at: at)
+        return family
+    }
+
+    func note(_ family: Identifier, at: UInt64) {
         let lifetime = UInt64(Self.lifetime.components.seconds) * 1000
         state.withLock { state in
             state.ended[family] = at
@@ -39,6 +44,5 @@ package final class EndedSessions: Sendable {
             state.ended = state.ended.filter { at < $0.value + lifetime }
             state.countMax = 2 * state.ended.count + 1_000
         }
-        return family
     }
 }

@@ -1,55 +1,9 @@
-import Crypto
 package import ListCRDT
 package import Redis
 
-/// A login session, as opened or as proved by a refresh token.
-package struct Session: Hashable, Sendable {
-    package let family: Identifier
-    package let user: UserID
-    package let username: String
-    /// The next refresh token. It is valid until its successor is used.
-    package let refreshToken: String
-
-    /// The same session, of somebody who has another name by now.
-    package func named(_ username: String) -> Session {
-        Session(family: family, user: user, username: username, refreshToken: refreshToken)
-    }
-}
-
-/// One use of a session: when its tokens were issued, and to whom.
-package struct SessionVisit: Hashable, Sendable {
-    /// What the device calls itself, for example `Firefox on Android`.
-    package let device: String
-    package let address: String
-    package let atMilliseconds: UInt64
-
-    package init(device: String, address: String, atMilliseconds: UInt64) {
-        self.device = device
-        self.address = address
-        self.atMilliseconds = atMilliseconds
-    }
-}
-
-/// A session as its person sees it among the others.
-package struct ListedSession: Hashable, Sendable {
-    package let family: Identifier
-    package let madeMilliseconds: UInt64
-    package let last: SessionVisit
-}
-
-package enum SessionError: Error, Equatable, Sendable {
-    /// The session does not exist or has ended, or the token is malformed. The person has to log
-    /// in.
-    case ended
-    /// The token is not the valid one of its session, most likely because its successor was used.
-    /// The session has been ended, because the token may be stolen; the person has to log in.
-    case reused
-    /// Redis does not answer.
-    case unavailable(RedisError)
-}
-
-/// Login sessions in Redis. A session is a family of refresh tokens: each is valid until its
-/// successor is used, so a client may repeat a refresh whose answer was lost.
+/// Login sessions. A session is a family of refresh tokens, and is kept in its person's document on
+/// the ring (`SessionBook`). Redis has copies (`SessionCopies`), which it may lose or have in an
+/// older state. Each operation joins both, writes the ring, and then renews the copies.
 package struct Sessions: Sendable {
     /// How long a session lives after its last use.
     package static let lifetime = Duration.seconds(30 * 24 * 3600)
@@ -60,146 +14,177 @@ package struct Sessions: Sendable {
     /// Most sessions of one person.
     package static let perPersonMax = 1_000
 
-    /// Most successors of one token that are valid at once; the newest stay.
-    static let successorsMax = 8
+    private typealias Copies = [Identifier: SessionCopy]
 
-    private let redis: RedisClient
+    private let documents: any UnloggedDocuments
+    private let copies: SessionCopies
 
-    package init(redis: RedisClient) {
-        self.redis = redis
+    package init(documents: any UnloggedDocuments, redis: RedisClient) {
+        self.documents = documents
+        copies = SessionCopies(redis: redis)
     }
 
     /// Opens a session. If the person has too many, the one that was unused the longest ends.
     package func open(user: UserID, username: String, at visit: SessionVisit)
         async throws(SessionError) -> Session
     {
-        let token = RefreshToken.random(family: .secureRandom())
-        _ = try await run(
-            SessionScripts.open,
-            [
-                .string(token.family.hex), .string(user.hex), .string(username),
-                .bytes(token.secretHash), .int(Int64(clamping: visit.atMilliseconds)),
-                .int(Int64(Self.perPersonMax)), .string(visit.device), .string(visit.address),
-            ])
+        let token = RefreshToken.random(family: .newSession(of: user))
+        try await change(.sessionsDocument(of: user), nil, [:], now: visit.atMilliseconds) {
+            $0.open(token, user: user, username: username, at: visit)
+        }
         return Session(
             family: token.family, user: user, username: username, refreshToken: token.text)
     }
 
-    /// Returns the session with a successor of `refreshToken`. Each repeat gets another one, because
-    /// requests may arrive in any order. Once one is used, the use of another ends the session.
+    /// Returns the session with a successor of `refreshToken`. Once one successor is used, the use of
+    /// the token or of another successor ends the session.
     package func rotate(_ refreshToken: String, at visit: SessionVisit) async throws(SessionError)
         -> Session
     {
-        guard let presented = RefreshToken(refreshToken) else { throw .ended }
-        let next = RefreshToken.random(family: presented.family)
-        let reply = try await run(
-            SessionScripts.rotate,
-            [
-                .string(presented.family.hex), .bytes(presented.secretHash),
-                .bytes(next.secretHash), .int(Int64(clamping: visit.atMilliseconds)),
-                .string(visit.device), .string(visit.address),
-                .int(Self.lifetimeMax.components.seconds * 1000),
-            ])
-        switch reply.array?.first?.string {
-        case "rotated":
-            guard let elements = reply.array, elements.count == 3,
-                let user = elements[1].string.flatMap({ UserID(hex: $0) }),
-                let username = elements[2].string
-            else { throw .ended }
-            return Session(
-                family: next.family, user: user, username: username, refreshToken: next.text)
-        case "reused": throw .reused
-        default: throw .ended
-        }
+        guard let token = RefreshToken(refreshToken) else { throw .ended }
+        let next = RefreshToken.random(family: token.family)
+        let session = try await change(token.family, now: visit.atMilliseconds) {
+            $0.rotate(token, to: next, at: visit)
+        }.get()
+        return Session(
+            family: next.family, user: session.user, username: session.username,
+            refreshToken: next.text)
     }
 
     /// The person's sessions, the last used first.
-    package func all(of user: UserID) async throws(SessionError) -> [ListedSession] {
-        let reply = try await run(SessionScripts.list, [.string(user.hex)])
-        return (reply.array ?? []).compactMap(Self.listed)
+    package func all(of user: UserID, now: UInt64) async throws(SessionError) -> [ListedSession] {
+        let home = DocumentID.sessionsDocument(of: user)
+        let known = SessionBook(try await read(home, nil), now: now).listed.map(\.family)
+        let found = try await copies.read(known, andAllOf: user, now: now)
+        return try await change(home, nil, found, now: now) { $0.listed }
     }
 
-    private static func listed(_ reply: RedisValue) -> ListedSession? {
-        guard let parts = reply.array?.map({ $0.string ?? "" }), parts.count == 5,
-            let family = Identifier(hex: parts[0]), let made = UInt64(parts[3]),
-            let seen = UInt64(parts[4])
-        else { return nil }
-        return ListedSession(
-            family: family, madeMilliseconds: made,
-            last: SessionVisit(device: parts[1], address: parts[2], atMilliseconds: seen))
-    }
-
-    /// Ends the session, if it has not ended before.
-    package func end(_ family: Identifier) async throws(SessionError) {
-        _ = try await run(SessionScripts.end, [.string(family.hex), ""])
+    /// Ends a session that is known to be this person's.
+    package func end(own family: Identifier, of user: UserID, now: UInt64)
+        async throws(SessionError)
+    {
+        // Redis comes first: its part takes effect even while shards are away.
+        try await copies.end(family)
+        try await change(.sessionsDocument(of: user), family, [family: .ended(now)], now: now) {
+            _ in
+        }
     }
 
     /// Ends one of this person's sessions. Returns false if they have no such session.
-    package func end(_ family: Identifier, of user: UserID) async throws(SessionError) -> Bool {
-        try await run(SessionScripts.end, [.string(family.hex), .string(user.hex)]).int == 1
+    package func end(_ family: Identifier, of user: UserID, now: UInt64) async throws(SessionError)
+        -> Bool
+    {
+        guard try await all(of: user, now: now).contains(where: { $0.family == family }) else {
+            return false
+        }
+        try await end(own: family, of: user, now: now)
+        return true
     }
 
     /// Ends all sessions of the person but `kept`.
-    package func endAll(of user: UserID, but kept: Identifier?) async throws(SessionError) {
-        _ = try await run(SessionScripts.endAll, [.string(user.hex), .string(kept?.hex ?? "")])
-    }
-
-    /// Whether the session of this refresh token has ended or has used a newer token. False if
-    /// Redis has lost the session, because then nobody can tell.
-    package func hasEnded(_ refreshToken: String) async throws(SessionError) -> Bool {
-        guard let presented = RefreshToken(refreshToken) else { return true }
-        let arguments: [RedisArgument] = [
-            .string(presented.family.hex), .bytes(presented.secretHash),
-        ]
-        return try await run(SessionScripts.hasEnded, arguments).int == 1
-    }
-
-    private func run(_ script: RedisScript, _ arguments: [RedisArgument])
-        async throws(SessionError) -> RedisValue
+    package func endAll(of user: UserID, but kept: Identifier?, now: UInt64)
+        async throws(SessionError)
     {
-        do {
-            return try await redis.run(
-                script, keys: [], arguments: SessionScripts.commonArguments + arguments)
-        } catch {
-            throw .unavailable(error)
+        let ended = try await copies.endAll(of: user, but: kept)
+        var found = try await copies.read(kept.map { [$0] } ?? [], now: now)
+        for family in ended { found[family] = .ended(now) }
+        try await change(.sessionsDocument(of: user), nil, found, now: now) { $0.endAll(but: kept) }
+    }
+
+    /// Whether the session of this refresh token has ended or has used a newer token. False if the
+    /// session is not known, because then nobody can tell.
+    package func hasEnded(_ refreshToken: String, now: UInt64) async throws(SessionError) -> Bool {
+        guard let token = RefreshToken(refreshToken) else { return true }
+        let copy = try await copies.read([token.family], now: now)[token.family]
+        let home = try await home(of: token.family, copy, now: now)
+        var book = SessionBook(try await read(home, token.family), now: now)
+        if let copy { book.adopt(copy.state, of: token.family) }
+        guard let state = book.states[token.family] else { return false }
+        return state.open?.tokens.contains(token.secretHash) != true
+    }
+
+    /// Takes into the ring what only Redis knows: what gateways of 0.1.0 and 0.2.0 did. Returns how
+    /// many sessions that were. O(keys in Redis).
+    package func adoptAll(now: @Sendable () -> UInt64) async throws(SessionError) -> Int {
+        var (cursor, count): (String?, Int) = (nil, 0)
+        repeat {
+            let page = try await copies.scan(from: cursor)
+            let news = try await copies.read(page.families, now: now()).filter { !$1.isOfRing }
+            for family in news.keys { try await change(family, now: now()) { _ in } }
+            count += news.count
+            cursor = page.next
+        } while cursor != nil
+        return count
+    }
+
+    // MARK: Joining the ring and Redis
+
+    /// Changes one session, whoever's it is.
+    private func change<Result>(
+        _ family: Identifier, now: UInt64, _ body: (inout SessionBook) -> Result
+    ) async throws(SessionError) -> Result {
+        let found = try await copies.read([family], now: now)
+        let home = try await home(of: family, found[family], now: now)
+        return try await change(home, family, found, now: now, body)
+    }
+
+    /// - Parameters:
+    ///   - family: the one session that is concerned; nil for all.
+    ///   - found: what Redis has of sessions that belong into this document.
+    private func change<Result>(
+        _ home: DocumentID, _ family: Identifier?, _ found: Copies, now: UInt64,
+        _ body: (inout SessionBook) -> Result
+    ) async throws(SessionError) -> Result {
+        let document = try await read(home, family)
+        var book = SessionBook(document, now: now)
+        for (family, copy) in found { book.adopt(copy.state, of: family) }
+        let result = body(&book)
+        try await write(book, over: document, to: home)
+        let stale = found.filter { !$1.agrees(with: book.states[$0]) }.keys
+        for family in Set(book.changed).union(stale).sorted() {
+            guard let state = book.states[family] else { continue }
+            try await point(family, to: home, now: now)
+            try await copies.write(state, of: family, over: found[family], now: now)
+        }
+        return result
+    }
+
+    /// The document that has a session, or would have it.
+    private func home(of family: Identifier, _ copy: SessionCopy?, now: UInt64)
+        async throws(SessionError) -> DocumentID
+    {
+        let named = DocumentID.sessionsDocument(naming: family)
+        let persons = copy?.state.open.map { DocumentID.sessionsDocument(of: $0.user) }
+        if persons == named { return named }
+        switch SessionBook(try await read(named, family), now: now).states[family] {
+        case .elsewhere(let home): return home
+        case .open, .ended: return named
+        case nil: return persons ?? named
         }
     }
-}
 
-/// A refresh token has the form `<family>.<secret>`, with 32 and 64 hexadecimal digits.
-private struct RefreshToken {
-    let family: Identifier
-    let secret: [UInt8]
-
-    static func random(family: Identifier) -> RefreshToken {
-        RefreshToken(
-            family: family,
-            secret: Identifier.secureRandom().bytes + Identifier.secureRandom().bytes)
+    /// Sees to it that a session's id leads to its document.
+    private func point(_ family: Identifier, to home: DocumentID, now: UInt64)
+        async throws(SessionError)
+    {
+        let named = DocumentID.sessionsDocument(naming: family)
+        if named == home { return }
+        let document = try await read(named, family)
+        var book = SessionBook(document, now: now)
+        book.adopt(.elsewhere(home), of: family)
+        try await write(book, over: document, to: named)
     }
 
-    private init(family: Identifier, secret: [UInt8]) {
-        self.family = family
-        self.secret = secret
+    private func read(_ id: DocumentID, _ family: Identifier?) async throws(SessionError)
+        -> Document
+    {
+        guard let document = await documents.read(id, family) else { throw .unconfirmed }
+        return document
     }
 
-    init?(_ text: String) {
-        let digits = Array(text.utf8)
-        guard digits.count == 97, digits[32] == UInt8(ascii: "."),
-            let family = Identifier(hex: String(decoding: digits[..<32], as: UTF8.self)),
-            let left = Identifier(hex: String(decoding: digits[33..<65], as: UTF8.self)),
-            let right = Identifier(hex: String(decoding: digits[65...], as: UTF8.self))
-        else { return nil }
-        self.init(family: family, secret: left.bytes + right.bytes)
+    private func write(_ book: SessionBook, over read: Document, to id: DocumentID)
+        async throws(SessionError)
+    {
+        guard await documents.replace(book.changes, over: read, in: id) else { throw .unconfirmed }
     }
-
-    var text: String {
-        let halves = [secret.prefix(16), secret.suffix(16)].compactMap {
-            Identifier(bytes: $0)?.hex
-        }
-        return "\(family.hex).\(halves.joined())"
-    }
-
-    /// Redis stores only this hash, so nobody can use what they read there. The secret is random,
-    /// so a plain hash is enough.
-    var secretHash: [UInt8] { Array(SHA256.hash(data: secret)) }
 }

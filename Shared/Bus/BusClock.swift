@@ -12,6 +12,7 @@ package enum BusClock {
 
     /// Redis' time less `uptime`, which does not jump when this machine's clock is set. 0 if unknown.
     private static let offset = Atomic<Int64>(0)
+    private static let wasAnswered = Atomic(false)
     private static let wasSkewed = Atomic(false)
 
     /// Milliseconds since 1970.
@@ -19,6 +20,9 @@ package enum BusClock {
         let offset = offset.load(ordering: .relaxed)
         return offset == 0 ? wallClockMilliseconds() : UInt64(clamping: uptime + offset)
     }
+
+    /// Whether Redis has told its time, or has refused to.
+    package static var isSet: Bool { wasAnswered.load(ordering: .acquiring) }
 
     static var uptime: Int64 {
         var time = timespec()
@@ -31,6 +35,7 @@ package enum BusClock {
     ///
     /// - Parameter asked: `uptime` before the command was sent.
     static func follow(_ reply: RedisValue, asked: Int64, logger: Logger) {
+        defer { wasAnswered.store(true, ordering: .releasing) }
         let numbers = (reply.array ?? []).compactMap { $0.string.flatMap { Int64($0) } }
         guard numbers.count == 2 else { return }
         let told = numbers[0] * 1_000 + numbers[1] / 1_000

@@ -52,6 +52,19 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// Set on an account: the document of the person at the identity provider who may use it.
     package static let identity = Field(rawValue: 54)
 
+    /// Set on a session, like the next six. See `SessionState` in Accounts.
+    package static let tokenGeneration = Field(rawValue: 56)
+    package static let usedToken = Field(rawValue: 57)
+    package static let issuedTokens = Field(rawValue: 58)
+    package static let seenMilliseconds = Field(rawValue: 59)
+    package static let device = Field(rawValue: 60)
+    package static let address = Field(rawValue: 61)
+    package static let endedMilliseconds = Field(rawValue: 62)
+    /// Set in the place of a session that is kept in another document.
+    package static let sessionsDocument = Field(rawValue: 63)
+    /// Set on a request with an `Idempotency-Key`: what it has edited.
+    package static let receipt = Field(rawValue: 64)
+
     package let rawValue: UInt16
 
     package init(rawValue: UInt16) {

@@ -26,7 +26,8 @@ struct AccessTokenTests {
     private var key: SigningKey { get throws { try SigningKey(text: secret.pemRepresentation) } }
 
     private func verifier() async throws -> AccessTokenVerifier {
-        await AccessTokenVerifier(try VerifyingKey(pem: secret.publicKey.pemRepresentation))
+        await AccessTokenVerifier(
+            try VerifyingKey(pem: secret.publicKey.pemRepresentation), sessions: MemoryDocuments())
     }
 
     private func token() async throws -> String {
@@ -171,7 +172,8 @@ struct AccessTokenTests {
     @Test("More tokens than are remembered are all verified all the same")
     func forgetting() async throws {
         let issuer = await AccessTokenIssuer(try key)
-        let verifier = await AccessTokenVerifier(try key.verifyingKey, cacheMax: 4)
+        let verifier = await AccessTokenVerifier(
+            try key.verifyingKey, sessions: MemoryDocuments(), cacheMax: 4)
         let users = (1...20).map { Identifier(high: 0, low: $0) }
         var tokens: [String] = []
         for user in users {

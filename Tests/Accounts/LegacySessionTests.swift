@@ -14,7 +14,7 @@ struct LegacySessionTests {
     private static func store(_ number: UInt64, in redis: RedisClient) async throws
         -> (family: Identifier, token: String)
     {
-        let (family, half) = (Identifier(high: 1, low: number), Identifier(high: 2, low: number))
+        let (family, half) = (Identifier(high: number, low: 1), Identifier(high: 2, low: number))
         let key = RedisArgument.string("larder:session:\(family.hex)")
         let secret = Array(SHA256.hash(data: half.bytes + half.bytes))
         _ = try await redis.send(
@@ -24,41 +24,74 @@ struct LegacySessionTests {
         return (family, "\(family.hex).\(half.hex)\(half.hex)")
     }
 
-    @Test("All are indexed once, dated by their last use, and keep their token and expiry")
-    func indexed() async throws {
+    @Test("All are adopted once, dated by their last use, and keep their token and expiry")
+    func adopted() async throws {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
             let old = try await Self.store(0, in: redis)
-            for number in UInt64(1)..<900 { _ = try await Self.store(number, in: redis) }
+            for number in UInt64(1)..<600 { _ = try await Self.store(number, in: redis) }
             _ = try await sessions.open(user: Self.ada, username: "ada", now: Self.now)
-            #expect(try await LegacySessions.index(in: redis, now: Self.now) == 900)
-            #expect(try await LegacySessions.index(in: redis, now: Self.now) == 0)
-            let listed = try await sessions.all(of: Self.ada)
-            let ages: [UInt64] = listed.map { (Self.now - $0.last.atMilliseconds) / Self.day }
-            #expect(ages.count == 901 && ages.first == 0)
-            #expect(Set(ages.dropFirst()) == [1])
+            #expect(try await sessions.adoptAll { Self.now } == 600)
+            #expect(try await sessions.adoptAll { Self.now } == 0)
             let left = try await redis.send(
                 RedisCommand("PTTL", "larder:session:\(old.family.hex)"))
             #expect(try #require(left.int) <= Int64(29 * Self.day))
+            _ = try await redis.send(RedisCommand("FLUSHALL"))
+            let listed = try await sessions.all(of: Self.ada, now: Self.now)
+            let ages: [UInt64] = listed.map { (Self.now - $0.last.atMilliseconds) / Self.day }
+            #expect(ages.count == 601 && ages.first == 0)
+            #expect(Set(ages.dropFirst()) == [1])
             #expect(try await sessions.rotate(old.token, now: Self.now).user == Self.ada)
         }
     }
 
     @Test(
-        "Ending all others revokes both tokens, before or after indexing", arguments: [true, false])
-    func revoked(indexedFirst: Bool) async throws {
+        "Ending all others revokes both tokens, before or after adoption", arguments: [true, false])
+    func revoked(adoptedFirst: Bool) async throws {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
             let kept = try await Self.store(1, in: redis)
             let ended = try await Self.store(2, in: redis)
-            if indexedFirst { _ = try await LegacySessions.index(in: redis, now: Self.now) }
-            try await sessions.endAll(of: Self.ada, but: kept.family)
-            if !indexedFirst { _ = try await LegacySessions.index(in: redis, now: Self.now) }
-            #expect(try await sessions.all(of: Self.ada).map(\.family) == [kept.family])
-            try #require(try await sessions.hasEnded(ended.token))
+            if adoptedFirst { _ = try await sessions.adoptAll { Self.now } }
+            try await sessions.endAll(of: Self.ada, but: kept.family, now: Self.now)
+            if !adoptedFirst { _ = try await sessions.adoptAll { Self.now } }
+            let listed = try await sessions.all(of: Self.ada, now: Self.now)
+            #expect(listed.map(\.family) == [kept.family])
+            try #require(try await sessions.hasEnded(ended.token, now: Self.now))
             let tail = StreamTail(redis, stream: EndedSessions.stream, from: .after("0"))
             let entries = try #require(try await tail.next())
             #expect(entries.map { $0.text("session") } == [ended.family.hex])
+        }
+    }
+
+    @Test("One that the ring never saw is not revived by a snapshot from before all were ended")
+    func snapshot() async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            try await sessions.endAll(of: Self.ada, but: nil, now: Self.now)
+            _ = try await redis.send(RedisCommand("FLUSHALL"))
+            let old = try await Self.store(1, in: redis)
+            await #expect(throws: SessionError.ended) {
+                try await sessions.rotate(old.token, now: Self.now)
+            }
+        }
+    }
+
+    @Test("What an older gateway ends stays ended", arguments: [true, false])
+    func endedByOlder(adoptedFirst: Bool) async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let old = try await Self.store(1, in: redis)
+            if adoptedFirst { _ = try await sessions.adoptAll { Self.now } }
+            let key = RedisArgument.string("larder:session:\(old.family.hex)")
+            _ = try await redis.send(RedisCommand("DEL", key))
+            _ = try await redis.send(RedisCommand("HSET", key, "secret", ""))
+            #expect(try await sessions.adoptAll { Self.now } == 1)
+            _ = try await redis.send(RedisCommand("FLUSHALL"))
+            _ = try await Self.store(1, in: redis)
+            await #expect(throws: SessionError.ended) {
+                try await sessions.rotate(old.token, now: Self.now)
+            }
         }
     }
 }

@@ -24,11 +24,10 @@ struct SessionListTests {
             #expect(listed.map(\.family) == [first.family, second.family])
             #expect(listed.map(\.madeMilliseconds) == [1_000, 2_000])
             #expect(listed.map(\.last) == [lap, desk])
-            _ = try await redis.send(
-                RedisCommand("DEL", "larder:session:\(first.family.hex)"))
+            let later = try await sessions.all(of: Self.ada, now: 3_000 + 30 * 86_400_000)
+            #expect(later.map(\.family) == [first.family])
+            try await sessions.end(first)
             #expect(try await sessions.all(of: Self.ada).map(\.family) == [second.family])
-            try await sessions.end(second.family)
-            #expect(try await sessions.all(of: Self.ada).isEmpty)
         }
     }
 
@@ -52,34 +51,6 @@ struct SessionListTests {
             for going in [adas[1], bobs] { _ = try await sessions.rotate(going.refreshToken) }
             try await sessions.endAll(of: Self.ada, but: nil)
             #expect(try await sessions.all(of: Self.ada).isEmpty)
-        }
-    }
-
-    @Test("Sessions of version 0.1.0, which did not list them, end with all others too")
-    func unlisted() async throws {
-        try await withRedis { redis, _ in
-            let sessions = Sessions(redis: redis)
-            var old: [Session] = []
-            for _ in 0..<3 {
-                let session = try await sessions.open(user: Self.ada, username: "ada")
-                let (key, index) = (
-                    RedisArgument.string("larder:session:\(session.family.hex)"),
-                    RedisArgument.string("larder:sessions:\(Self.ada.hex)")
-                )
-                _ = try await redis.send(
-                    RedisCommand("HDEL", key, "made", "seen", "device", "address"))
-                _ = try await redis.send(RedisCommand("DEL", index))
-                old.append(session)
-            }
-            old[0] = try await sessions.rotate(old[0].refreshToken)
-            #expect(try await sessions.all(of: Self.ada).map(\.family) == [old[0].family])
-            try await sessions.endAll(of: Self.ada, but: old[1].family)
-            for ended in [old[0], old[2]] {
-                await #expect(throws: SessionError.ended) {
-                    try await sessions.rotate(ended.refreshToken)
-                }
-            }
-            _ = try await sessions.rotate(old[1].refreshToken)
         }
     }
 
@@ -127,10 +98,10 @@ struct SessionListTests {
             let sessions = Sessions(redis: redis)
             let ended = try await sessions.open(user: Self.ada, username: "ada")
             let other = try await sessions.open(user: Self.ada, username: "ada")
-            try await sessions.end(ended.family)
+            try await sessions.end(ended)
 
             let key = SigningKey.generate()
-            let verifier = await AccessTokenVerifier(key.verifyingKey)
+            let verifier = await AccessTokenVerifier(key.verifyingKey, sessions: MemoryDocuments())
             let issuer = await AccessTokenIssuer(key)
             let now: UInt64 = 1_700_000_000_000
             func verify(_ session: Session) async throws {

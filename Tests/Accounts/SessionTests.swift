@@ -81,8 +81,8 @@ struct SessionTests {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
             let session = try await sessions.open(user: Self.user, username: "ada")
-            try await sessions.end(session.family)
-            try await sessions.end(session.family)
+            try await sessions.end(session)
+            try await sessions.end(session)
             await #expect(throws: SessionError.ended) {
                 try await sessions.rotate(session.refreshToken)
             }
@@ -91,7 +91,7 @@ struct SessionTests {
             let left = try await redis.send(RedisCommand("TTL", key)).int ?? 0
             #expect((30 * 86_400 - 60...30 * 86_400).contains(left))
             _ = try await redis.send(RedisCommand("FLUSHALL"))
-            #expect(try await !sessions.hasEnded(session.refreshToken), "nobody can tell")
+            #expect(try await sessions.hasEnded(session.refreshToken))
         }
     }
 
@@ -121,7 +121,9 @@ struct SessionTests {
             let sessions = Sessions(redis: redis)
             let end = UInt64(Sessions.lifetimeMax.components.seconds) * 1_000 + 1_000
             var session = try await sessions.open(user: Self.user, username: "ada", now: 1_000)
-            session = try await sessions.rotate(session.refreshToken, now: end - 1)
+            for now in stride(from: 1_000, to: end, by: 29 * 86_400_000) + [end - 1] {
+                session = try await sessions.rotate(session.refreshToken, now: now)
+            }
             let last = session.refreshToken
             await #expect(throws: SessionError.ended) { try await sessions.rotate(last, now: end) }
             #expect(try await sessions.hasEnded(last))
@@ -144,15 +146,14 @@ struct SessionTests {
         }
     }
 
-    @Test(
-        "A Redis that lost its data has no sessions; one that is gone is unavailable, not a refusal"
-    )
+    @Test("A Redis or a ring that is gone is unavailable, not a refusal")
     func lost() async throws {
         try await withRedis { redis, server in
-            let sessions = Sessions(redis: redis)
+            let ring = MemoryDocuments()
+            let sessions = Sessions(documents: ring, redis: redis)
             let session = try await sessions.open(user: Self.user, username: "ada")
-            _ = try await redis.send(RedisCommand("FLUSHALL"))
-            await #expect(throws: SessionError.ended) {
+            ring.isReachable(false)
+            await #expect(throws: SessionError.unconfirmed) {
                 try await sessions.rotate(session.refreshToken)
             }
             try await server.kill()

@@ -32,6 +32,28 @@ func concurrently<Result: Sendable>(_ count: Int, _ work: @Sendable @escaping (I
 }
 
 extension Sessions {
+    init(redis: RedisClient) { self.init(documents: MemoryDocuments(), redis: redis) }
+
+    func hasEnded(_ refreshToken: String) async throws(SessionError) -> Bool {
+        try await hasEnded(refreshToken, now: 1_000)
+    }
+
+    func end(_ session: Session) async throws(SessionError) {
+        try await end(own: session.family, of: session.user, now: 1_000)
+    }
+
+    func end(_ family: Identifier, of user: UserID) async throws(SessionError) -> Bool {
+        try await end(family, of: user, now: 1_000)
+    }
+
+    func endAll(of user: UserID, but kept: Identifier?) async throws(SessionError) {
+        try await endAll(of: user, but: kept, now: 2_000)
+    }
+
+    func all(of user: UserID) async throws(SessionError) -> [ListedSession] {
+        try await all(of: user, now: 1_000)
+    }
+
     /// Opens a session as if at `now`, from a device that does not matter.
     func open(user: UserID, username: String, now: UInt64 = 1_000) async throws(SessionError)
         -> Session

@@ -28,7 +28,9 @@ struct QuietBridge {
     }
 
     func session(_ form: LiveForm = .plain) async -> LiveSession {
-        LiveSession(hub: hub, verifier: await AccessTokenVerifier(key.verifyingKey), form: form) {}
+        let sessions = LiveAccess { _, _ in ReadResult(.found) }
+        let verifier = await AccessTokenVerifier(key.verifyingKey, sessions: sessions)
+        return LiveSession(hub: hub, verifier: verifier, form: form) {}
     }
 
     /// - Parameter age: how long ago the token was issued.

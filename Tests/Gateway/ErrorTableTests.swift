@@ -17,6 +17,7 @@ struct ErrorTableTests {
             (CredentialError.invalidUsername("x"), .invalidUsername, 422),
             (CredentialError.weakPassword("x"), .weakPassword, 422),
             (AccessTokenError.expired, .tokenExpired, 401),
+            (AccessTokenError.unconfirmed, .notConfirmed, 503),
             (AccessTokenError.invalid, .unauthorized, 401),
             (SessionError.ended, .sessionEnded, 401), (SessionError.reused, .sessionEnded, 401),
             (SessionError.unavailable(.closed), .unavailable, 503),

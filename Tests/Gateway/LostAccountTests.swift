@@ -44,6 +44,12 @@ struct LostAccountTests {
         (answer.json["user"] as? [String: Any])?["id"] as? String
     }
 
+    private func loseSessions(of session: Answer, at harness: GatewayHarness) async throws {
+        let id = try #require(user(session).flatMap { UserID(hex: $0) })
+        harness.ring.lose(.sessionsDocument(of: id))
+        _ = try await harness.redis.send(RedisCommand("FLUSHALL"))
+    }
+
     private func loggedIn(_ name: String, at harness: GatewayHarness) async throws -> Answer {
         let body = #"{"username":"\#(name)","password":"correct horse"}"#
         let answer = try await harness.send("POST", "/v1/sessions", body)
@@ -176,8 +182,8 @@ struct LostAccountTests {
             let locked = try await harness.send(
                 "PATCH", "/v1/admin/users/ada", #"{"locked":true}"#, token: administrator)
             #expect(locked.status == 200)
-            // Redis, which knows that her session has ended, is lost as well.
-            _ = try await harness.redis.send(RedisCommand("FLUSHALL"))
+            // Nobody knows any more that her session has ended.
+            try await loseSessions(of: ada, at: harness)
             harness.ring.lose(document)
             #expect(try await bringBack(ada, at: harness).code == "account_locked")
         }
@@ -187,7 +193,7 @@ struct LostAccountTests {
     func patience() async throws {
         try await GatewayHarness.run { harness in
             let ada = try await registered("ada", at: harness)
-            _ = try await harness.redis.send(RedisCommand("FLUSHALL"))
+            try await loseSessions(of: ada, at: harness)
             harness.ring.lose(document)
             harness.ring.isReachable(document, false)
             #expect(try await refresh(ada, at: harness).code == "not_confirmed")

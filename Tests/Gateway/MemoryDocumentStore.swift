@@ -140,9 +140,12 @@ final class MemoryDocumentStore: DocumentStore {
                 state.clock += 1
                 var kept =
                     state.kept[write.document] ?? Kept(document: Document(kind: write.delta.kind))
-                let operations = LoggedOperation.operations(
-                    of: submission.replica, in: write.delta, author: submission.author,
-                    atMilliseconds: state.clock)
+                let operations =
+                    !write.isLogged
+                    ? []
+                    : LoggedOperation.operations(
+                        of: submission.replica, in: write.delta, author: submission.author,
+                        atMilliseconds: state.clock)
                 guard operations.allSatisfy({ kept.isNew($0) || kept.has($0) }) else {
                     return WriteResult(.staleReplica)
                 }

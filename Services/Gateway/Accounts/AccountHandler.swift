@@ -4,7 +4,7 @@ internal import ListCRDT
 package import Redis
 
 /// Registers people and logs them in. An account is a document on the storage shards, like a list.
-/// Sessions and rate limits are in Redis.
+/// So are their sessions. Rate limits are in Redis.
 package struct AccountHandler: Sendable {
     let library: Library
     let claims: UsernameClaims
@@ -13,13 +13,16 @@ package struct AccountHandler: Sendable {
     let verifier: AccessTokenVerifier
     let rules: EntryRules
     let hasher: PasswordHasher
+    /// The time of sessions, tokens and limits, on which all gateways have to agree.
+    let now: @Sendable () -> UInt64
     private let issuer: AccessTokenIssuer
     private let devices: KnownDevices
 
     package init(
         library: Library, redis: RedisClient, issuer: AccessTokenIssuer,
         verifier: AccessTokenVerifier, devices: KnownDevices,
-        hasher: PasswordHasher = PasswordHasher(), rules: EntryRules
+        hasher: PasswordHasher = PasswordHasher(), rules: EntryRules,
+        sessions: Sessions, now: @escaping @Sendable () -> UInt64
     ) {
         self.library = library
         self.issuer = issuer
@@ -27,14 +30,15 @@ package struct AccountHandler: Sendable {
         self.devices = devices
         self.hasher = hasher
         self.rules = rules
+        self.sessions = sessions
+        self.now = now
         claims = UsernameClaims(redis: redis)
-        sessions = Sessions(redis: redis)
         limiter = RateLimiter(redis: redis)
     }
 
     /// Counts something that `key` does, and throws if that is too often.
     func admit(_ rule: RateRule, _ key: String) async throws(RateLimitError) {
-        try await limiter.admit([(rule, key)], now: library.now())
+        try await limiter.admit([(rule, key)], now: now())
     }
 
     /// Returns nil if nobody has this name.
@@ -124,12 +128,12 @@ package struct AccountHandler: Sendable {
     ) async throws -> Session {
         let username = try? Username(name)
         let device = username.flatMap { username in
-            token.flatMap { devices.device($0, of: username, now: library.now()) }
+            token.flatMap { devices.device($0, of: username, now: now()) }
         }
         let uses = Self.uses(username, address, device)
         // An attempt is counted before the password is checked, and taken back if it was right.
         // Otherwise any number of guesses could be made at the same time.
-        try await limiter.admit(uses, now: library.now())
+        try await limiter.admit(uses, now: now())
         let name = username.map { [$0.text] } ?? []
         let askers = device.map { [$0] + name.map { "\($0), known" } } ?? [address] + name
         let record: AccountRecord
@@ -148,7 +152,7 @@ package struct AccountHandler: Sendable {
 
     /// If Redis does not answer, the attempt remains counted as a failure until it expires.
     private func forgive(_ uses: [(rule: RateRule, key: String)]) async {
-        try? await limiter.forgive(uses, now: library.now())
+        try? await limiter.forgive(uses, now: now())
     }
 
     private static func uses(
@@ -177,15 +181,26 @@ package struct AccountHandler: Sendable {
         return record
     }
 
+    /// Ends a session whose tokens nobody may use. If that fails they stay with the gateway, or are
+    /// refused at their next refresh.
+    func discard(_ session: Session) async {
+        try? await sessions.end(own: session.family, of: session.user, now: now())
+    }
+
+    /// Ends all sessions of a person but one.
+    func endSessions(of user: UserID, but kept: Identifier?) async throws {
+        try await sessions.endAll(of: user, but: kept, now: now())
+    }
+
     /// The token by which a device shows, at its next log-in, that this person has logged in on it
     /// before. Nil if `name` cannot be a user name.
     func deviceToken(for name: String) -> String? {
-        (try? Username(name)).map { devices.token(for: $0, now: library.now()) }
+        (try? Username(name)).map { devices.token(for: $0, now: now()) }
     }
 
     func accessToken(_ session: Session) async throws -> String {
         try await issuer.issue(
             user: session.user, username: session.username, family: session.family,
-            refreshToken: session.refreshToken, now: library.now())
+            refreshToken: session.refreshToken, now: now())
     }
 }

@@ -50,10 +50,10 @@ package struct AccountKeeper: Sendable {
         guard old != new else { return new }
         let person = Caller(user: account.user, username: new.text, trace: caller.trace)
         let use = [(rule: RateRule.renamesPerPerson, key: account.user.hex)]
-        try await accounts.limiter.admit(use, now: library.now())
+        try await accounts.limiter.admit(use, now: accounts.now())
         do { try await rename(account, from: old, to: new, by: person) } catch {
             if APIError(error).code == .usernameTaken {
-                try? await accounts.limiter.forgive(use, now: library.now())
+                try? await accounts.limiter.forgive(use, now: accounts.now())
             }
             throw error
         }
@@ -193,6 +193,7 @@ package struct AccountKeeper: Sendable {
         }
         try await clear(.shelfDocument(person.user), .shelf, by: person)
         try await clear(.returnedAccount(of: person.user), .account, by: person)
+        try await clear(.requestsDocument(of: person.user), .account, by: person)
         return .completed
     }
 
@@ -200,7 +201,7 @@ package struct AccountKeeper: Sendable {
     ///
     /// - Parameter identity: the document that led to the account from the identity provider.
     private func forget(_ person: Caller, _ identity: DocumentID?) async throws {
-        try await accounts.sessions.endAll(of: person.user, but: nil)
+        try await accounts.endSessions(of: person.user, but: nil)
         if let identity { try await accounts.unlink(identity, from: person) }
         let key = EntryKey(.items, person.user)
         _ = try await library.edit(

@@ -105,7 +105,7 @@ struct AccountRoutes: Sendable {
     func visit(_ stranger: Stranger) -> SessionVisit {
         SessionVisit(
             device: stranger.device, address: stranger.address,
-            atMilliseconds: handler.library.now())
+            atMilliseconds: handler.now())
     }
 
     /// Logs each attempt with its address, so that tools can block addresses that guess.

@@ -86,7 +86,7 @@ struct AdministrationHandler: Sendable {
             if !changes.isEmpty { edit.change(key, changes) }
         }
         if change.isLocked == true {
-            try await accounts.sessions.endAll(of: account.user, but: nil)
+            try await accounts.endSessions(of: account.user, but: nil)
         }
         guard let listed = AccountHandler.Listed(key, reading.document.entries[key]) else {
             throw Self.nobody
@@ -96,7 +96,7 @@ struct AdministrationHandler: Sendable {
 
     func reset(_ name: String, by caller: Caller) async throws -> Reset {
         let account = try await account(name, trace: caller.trace)
-        let now = library.now()
+        let now = accounts.now()
         return Reset(
             token: resets.token(for: account, now: now),
             expiresMilliseconds: now + PasswordResets.lifetimeSeconds * 1_000)
@@ -106,14 +106,14 @@ struct AdministrationHandler: Sendable {
     func use(_ token: String, _ secret: String, from address: String, trace: UInt64) async throws
         -> String
     {
-        guard let username = PasswordResets.username(in: token, now: library.now()) else {
+        guard let username = PasswordResets.username(in: token, now: accounts.now()) else {
             throw Self.ended
         }
         try await accounts.admit(.resetsPerAddress, address)
         let password = try Password(choosing: secret, for: username)
         // Of those who use a link at the same time, one replaces the password for which it is good.
         guard let account = try await accounts.record(username, trace: trace),
-            resets.isValid(token, for: account, now: library.now()),
+            resets.isValid(token, for: account, now: accounts.now()),
             try await accounts.setPassword(
                 password, of: account, keeping: nil, from: address, trace: trace)
         else { throw Self.ended }

@@ -63,7 +63,7 @@ extension AccountHandler {
             return session.username
         }
         if listed?.isLocked == true {
-            try? await sessions.end(session.family)
+            await discard(session)
             throw SessionError.ended
         }
         if let listed { return listed.username }

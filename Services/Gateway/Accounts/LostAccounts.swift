@@ -20,8 +20,8 @@ extension AccountHandler {
     {
         guard
             let claims = await verifier.claims(
-                of: accessToken, issuedWith: refreshToken, now: library.now()),
-            try await !sessions.hasEnded(refreshToken)
+                of: accessToken, issuedWith: refreshToken, now: now()),
+            try await !sessions.hasEnded(refreshToken, now: now())
         else { return nil }
         return Caller(
             user: claims.user, username: claims.username, family: claims.family, trace: trace)
@@ -83,7 +83,7 @@ extension AccountHandler {
             try await check(name, for: account)
             let session = try await register(
                 name, secret, as: account.user, from: address, at: visit, trace: trace)
-            try? await sessions.end(account.family)
+            try? await sessions.end(own: account.family, of: account.user, now: now())
             try? await claims.release(turn)
             return session
         } catch {
@@ -125,6 +125,6 @@ extension AccountHandler {
     /// Ends the session, unless nobody could log in again afterwards.
     func logOut(_ caller: Caller) async throws {
         if (try? await isLost(caller)) == true { throw Self.lost }
-        try await sessions.end(caller.family)
+        try await sessions.end(own: caller.family, of: caller.user, now: now())
     }
 }

@@ -49,8 +49,10 @@ extension AccountHandler {
     }
 
     private func hasJustLoggedIn(_ caller: Caller) async throws -> Bool {
-        let session = try await sessions.all(of: caller.user).first { $0.family == caller.family }
-        return session.map { library.now() < $0.madeMilliseconds + Self.freshMilliseconds } ?? false
+        let session = try await sessions.all(of: caller.user, now: now()).first {
+            $0.family == caller.family
+        }
+        return session.map { now() < $0.madeMilliseconds + Self.freshMilliseconds } ?? false
     }
 
     /// Claims the names, so that no gateway changes their accounts meanwhile.

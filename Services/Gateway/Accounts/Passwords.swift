@@ -44,11 +44,11 @@ extension AccountHandler {
         } catch {
             // It may have happened, and then the old password must not leave anybody logged in.
             if APIError(error).code == .notConfirmed {
-                try? await sessions.endAll(of: account.user, but: session)
+                try? await endSessions(of: account.user, but: session)
             }
             throw error
         }
-        try await sessions.endAll(of: account.user, but: session)
+        try await endSessions(of: account.user, but: session)
         if isReset, let identity = account.identity {
             let owner = Caller(user: account.user, username: account.username, trace: trace)
             // The account counts, so this one only tidies up.
@@ -74,7 +74,7 @@ extension AccountHandler {
             // Not before: an account that is gone must not be entered in the directory again.
             try await welcome(record, trace: trace)
         } catch {
-            try? await sessions.end(session.family)
+            await discard(session)
             throw error
         }
     }

@@ -24,12 +24,12 @@ extension AccountRoutes {
         [
             .signedIn(.get, "/v1/sessions") { _, caller in
                 try await handler.admit(.sessionsPerSession, caller.family.hex)
-                let sessions = try await handler.sessions.all(of: caller.user)
+                let sessions = try await handler.sessions.all(of: caller.user, now: handler.now())
                 return .json(Sessions(sessions: sessions.map { Self.told($0, to: caller) }))
             },
             .signedIn(.delete, "/v1/sessions/others") { _, caller in
                 try await handler.admit(.sessionsPerSession, caller.family.hex)
-                try await handler.sessions.endAll(of: caller.user, but: caller.family)
+                try await handler.endSessions(of: caller.user, but: caller.family)
                 return .noContent
             },
             .signedIn(.delete, "/v1/sessions/{session}") { call, caller in
@@ -37,7 +37,9 @@ extension AccountRoutes {
                 try await handler.admit(.sessionsPerSession, caller.family.hex)
                 if session == caller.family {
                     try await handler.logOut(caller)
-                } else if try await !handler.sessions.end(session, of: caller.user) {
+                } else if try await !handler.sessions.end(
+                    session, of: caller.user, now: handler.now())
+                {
                     throw APIError(.sessionNotFound, "You have no such session. It may have ended.")
                 }
                 return .noContent

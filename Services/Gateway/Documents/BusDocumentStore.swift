@@ -92,7 +92,9 @@ extension Submission {
         -> [LiveChange]
     {
         zip(writes, results).compactMap { write, result in
-            guard result.status == .committed, !write.delta.isEmpty else { return nil }
+            guard result.status == .committed, write.isLogged, !write.delta.isEmpty else {
+                return nil
+            }
             return LiveChange(
                 document: write.document, author: author, username: username, atMilliseconds: now,
                 trace: trace, delta: write.delta.withoutVerifiers)

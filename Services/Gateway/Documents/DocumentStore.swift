@@ -44,11 +44,16 @@ package struct Submission: Sendable {
         /// Whether `delta` is a part of the document that a device returns, because the shards have
         /// lost it. Shards refuse it unless they were restored.
         package var isReturn: Bool
+        /// If not, the shards merge `delta` as a part of the state, and nobody is told of it.
+        package var isLogged: Bool
 
-        package init(document: DocumentID, delta: Delta, isReturn: Bool = false) {
+        package init(
+            document: DocumentID, delta: Delta, isReturn: Bool = false, isLogged: Bool = true
+        ) {
             self.document = document
             self.delta = delta
             self.isReturn = isReturn
+            self.isLogged = isLogged
         }
     }
 
@@ -70,10 +75,10 @@ package struct Submission: Sendable {
 
     /// What the shards are to store. This form of an edit goes unchanged from the gateway to them.
     package func payload(of write: Write, atMilliseconds now: UInt64) -> WritePayload {
-        if write.isReturn {
+        if write.isReturn || !write.isLogged {
             return WritePayload(
                 kind: write.delta.kind, operations: [], state: write.delta,
-                returned: .init(by: author, atMilliseconds: now))
+                returned: write.isReturn ? .init(by: author, atMilliseconds: now) : nil)
         }
         return WritePayload(
             kind: write.delta.kind,

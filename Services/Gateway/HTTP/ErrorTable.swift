@@ -105,6 +105,7 @@ extension APIError {
                 .tokenExpired, "The access token has run out. Get a new one with the refresh token."
             )
         case .ended: self.init(SessionError.ended)
+        case .unconfirmed: self.init(SessionError.unconfirmed)
         case .invalid: self.init(.unauthorized, "This needs a valid access token. Log in.")
         }
     }
@@ -112,6 +113,7 @@ extension APIError {
     private init(_ error: SessionError) {
         switch error {
         case .ended, .reused: self.init(.sessionEnded, "The session has ended. Log in again.")
+        case .unconfirmed: self = .notConfirmed
         case .unavailable(let error): self.init(error)
         }
     }

@@ -31,6 +31,9 @@ package struct GatewayAPI: Sendable {
         /// The WebSocket addresses of the bridges that are up.
         package var liveURLs: @Sendable () async throws -> [String]
         package var now: @Sendable () -> UInt64
+        /// The clock that all services share, for sessions and tokens.
+        package var sharedNow: @Sendable () -> UInt64
+        package var isSharedClockSet: @Sendable () -> Bool = { true }
         /// Where people may log in instead of here.
         package var provider: IdentityProvider?
         /// The list app for browsers. Nil if this gateway serves only the API.
@@ -51,12 +54,14 @@ package struct GatewayAPI: Sendable {
             self.publicURL = publicURL
             self.liveURLs = liveURLs
             self.now = now
+            sharedNow = now
             self.logger = logger
         }
     }
 
     package let access: AccessCache
     package let endedSessions: EndedSessions
+    let sessions: Sessions
     package let shelves: ShelfKeeper
     package let trash: TrashKeeper
     package let accounts: AccountKeeper
@@ -75,17 +80,21 @@ package struct GatewayAPI: Sendable {
         self.trash = trash
         access = AccessCache(
             ring: parts.ring, now: parts.now, onRead: { await trash.note($0, $1) })
-        let verifier = await AccessTokenVerifier(parts.key.verifyingKey)
+        let documents = UnloggedStore(library: library)
+        sessions = Sessions(documents: documents, redis: parts.redis)
+        let verifier = await AccessTokenVerifier(parts.key.verifyingKey, sessions: documents)
         endedSessions = verifier.ended
         authenticator = Authenticator(
-            verifier: verifier, rates: rates, now: parts.now,
+            verifier: verifier, rates: rates, now: parts.now, sharedNow: parts.sharedNow,
+            isSharedClockSet: parts.isSharedClockSet,
             isFull: { parts.redis.refusedWrites(within: GatewayLimits.fullTime) })
         let accounts = AccountHandler(
             library: library, redis: parts.redis, issuer: await AccessTokenIssuer(parts.key),
             verifier: verifier, devices: KnownDevices(parts.key), hasher: parts.hasher,
             rules: EntryRules(
                 registration: parts.registration, makesAdministrator: parts.key.makesAdministrator,
-                takesPasswords: parts.provider?.settings.isOnlyWay != true))
+                takesPasswords: parts.provider?.settings.isOnlyWay != true),
+            sessions: sessions, now: parts.sharedNow)
         syncs = SyncEndpoint(
             authenticator: authenticator,
             handler: SyncHandler(
@@ -93,7 +102,10 @@ package struct GatewayAPI: Sendable {
                 logger: parts.logger, now: parts.now),
             logger: parts.logger)
         let lists = ListHandler(
-            library: library, shelves: shelves, keyed: KeyedRequests(redis: parts.redis),
+            library: library, shelves: shelves,
+            keyed: KeyedRequests(
+                redis: parts.redis,
+                receipts: KeyedReceipts(documents: documents, now: parts.sharedNow)),
             publicURL: parts.publicURL)
         let log = SecurityLog(proxies: parts.proxies)
         let administration = AdministrationHandler(

@@ -1,6 +1,7 @@
 internal import Accounts
 package import HTTPTypes
 internal import Hummingbird
+internal import ListCRDT
 internal import Observability
 
 /// One operation of the API, such as `GET /v1/lists/{list}`.
@@ -68,7 +69,9 @@ package struct RouteTable: Sendable {
             router.on(RouterPath(route.path), method: route.method) { request, context in
                 let call = Call(request: request, context: context)
                 switch handler {
-                case .open(let handle): return try await handle(call)
+                case .open(let handle):
+                    if route.method != .get { try authenticator.requireClock() }
+                    return try await handle(call)
                 case .signedIn(let handle):
                     let caller = try await authenticator.caller(
                         request.headers, trace: context.trace)
@@ -90,13 +93,16 @@ struct Authenticator: Sendable {
     let verifier: AccessTokenVerifier
     let rates: RequestRates
     let now: @Sendable () -> UInt64
+    let sharedNow: @Sendable () -> UInt64
+    let isSharedClockSet: @Sendable () -> Bool
     /// Whether Redis refused a write in the last few seconds because it is full. Requests that need
     /// the shards would only wait for their deadline.
     let isFull: @Sendable () -> Bool
 
     func caller(_ headers: HTTPFields, trace: TraceID) async throws -> Caller {
         guard let token = Self.token(in: headers) else { throw AccessTokenError.invalid }
-        let claims = try await verifier.verify(token, now: now())
+        try requireClock()
+        let claims = try await claims(of: token)
         if isFull() { throw APIError.full }
         guard rates.admit(claims.user, now: now()) else { throw APIError.tooManyRequests }
         return Caller(claims, trace)
@@ -106,9 +112,25 @@ struct Authenticator: Sendable {
     /// nil, ask `caller(_:trace:)`, which verifies new tokens and throws the reason for a refusal.
     func knownCaller(_ headers: HTTPFields, trace: TraceID) -> Caller? {
         guard !isFull(), let token = Self.token(in: headers),
-            let claims = verifier.known(token, now: now()), rates.admit(claims.user, now: now())
+            let claims = verifier.known(token, now: sharedNow()),
+            rates.admit(claims.user, now: now())
         else { return nil }
         return Caller(claims, trace)
+    }
+
+    /// Just after the start, this machine's own clock could take tokens and sessions for expired.
+    func requireClock() throws {
+        guard isSharedClockSet() else { throw APIError.redisAway }
+    }
+
+    private func claims(of token: String) async throws -> AccessClaims {
+        let refusal: AccessTokenError
+        do { return try await verifier.verify(token, now: sharedNow()) } catch { refusal = error }
+        // Operators sign their tokens themselves, by the clock of their machine.
+        guard [.expired, .invalid].contains(refusal),
+            let claims = try? await verifier.verify(token, now: now()), claims.user == .operators
+        else { throw refusal }
+        return claims
     }
 
     private static func token(in headers: HTTPFields) -> String? {

@@ -13,14 +13,27 @@ struct KeyedRequest: Sendable {
     /// Names the person and their key.
     fileprivate let name: String
     /// Tells a repeat from another request with the same key.
-    fileprivate let fingerprint: String
+    let fingerprint: String
+    /// Where its receipt is kept, and under which id.
+    let document: DocumentID
+    let id: EntryID
 
     init?(_ request: Request, body: some DataProtocol, by caller: Caller) {
         guard let key = Self.header.flatMap({ request.headers[$0] }), !key.isEmpty else {
             return nil
         }
         name = "larder:claim:request:\(caller.user.hex):\(Self.digest(Data(key.utf8)))"
+        document = .requestsDocument(of: caller.user)
+        id = EntryID(bytes: Array(SHA256.hash(data: Data(key.utf8)).prefix(16))) ?? .zero
         fingerprint = Self.digest(Data("\(request.method) \(request.uri.path)\n".utf8) + body)
+    }
+
+    /// Throws unless the request that had this key before was the same.
+    func requireRepeat(of earlier: String) throws {
+        guard earlier == fingerprint else {
+            throw APIError(
+                .invalidField, "This Idempotency-Key was used for another request. Take a new one.")
+        }
     }
 
     private static func digest(_ data: Data) -> String {
@@ -46,20 +59,19 @@ struct KeyedRequests: Sendable {
         let replica: UInt64?
     }
 
-    private static let lifetimeSeconds: Int64 = 3_600
+    static let lifetimeSeconds: UInt64 = 3_600
 
     let redis: RedisClient
+    let receipts: KeyedReceipts
 
     /// Throws if the key was used for another request.
     func recall(_ request: KeyedRequest) async throws -> Edit? {
         guard let bytes = try await redis.send(RedisCommand("GET", .string(request.name))).bytes
         else { return nil }
         let stored = try JSONDecoder().decode(Stored.self, from: Data(bytes))
-        guard stored.fingerprint == request.fingerprint, let list = DocumentID(hex: stored.list),
-            let entry = EntryID(hex: stored.entry)
-        else {
-            throw APIError(
-                .invalidField, "This Idempotency-Key was used for another request. Take a new one.")
+        try request.requireRepeat(of: stored.fingerprint)
+        guard let list = DocumentID(hex: stored.list), let entry = EntryID(hex: stored.entry) else {
+            return nil
         }
         var edit = Edit(
             list: list, key: EntryKey(DocumentCollection(rawValue: stored.collection), entry))
@@ -70,11 +82,19 @@ struct KeyedRequests: Sendable {
     }
 
     /// Notes an edit before it is written. False if the key has one already.
-    func claim(_ edit: Edit, for request: KeyedRequest, by caller: Caller, now: UInt64)
+    func claim(_ edit: Edit, for request: KeyedRequest, by caller: Caller)
         async throws -> Bool
     {
-        try await RateLimiter(redis: redis).admit([(.keyedRequests, caller.user.hex)], now: now)
+        try await RateLimiter(redis: redis).admit(
+            [(.keyedRequests, caller.user.hex)], now: receipts.now())
         return try await set(edit, for: request, "NX")
+    }
+
+    /// To be called before the operations of an edit are submitted.
+    func keepReceipt(of edit: Edit, _ delta: Delta, for request: KeyedRequest) async throws {
+        let receipt = KeyedReceipts.Receipt(
+            fingerprint: request.fingerprint, edit: edit, operations: delta.context)
+        try await receipts.keep(receipt, of: request)
     }
 
     /// Drops the operations of a committed edit, which take far more room than the rest.
@@ -92,7 +112,7 @@ struct KeyedRequests: Sendable {
             replica: edit.unconfirmed?.replica.rawValue)
         let command = RedisCommand(
             "SET", .string(request.name), .bytes([UInt8](try JSONEncoder().encode(stored))),
-            condition, "EX", .int(Self.lifetimeSeconds))
+            condition, "EX", .int(Int64(Self.lifetimeSeconds)))
         return try await !redis.send(command).isNull
     }
 }

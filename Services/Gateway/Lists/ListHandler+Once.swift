@@ -24,6 +24,9 @@ extension ListHandler {
         if let request, let earlier = try await keyed.recall(request) {
             return try await finish(earlier, of: request, by: caller)
         }
+        if let request, let earlier = try await committedEdit(of: request, by: caller) {
+            return try await finish(earlier, of: request, by: caller)
+        }
         var made = KeyedRequests.Edit(list: list, key: lock)
         var isClaimed = false
         let reading: DocumentReading
@@ -34,8 +37,9 @@ extension ListHandler {
                 guard let request else { return }
                 made.unconfirmed = (edit.delta, edit.life.replica)
                 do {
-                    isClaimed = try await keyed.claim(made, for: request, by: caller, now: edit.now)
-                } catch let error as RedisError {
+                    isClaimed = try await keyed.claim(made, for: request, by: caller)
+                    if isClaimed { try await keyed.keepReceipt(of: made, edit.delta, for: request) }
+                } catch  where isClaimed || error is RedisError {
                     // Redis may have the operations, and then a repeat will submit them.
                     library.replica.end(edit.life)
                     throw error
@@ -53,6 +57,19 @@ extension ListHandler {
         return Edited(list: list, key: made.key, reading: reading)
     }
 
+    /// The edit of a request that Redis has forgotten, if its operations have arrived.
+    private func committedEdit(of request: KeyedRequest, by caller: Caller) async throws
+        -> KeyedRequests.Edit?
+    {
+        for receipt in try await keyed.receipts.receipts(of: request) {
+            try request.requireRepeat(of: receipt.fingerprint)
+            let list = try await library.read(
+                receipt.edit.list, .list, .access, trace: caller.trace)
+            if receipt.operations.isSubset(of: list.context) { return receipt.edit }
+        }
+        return nil
+    }
+
     private func finish(_ edit: KeyedRequests.Edit, of request: KeyedRequest, by caller: Caller)
         async throws -> Edited
     {
@@ -60,6 +77,7 @@ extension ListHandler {
             let before = try await library.read(edit.list, .list, .access, trace: caller.trace)
             if !delta.context.isSubset(of: before.context) {
                 if before.exists || edit.key != .head { try Self.editor(caller, in: before) }
+                try await keyed.keepReceipt(of: edit, delta, for: request)
                 _ = try await library.write(delta, to: edit.list, as: replica, by: caller)
             }
             try await keyed.confirm(edit, for: request)

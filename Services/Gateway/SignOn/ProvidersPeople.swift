@@ -29,7 +29,7 @@ extension AccountHandler {
             let session = try await sessions.open(
                 user: account.user, username: account.username, at: visit)
             do { try await welcome(account, trace: trace) } catch {
-                try? await sessions.end(session.family)
+                await discard(session)
                 throw error
             }
             return session

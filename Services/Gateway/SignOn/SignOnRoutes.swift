@@ -131,7 +131,7 @@ struct SignOnRoutes: Sendable {
         if let account = flow.account, let user = UserID(hex: account.user) {
             let owner = Caller(user: user, username: account.username, trace: call.trace)
             // Another password ends the session, and what was begun with the old one.
-            let sessions = try await handler.sessions.all(of: user)
+            let sessions = try await handler.sessions.all(of: user, now: handler.now())
             guard sessions.contains(where: { $0.family.hex == account.session }) else {
                 throw SessionError.ended
             }
@@ -173,12 +173,12 @@ struct SignOnRoutes: Sendable {
     }
 
     private func token(for content: some Codable & Sendable) async throws -> String {
-        try await tokens.token(for: content, now: handler.library.now())
+        try await tokens.token(for: content, now: handler.now())
     }
 
     private func content<Content: Codable & Sendable>(of call: Call) async -> Content? {
         guard let token = cookie.value(in: call.request.headers) else { return nil }
-        return await tokens.content(of: token, now: handler.library.now())
+        return await tokens.content(of: token, now: handler.now())
     }
 }
 

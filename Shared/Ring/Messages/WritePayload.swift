@@ -5,7 +5,7 @@ package struct WritePayload: Sendable, Equatable {
     package var kind: DocumentKind
     package var operations: [LoggedOperation]
     /// A part of the document's state, which makes up for operations that no log has any more as
-    /// they were. Only in a mend, and in what a device returns.
+    /// they were. In a mend, in what a device returns, and in documents that keep no log.
     package var state: Delta?
     /// Set if a device returns `state`. Only shards that were restored take it.
     package var returned: Return?
