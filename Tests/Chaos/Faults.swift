@@ -22,7 +22,7 @@ package enum Faults {
             + [
                 clockAhead, cutPushes(.half), cutPushes(.answer),
                 leaseTaken(worker), scaling,
-            ]
+            ] + surroundings(layout, using: &random)
     }
 
     /// A few different faults, for a round of about a minute.
@@ -32,7 +32,9 @@ package enum Faults {
         let worker = layout.replicas.randomElement(using: &random) ?? "storage-replica-1"
         return [
             kill("gateway", "gateway"), kill("storage-replica", worker),
-            killRedis(losingData: true),
+            allAtOnce(
+                Bool.random(using: &random) ? day : -day,
+                Bool.random(using: &random) ? .emptied : .rolledBack, layout, &random),
             killPostgres(.random(in: 0..<layout.zones, using: &random)),
             restorePostgres(.random(in: 0..<layout.zones, using: &random)), clockAhead,
             cutPushes(.answer),

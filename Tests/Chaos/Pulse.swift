@@ -8,6 +8,7 @@ package final class Pulse: Sendable {
         package var setbacks = 0
         package var clockAhead = 0
         package var cuts = 0
+        package var drops = 0
     }
 
     /// An acknowledgement, and the device that got it.

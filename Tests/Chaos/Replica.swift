@@ -110,12 +110,7 @@ package struct Replica: Sendable {
     }
 
     private mutating func joined(_ answer: SyncResponse.Part, now: UInt64, at moment: Int) -> Int {
-        if case .restamping(let server) = quest {
-            mintAnew(on: answer.delta, aheadOf: server, now: now, at: moment)
-        }
-        quest = .none
-        if let delta = answer.delta { document.merge(delta) }
-        session.heard(answer.context, has: document.context)
+        // First: an earlier push whose answer was lost may have arrived before the clock was put back.
         let before = acknowledged
         while acknowledged < operations.count,
             answer.context.contains(operations[Int(acknowledged)].dot)
@@ -123,6 +118,12 @@ package struct Replica: Sendable {
             operations[Int(acknowledged)].acknowledgedAt = moment
             acknowledged += 1
         }
+        if case .restamping(let server) = quest {
+            mintAnew(on: answer.delta, aheadOf: server, now: now, at: moment)
+        }
+        quest = .none
+        if let delta = answer.delta { document.merge(delta) }
+        session.heard(answer.context, has: document.context)
         return Int(acknowledged - before)
     }
 

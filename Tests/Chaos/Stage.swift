@@ -23,6 +23,7 @@ package final class Stage: Sendable {
             stack = Stack.Layout()
             stack.zones = 3
             stack.workers = 4
+            stack.clocks = Dictionary(uniqueKeysWithValues: stack.services.map { ($0, 0) })
             // Switches the limit of requests for each person off, since five people edit as much as
             // hundreds.
             stack.environment["LARDER_USER_REQUESTS"] = "0"
@@ -38,6 +39,8 @@ package final class Stage: Sendable {
     let devices: [Device]
     /// Follows the first list.
     let watch: LiveWatch
+    let script: Script
+    let wire: Wire
     let homes: Homes
     let owners: Owners
     let lists: [DocumentID]
@@ -52,7 +55,8 @@ package final class Stage: Sendable {
         var random = SeededRandom(seed: seed)
         self.stack = stack
         self.layout = layout
-        let wire = Wire(client: client, port: stack.gatewayPort)
+        let wire = Wire(client: client, port: stack.gatewayPort, pulse: pulse)
+        self.wire = wire
         lists = (0..<layout.lists).map { _ in
             DocumentID(high: .random(in: 1..<(1 << 62)), low: .random(in: 1..<(1 << 62)))
         }
@@ -76,10 +80,13 @@ package final class Stage: Sendable {
         homes = try await Homes(stack)
         owners = Owners(stack, homes.shards)
         watch = LiveWatch(stack.liveAddress, wire)
+        let script = try await Script(stack, wire, pulse)
+        self.script = script
         let (devices, watch, onlooker, list) = (devices, watch, people[0], lists[0])
         life = Task {
             await withDiscardingTaskGroup { group in
                 group.addTask { await watch.run(list, as: onlooker) }
+                group.addTask { await script.run() }
                 for device in devices { group.addTask { await device.run() } }
             }
         }
@@ -158,6 +165,7 @@ package final class Stage: Sendable {
 
     func setEditing(_ isEditing: Bool) async {
         for device in devices { await device.setEditing(isEditing) }
+        await script.setEditing(isEditing)
     }
 
     // MARK: - Settling

@@ -165,6 +165,9 @@ package actor Inspector {
             }
             violations += await device.takeViolations()
         }
+        do { violations += try await stage.script.violations(within: patience.settling) } catch {
+            violations.append(.unsettled("the script: \(error)"))
+        }
         violations += stage.pulse.takeViolations()
         let copies = await stage.deviceCopies()
         for list in stage.lists {

@@ -23,6 +23,12 @@ package enum Violation: Hashable, Sendable, CustomStringConvertible {
     case readWentBack(String, Context)
     /// An answer's context names operations that its delta did not bring.
     case claimedNotDelivered(String, Context)
+    /// A keyed edit was not carried out exactly once.
+    case miscounted(String, found: Int, made: Int)
+    /// A session ended that nobody had ended.
+    case loggedOut
+    /// A token of a session that had ended was accepted.
+    case revived
     /// The server refused a correct request, and not temporarily.
     case refused(String)
     case unsettled(String)
@@ -43,6 +49,10 @@ package enum Violation: Hashable, Sendable, CustomStringConvertible {
             "read went back: \(session) was not shown \(words(dots)) again"
         case .claimedNotDelivered(let session, let dots):
             "claimed, not delivered: \(session), \(words(dots))"
+        case .miscounted(let what, let found, let made):
+            "\(found > made ? "doubled" : "lost"): \(what) counts \(found), not \(made)"
+        case .loggedOut: "logged out: the script's refresh was refused"
+        case .revived: "revived: a session that had ended"
         case .refused(let what): "refused: \(what)"
         case .unsettled(let what): "not settled: \(what)"
         }

@@ -4,11 +4,12 @@ internal import ListCRDT
 internal import NIOCore
 internal import NIOHTTP1
 internal import SyncProtocol
+internal import Synchronization
 internal import TestStack
 internal import TestSupport
 
-/// Sends sync requests to the gateway.
-struct Wire: Sendable {
+/// Sends requests to the gateway.
+final class Wire: Sendable {
     enum Failure: Error {
         /// There was no answer, so the request may or may not have been carried out.
         case none(String)
@@ -23,8 +24,33 @@ struct Wire: Sendable {
     private static let patience = TimeAmount.seconds(5)
     private static let answerBytesMax = 64 << 20
 
-    let client: HTTPClient
-    let port: Int
+    private let client: HTTPClient
+    private let port: Int
+    private let pulse: Pulse
+    private let dropPercent = Atomic(0)
+
+    init(client: HTTPClient, port: Int, pulse: Pulse) {
+        (self.client, self.port, self.pulse) = (client, port, pulse)
+    }
+
+    /// From now on so many answers never arrive, although their requests were carried out.
+    func dropAnswers(percent: Int) { dropPercent.store(percent, ordering: .relaxed) }
+
+    private func dropSome() throws {
+        guard Int.random(in: 0..<100) < dropPercent.load(ordering: .relaxed) else { return }
+        pulse.count { $0.drops += 1 }
+        throw Failure.none("dropped")
+    }
+
+    func send(
+        _ method: String, _ path: String, _ json: [String: any Sendable]?, token: String?,
+        _ headers: [String: String]
+    ) async throws -> HTTP.Answer {
+        let answer = try await HTTP.send(
+            method, "http://127.0.0.1:\(port)\(path)", token: token, json: json, headers: headers)
+        try dropSome()
+        return answer
+    }
 
     func sync(_ request: SyncRequest, token: String) async throws -> SyncResponse {
         var message = HTTPClientRequest(url: "http://127.0.0.1:\(port)/v1/sync")
@@ -39,6 +65,7 @@ struct Wire: Sendable {
             response = try await client.execute(message, timeout: Self.patience)
             body = try await response.body.collect(upTo: Self.answerBytesMax)
         } catch { throw Failure.none("\(error)") }
+        try dropSome()
         switch response.status.code {
         case 200: return try SyncResponse(decoding: Array(body.readableBytesView))
         case 401: throw Failure.unauthorised
@@ -61,11 +88,14 @@ struct Wire: Sendable {
         BrokenConnection.send(Array(head.utf8) + sent, to: port)
     }
 
-    func token(of person: String) async throws -> String {
-        let answer = try await HTTP.send(
+    func logIn(_ person: String) async throws -> HTTP.Answer {
+        try await HTTP.send(
             "POST", "http://127.0.0.1:\(port)/v1/sessions",
             json: ["username": person, "password": "a password of \(person)"])
-        guard let token = answer.json["accessToken"] as? String else {
+    }
+
+    func token(of person: String) async throws -> String {
+        guard let token = try await logIn(person).json["accessToken"] as? String else {
             throw Failure.busy(retryAfterMilliseconds: 1_000)
         }
         return token

@@ -1,3 +1,4 @@
+import Abuse
 import Foundation
 import ListCRDT
 import SyncProtocol
@@ -12,7 +13,10 @@ extension Integration {
             "Edits are saved and read however the clocks differ, and the log says that they do",
             arguments: [
                 ["gateway": -4],
-                ["gateway": -3_600, "ring-router": 86_400, "storage-replica-1": 4],
+                [
+                    "gateway": -3_600, "ring-router": 86_400, "storage-replica-1": 4,
+                    "bridge": 3_600,
+                ],
                 ["gateway": 86_400, "ring-router": -86_400, "storage-replica-1": 3_600],
             ])
         func apart(clocks: [String: Int]) async throws {
@@ -23,6 +27,8 @@ extension Integration {
                 let list = try await ana.newList("Groceries")
                 #expect(try await ana.add("milk", to: list).status == 201)
                 #expect(try await ana.items(of: list) == ["milk"])
+                _ = try await RawWebSocket.connected(to: stack, token: ana.token)
+                #expect(try await stack.larder("users", "--as-operator").status == 0)
                 for name in layout.services {
                     #expect(stack.log(of: name).contains("clock differs") == (clocks[name] != nil))
                 }
@@ -50,7 +56,6 @@ extension Integration {
                         bytes: SyncRequest(replica: ReplicaID(rawValue: 1), documents: [])
                             .encoded(),
                         headers: ["Content-Type": SyncFormat.mediaType])
-                    guard answer.status == 200 else { return true }  // the token is from tomorrow
                     let time = try SyncResponse(decoding: [UInt8](answer.body))
                         .serverTimeMilliseconds
                     return Double(time) / 1_000 < Date().timeIntervalSince1970 + 60

@@ -1,3 +1,5 @@
+import ListCRDT
+import SyncProtocol
 import TestStack
 import TestSupport
 import Testing
@@ -27,6 +29,32 @@ extension Integration {
                     let roles = (members as? [[String: Any]] ?? []).map { $0["role"] as? String }
                     #expect(roles.count { $0 == "owner" } == 1)
                 }
+            }
+        }
+
+        @Test("The command line reports no success for edits that an owner has forbidden since")
+        func demoted() async throws {
+            try await Stack.run { stack in
+                try await stack.sharedList("Party")
+                try await stack.settle("ana", "bob")
+                try await stack.larder("add", "Party", "cake", "--offline", as: "bob")
+                let (ana, bob) = (
+                    try await Person.loggedIn("ana", at: stack),
+                    try await Person.loggedIn("bob", at: stack)
+                )
+                let lists = try await ana.send("GET", "/v1/lists").json["lists"] as? [[String: Any]]
+                let list = try #require(lists?.first?["id"] as? String)
+                let path = "/v1/lists/\(list)/members/\(bob.user)"
+                #expect(try await ana.send("PUT", path, ["role": "viewer"]).status == 200)
+                try await eventually("the gateway knows") {
+                    var device = RawDevice(list: try #require(DocumentID(hex: list)), of: bob.id)
+                    _ = device.edit(.head, [.set(.name, .string("Party"))], now: 1)
+                    return try await bob.sync(&device) == .forbidden
+                }
+                let sync = try await stack.larder("sync", as: "bob")
+                #expect(sync.status == 1, "\(sync)")
+                #expect((sync.output + sync.errors).contains("1 not accepted"), "\(sync)")
+                #expect(try await ana.items(of: list).isEmpty)
             }
         }
     }

@@ -76,6 +76,7 @@ package final class Stack: Sendable {
     package static func started(_ layout: Layout = Layout()) async throws -> Stack {
         let stack = try await Stack(layout)
         do {
+            try await stack.prepareClocks()
             for name in layout.services { try stack.start(name) }
             for name in layout.services { try await stack.awaitReady(name) }
         } catch {
@@ -118,7 +119,7 @@ package final class Stack: Sendable {
         let environment = environment.merging([
             "LARDER_HEALTH_LISTEN": "127.0.0.1:\(healthPorts[name] ?? 0)",
             "LARDER_REDIS_URL": redisURL(of: service),
-        ]) { $1 }.merging(try clockVariables(of: name)) { $1 }
+        ]) { $1 }.merging(clockVariables(of: name)) { $1 }
         let child = try ChildProcess(
             command, environment: environment, log: directory.file("\(name).log"))
         processes.withLock { $0[name] = child }

@@ -9,12 +9,34 @@ extension Stack {
             to: clockFile(of: name), atomically: true, encoding: .utf8)
     }
 
-    func clockVariables(of name: String) throws -> [String: String] {
-        guard let ahead = layout.clocks[name] else { return [:] }
-        try setClock(of: name, secondsAhead: ahead)
+    /// Sets the clocks that `Layout.clocks` names. A service keeps its clock when it is restarted.
+    func prepareClocks() async throws {
+        if layout.clocks.isEmpty { return }
+        for (name, ahead) in layout.clocks { try setClock(of: name, secondsAhead: ahead) }
+        let source = directory.file("timers.c")
+        try Self.timersSource.write(to: source, atomically: true, encoding: .utf8)
+        try await TestSupport.run([
+            "/usr/bin/env", "clang", "-shared", "-fPIC", "-o", timers.path, source.path,
+        ])
+    }
+
+    /// libfaketime 0.9.10 also shifts the timers of monotonic clocks, which no wrong clock does: a
+    /// sleep of a second would last a day. This comes before it, and leaves them alone.
+    private static let timersSource = """
+        #include <sys/syscall.h>
+        #include <unistd.h>
+        int timerfd_settime(int timer, int flags, const void *next, void *last) {
+            return syscall(SYS_timerfd_settime, timer, flags, next, last);
+        }
+        """
+
+    private var timers: URL { directory.file("timers.so") }
+
+    func clockVariables(of name: String) -> [String: String] {
+        guard layout.clocks[name] != nil else { return [:] }
         return [
             // The loader expands $LIB.
-            "LD_PRELOAD": "/usr/$LIB/faketime/libfaketimeMT.so.1",
+            "LD_PRELOAD": "\(timers.path) /usr/$LIB/faketime/libfaketimeMT.so.1",
             "FAKETIME_TIMESTAMP_FILE": clockFile(of: name).path, "FAKETIME_CACHE_DURATION": "1",
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",
         ]

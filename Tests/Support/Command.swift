@@ -24,7 +24,7 @@ package struct CommandResult: Sendable {
 }
 
 /// Runs a command that has to succeed. It begins with the program's path.
-func run(_ command: [String]) async throws {
+package func run(_ command: [String]) async throws {
     let result = try await CommandResult.of(
         command[0], Array(command.dropFirst()), environment: [:])
     guard result.status == 0 else {

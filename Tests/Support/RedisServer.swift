@@ -105,6 +105,25 @@ package final class RedisServer: Sendable {
         }
     }
 
+    /// Keeps a copy of the append-only file, as a snapshot of the disk would.
+    package func copyData() async throws {
+        try await pause()
+        defer { resume() }
+        try Self.replace(directory.file("copy"), by: directory.file("appendonlydir"))
+    }
+
+    /// Requires that the server does not run.
+    package func returnToCopy() throws {
+        try Self.replace(directory.file("appendonlydir"), by: directory.file("copy"))
+    }
+
+    private static func replace(_ folder: URL, by other: URL) throws {
+        if FileManager.default.fileExists(atPath: folder.path) {
+            try FileManager.default.removeItem(at: folder)
+        }
+        try FileManager.default.copyItem(at: other, to: folder)
+    }
+
     package var log: String {
         (try? String(contentsOf: directory.file("log"), encoding: .utf8)) ?? ""
     }
