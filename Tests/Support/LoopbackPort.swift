@@ -3,17 +3,30 @@ import Synchronization
 
 /// Finds TCP ports on 127.0.0.1.
 package enum LoopbackPort {
-    private static let given = Mutex<Set<Int>>([])
+    private static let blockPorts = 100
+    /// What is left of the block that this process has claimed last.
+    private static let left = Mutex(0..<0)
 
-    /// Returns a port on which nobody listens. This process gets each port once only, since whoever
-    /// got it may not listen yet. Ports for outgoing connections are left out: such a connection
-    /// must not take the port of a test's server while that is down, and a client must not connect
-    /// to itself.
+    /// Returns a port on which nobody listens, and which no test gets again, in whatever process:
+    /// its server may not listen yet, or be down for a while. The scripts' ports, from 20,000, are
+    /// left out, and so are those for outgoing connections.
     package static func free() throws -> Int {
-        for _ in 0..<1000 {
-            let port = Int.random(in: 10_000..<32_000)
-            if isFree(port), given.withLock({ $0.insert(port).inserted }) { return port }
+        try left.withLock { left in
+            while true {
+                if left.isEmpty { left = try claimBlock() }
+                if let port = left.popFirst(), isFree(port) { return port }
+            }
         }
+    }
+
+    /// A process holds the first port of each of its blocks until it ends.
+    private static func claimBlock() throws -> Range<Int> {
+        let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        for first in stride(from: 10_000, to: 20_000, by: blockPorts).shuffled()
+        where withAddress(first, { bind(descriptor, $0, $1) == 0 }) {
+            return first + 1..<first + blockPorts
+        }
+        close(descriptor)
         throw TestSupportError("no free port on the loopback")
     }
 
