@@ -61,16 +61,17 @@ extension Identifier {
     }
 
     /// The document in which a session is looked for. Its id is made of `larder.sessions.` and the
-    /// first 8 bytes of the session's id, and ends like an account's.
+    /// last 8 bytes of the session's id, and ends like an account's.
     static func sessionsDocument(naming session: Identifier) -> DocumentID {
-        hashing(Array("larder.sessions.".utf8) + session.bytes.prefix(8), ending: accountEnding)
+        hashing(Array("larder.sessions.".utf8) + session.bytes.suffix(8), ending: accountEnding)
     }
 
-    /// The ids of a person's sessions begin alike, so that a refresh token leads to their document:
-    /// with 8 bytes of SHA-256 of `larder.session.` and the user id. The other 8 are random.
+    /// The ids of a person's sessions end alike, so that a refresh token leads to their document: with
+    /// 8 bytes of SHA-256 of `larder.session.` and the user id. The first 8 are random, because the
+    /// command line names a session by its beginning.
     static func newSession(of user: UserID) -> Identifier {
-        let start = hashing(Array("larder.session.".utf8) + user.bytes, ending: 0).high
-        return Identifier(high: start, low: secureRandom().low)
+        let end = hashing(Array("larder.session.".utf8) + user.bytes, ending: 0).high
+        return Identifier(high: secureRandom().high, low: end)
     }
 
     /// The document of a person's newest requests with an `Idempotency-Key`. Its id is made of

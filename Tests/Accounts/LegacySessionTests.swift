@@ -14,7 +14,7 @@ struct LegacySessionTests {
     private static func store(_ number: UInt64, in redis: RedisClient) async throws
         -> (family: Identifier, token: String)
     {
-        let (family, half) = (Identifier(high: number, low: 1), Identifier(high: 2, low: number))
+        let (family, half) = (Identifier(high: 1, low: number), Identifier(high: 2, low: number))
         let key = RedisArgument.string("larder:session:\(family.hex)")
         let secret = Array(SHA256.hash(data: half.bytes + half.bytes))
         _ = try await redis.send(

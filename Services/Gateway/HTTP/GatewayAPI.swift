@@ -57,6 +57,12 @@ package struct GatewayAPI: Sendable {
             sharedNow = now
             self.logger = logger
         }
+
+        fileprivate var entryRules: EntryRules {
+            EntryRules(
+                registration: registration, makesAdministrator: key.makesAdministrator,
+                takesPasswords: provider?.settings.isOnlyWay != true)
+        }
     }
 
     package let access: AccessCache
@@ -91,10 +97,7 @@ package struct GatewayAPI: Sendable {
         let accounts = AccountHandler(
             library: library, redis: parts.redis, issuer: await AccessTokenIssuer(parts.key),
             verifier: verifier, devices: KnownDevices(parts.key), hasher: parts.hasher,
-            rules: EntryRules(
-                registration: parts.registration, makesAdministrator: parts.key.makesAdministrator,
-                takesPasswords: parts.provider?.settings.isOnlyWay != true),
-            sessions: sessions, now: parts.sharedNow)
+            rules: parts.entryRules, sessions: sessions, now: parts.sharedNow)
         syncs = SyncEndpoint(
             authenticator: authenticator,
             handler: SyncHandler(
