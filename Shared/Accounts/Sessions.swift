@@ -110,7 +110,7 @@ package struct Sessions: Sendable {
         repeat {
             let page = try await copies.scan(from: cursor)
             let news = try await copies.read(page.families, now: now()).filter { !$1.isOfRing }
-            for family in news.keys { try await change(family, now: now()) { _ in } }
+            for family in news.keys.sorted() { try await change(family, now: now()) { _ in } }
             count += news.count
             cursor = page.next
         } while cursor != nil

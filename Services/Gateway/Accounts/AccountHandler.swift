@@ -181,8 +181,8 @@ package struct AccountHandler: Sendable {
         return record
     }
 
-    /// Ends a session whose tokens nobody may use. If that fails they stay with the gateway, or are
-    /// refused at their next refresh.
+    /// Ends a session whose new tokens are not handed out. The caller reports why, so a failure here
+    /// only leaves a session that runs out by itself.
     func discard(_ session: Session) async {
         try? await sessions.end(own: session.family, of: session.user, now: now())
     }

@@ -21,6 +21,8 @@ struct SessionSweeper: Service {
 
     /// Returns the time until the next attempt.
     private func sweep() async -> Duration {
+        // By this machine's own clock, sessions could be stored as expired.
+        guard BusClock.isSet else { return Self.retryPause }
         do throws(SessionError) {
             let count = try await sessions.adoptAll { BusClock.now }
             if count > 0 {

@@ -16,7 +16,7 @@ struct KeyedReceipts: Sendable {
     let documents: UnloggedStore
     let now: @Sendable () -> UInt64
 
-    /// There are several if a request was carried out again because its operations had not arrived.
+    /// There are several if gateways wrote at the same time.
     func receipts(of request: KeyedRequest) async throws -> [Receipt] {
         let key = EntryKey(.items, request.id)
         let versions = try await read(request, [key]).entries[key]?.versions ?? []
