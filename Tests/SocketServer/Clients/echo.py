@@ -16,4 +16,5 @@ client.emit("message", (1.5, "€", {"3": [True]}, b"\x01\x02"))
 back.append(told.get(timeout=20))
 back.append(client.call("message-with-ack", (1, b"\x03", None), timeout=20))
 print(json.dumps([client.transport(), *back], default=list, ensure_ascii=False, separators=(",", ":")))
-client.disconnect()
+# The client may stop writing before it has sent its farewell, and would wait for its poll then.
+client.eio.disconnect(abort=True)
