@@ -186,7 +186,7 @@ let package = Package(
                 [
                     "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", "Ring",
                     "SyncProtocol", asyncHTTPClient, crypto, hummingbird, logging, metrics, nioCore,
-                    nioHTTP1, serviceLifecycle,
+                    nioHTTP1, nioPosix, serviceLifecycle,
                 ], embedding: ["HTTP/openapi.json"]),
             part(
                 "RingRouter",

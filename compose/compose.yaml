@@ -135,7 +135,7 @@ services:
       LARDER_REDIS_URL: redis://gateway:${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}@redis:6379
       LARDER_LISTEN: 0.0.0.0:8080
       LARDER_WEB_ROOT: /opt/larder/webapp
-      LARDER_PUBLIC_URL: ${LARDER_PUBLIC_URL:-http://127.0.0.1:8080}
+      LARDER_PUBLIC_URL: ${LARDER_PUBLIC_URL:-}
       LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
       LARDER_TRUSTED_PROXIES: ${LARDER_TRUSTED_PROXIES:-}
       LARDER_USER_REQUESTS: ${LARDER_USER_REQUESTS:-200}
@@ -164,7 +164,7 @@ services:
       <<: *program-environment
       LARDER_REDIS_URL: redis://bridge:${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}@redis:6379
       LARDER_LIVE_LISTEN: 0.0.0.0:8081
-      LARDER_LIVE_URL: ${LARDER_LIVE_URL:-ws://127.0.0.1:8081/v1/live}
+      LARDER_LIVE_URL: ${LARDER_LIVE_URL:-}
       LARDER_LIVE_ORIGINS: ${LARDER_LIVE_ORIGINS:-}
       LARDER_CHANGES_BIND: tcp://0.0.0.0:7070
       LARDER_VERIFYING_KEY: /var/lib/larder/keys/signing-key.pem.pub

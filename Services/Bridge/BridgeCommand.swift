@@ -24,7 +24,7 @@ package struct BridgeCommand: AsyncParsableCommand {
 
     @Option(
         variable: "LARDER_LIVE_URL",
-        help: "The address that devices are told; if empty ws:// and where it listens.",
+        help: "The address that devices are told; if empty the gateway's, which passes them on.",
         valueName: "url")
     var publicURL = ""
 
@@ -84,12 +84,15 @@ package struct BridgeCommand: AsyncParsableCommand {
                 if let session = verifier.ended.take(entry) { hub.connected.end(session) }
             }
             let server = try await LiveServer.bind(
-                listen, origins: origins.values, hub: hub, verifier: verifier,
+                listen, origins: origins.values, name: context.identity.instance, hub: hub,
+                verifier: verifier,
                 logger: context.logger)
+            let changes = changesAddress.isEmpty ? subscriber.endpoint : changesAddress
             let address = Instance.bridgeAddress(
                 live: publicURL.isEmpty ? "ws://\(listen.host):\(server.port)/v1/live" : publicURL,
-                changes: changesAddress.isEmpty ? subscriber.endpoint : changesAddress)
-            return bus.named(address: address) + [
+                changes: changes)
+            let door = door(port: server.port, changes: changes)
+            return bus.named(bus.presence(door: door) { address }) + [
                 NamedService("request-client", requestClient),
                 NamedService("subscriber", subscriber),
                 NamedService("open", presence), NamedService("hub", hub),
@@ -97,6 +100,13 @@ package struct BridgeCommand: AsyncParsableCommand {
                 NamedService("server", server),
             ]
         }
+    }
+
+    /// A bridge that listens on all addresses is reached at the host that sync-batchers are told.
+    private func door(port: Int, changes: String) -> Instance.Door {
+        let told = HostPort(argument: String(changes.trimmingPrefix("tcp://")))?.host
+        let host = listen.isEverywhere ? told ?? ServiceIdentity.host : listen.host
+        return Instance.Door(HostPort(host: host, port: port), isUsual: publicURL.isEmpty)
     }
 
     /// Reads the key that access tokens are checked with. The bridge never makes one: with a key of

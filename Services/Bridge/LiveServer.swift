@@ -1,4 +1,5 @@
 import Accounts
+import Bus
 import Logging
 import Metrics
 import NIOCore
@@ -30,8 +31,10 @@ final class LiveServer: Service {
     }
 
     /// - Parameter origins: the sites whose pages may use Socket.IO's HTTP polling.
+    /// - Parameter name: the instance's, by which gateways tell its sessions.
     static func bind(
-        _ address: HostPort, origins: [String], hub: LiveHub, verifier: AccessTokenVerifier,
+        _ address: HostPort, origins: [String], name: String, hub: LiveHub,
+        verifier: AccessTokenVerifier,
         logger: Logger
     ) async throws -> LiveServer {
         var options = SocketServerOptions(
@@ -40,6 +43,7 @@ final class LiveServer: Service {
                 pingInterval: .seconds(20), pingTimeout: .seconds(20),
                 payloadBytesMax: messageBytesMax))
         options.framesPath = "/v1/live"
+        options.sessionPrefix = Instance.sessionPrefix(name)
         options.origins = Set(origins)
         options.notFound = notFound
         let server = try await SocketServer.bind(options, on: ServiceThread.shared.loop)

@@ -26,7 +26,7 @@ package struct GatewayCommand: AsyncParsableCommand {
 
     @Option(
         variable: "LARDER_PUBLIC_URL",
-        help: "Where people reach it: links begin with this. If empty, where it listens.",
+        help: "Where people reach it: links begin with this. If empty, where each request came.",
         valueName: "url")
     var publicURL = ""
 
@@ -47,7 +47,7 @@ package struct GatewayCommand: AsyncParsableCommand {
     @Option(
         variable: "LARDER_TRUSTED_PROXIES",
         help:
-            "Proxies before the gateway, as addresses or networks (10.0.0.0/8): only from these is X-Forwarded-For believed.",
+            "Proxies before the gateway, as addresses or networks (10.0.0.0/8): only from these are X-Forwarded-For, -Host and -Proto believed.",
         valueName: "networks")
     var trustedProxies = CommaList<IPNetwork>([])
 
@@ -93,8 +93,9 @@ package struct GatewayCommand: AsyncParsableCommand {
                 redis: bus.redis,
                 key: try SigningKey.loadOrCreate(path: signingKey),
                 addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { origin.text },
-                liveURLs: { try await instances.live(role: "bridge").compactMap(\.liveURL) },
+                bridges: { try await instances.live(role: "bridge") },
                 now: wallClockMilliseconds, logger: context.logger)
+            parts.followsRequests = publicURL.isEmpty
             parts.sharedNow = { BusClock.now }
             parts.isSharedClockSet = { BusClock.isSet }
             parts.proxies = TrustedProxies(trustedProxies.values)
@@ -117,9 +118,11 @@ package struct GatewayCommand: AsyncParsableCommand {
                     name: context.identity.instance, batchMax: 1, inFlightMax: 1),
                 logger: context.logger, each: { await gateway.trash.work($0) })
             let presence = bus.presence {
-                let address = "http://\(try await server.boundAddress())"
-                origin.found(address)
-                return address
+                let bound = try await server.boundAddress()
+                origin.found(
+                    "http://\(bound.isEverywhere ? HostPort(host: "127.0.0.1", port: bound.port) : bound)"
+                )
+                return "http://\(bound)"
             }
             return bus.named(presence) + providerClient + [
                 NamedService("changes", changes), NamedService("request-client", requestClient),
@@ -150,8 +153,8 @@ package struct GatewayCommand: AsyncParsableCommand {
     }
 }
 
-/// The URL that links to this gateway begin with: the configured one, or else the address on which
-/// the server turned out to listen.
+/// The gateway's URL where no request tells it: the configured one, or else the address on which the
+/// server turned out to listen.
 private final class Origin: Sendable {
     private let url: Mutex<String>
     private let isConfigured: Bool

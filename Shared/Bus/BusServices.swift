@@ -33,9 +33,12 @@ package struct BusServices: Sendable {
         ]
     }
 
-    package func presence(address: @escaping Presence.Address) -> Presence {
+    package func presence(door: Instance.Door? = nil, address: @escaping Presence.Address)
+        -> Presence
+    {
         Presence(
-            context.identity, address: address, redis: redis, readiness: context.readiness,
+            context.identity, address: address, door: door, redis: redis,
+            readiness: context.readiness,
             logger: context.logger)
     }
 }

@@ -13,6 +13,30 @@ package struct Instance: Sendable, Equatable {
     package var sinceMilliseconds: UInt64
     /// The name of the machine or container that it runs on.
     package var host: String
+    package var door: Door?
+
+    /// Where gateways reach a bridge. It has a key of its own, because programs of 0.2.0 understand
+    /// no more words in a bridge's address.
+    package struct Door: Sendable, Equatable {
+        package let address: HostPort
+        /// Whether devices are sent through gateways, since the bridge has no public URL.
+        package let isUsual: Bool
+
+        package init(_ address: HostPort, isUsual: Bool) {
+            self.address = address
+            self.isUsual = isUsual
+        }
+
+        fileprivate init?(text: String) {
+            let words = text.split(separator: " ").map(String.init)
+            guard words.count >= 2, let address = HostPort(argument: words[0]) else { return nil }
+            self.init(address, isUsual: words[1] == "usual")
+        }
+
+        fileprivate var text: String { "\(address) \(isUsual ? "usual" : "spare")" }
+    }
+
+    fileprivate var doorKey: String { Keys.alive("\(name):door") }
 
     package init(
         name: String, role: String, address: String, sinceMilliseconds: UInt64, host: String = ""
@@ -40,8 +64,8 @@ package struct Instances: Sendable {
         let reply = try await redis.send(RedisCommand("HGETALL", .string(Keys.instances)))
         let all = Self.parse(reply)
         guard !all.isEmpty else { return [] }
-        let marks = try await redis.send(
-            RedisCommand("MGET", arguments: all.map { .string(Keys.alive($0.name)) }))
+        let keys = all.map { Keys.alive($0.name) } + all.map(\.doorKey)
+        let marks = try await redis.send(RedisCommand("MGET", arguments: keys.map { .string($0) }))
         let hosts = (marks.array ?? []).map(\.string)
         let gone = zip(all, hosts).filter { $1 == nil }.map(\.0.name)
         if !gone.isEmpty {
@@ -49,9 +73,10 @@ package struct Instances: Sendable {
                 RedisCommand(
                     "HDEL", arguments: [.string(Keys.instances)] + gone.map { .string($0) }))
         }
-        return zip(all, hosts).compactMap { instance, host in
-            guard let host else { return nil }
+        return zip(all, zip(hosts, hosts.dropFirst(all.count))).compactMap { instance, marks in
+            guard let host = marks.0 else { return nil }
             var instance = instance
+            instance.door = marks.1.flatMap(Instance.Door.init(text:))
             instance.host = host
             return instance
         }.sorted { $0.name < $1.name }
@@ -65,21 +90,28 @@ package struct Instances: Sendable {
     fileprivate func announce(_ instance: Instance, logger: Logger) async throws(RedisError) {
         let value = "\(instance.role) \(instance.sinceMilliseconds) \(instance.address)"
         let asked = BusClock.uptime
-        let replies = try await redis.pipeline([
-            RedisCommand("TIME"),
-            // A Redis without free memory refuses the writes below, but not this one. So an
-            // instance that was listed stays listed.
+        // Whoever finds the instance finds its door.
+        let door = instance.door.map {
             RedisCommand(
-                "PEXPIRE", .string(Keys.alive(instance.name)),
-                .int(Int64(Self.silenceMillisecondsMax))),
-            RedisCommand(
-                "SET", .string(Keys.alive(instance.name)), .string(instance.host), "PX",
-                .int(Int64(Self.silenceMillisecondsMax))),
-            RedisCommand("HSET", .string(Keys.instances), .string(instance.name), .string(value)),
-            RedisCommand(
-                "EXPIRE", .string(Keys.reply(instance.name)),
-                .int(Int64(StreamBounds.replySecondsToLive))),
-        ])
+                "SET", .string(instance.doorKey), .string($0.text), "PX",
+                .int(Int64(Self.silenceMillisecondsMax)))
+        }
+        let replies = try await redis.pipeline(
+            [RedisCommand("TIME")] + [door].compactMap(\.self) + [
+                // A Redis without free memory refuses the writes below, but not this one. So an
+                // instance that was listed stays listed.
+                RedisCommand(
+                    "PEXPIRE", .string(Keys.alive(instance.name)),
+                    .int(Int64(Self.silenceMillisecondsMax))),
+                RedisCommand(
+                    "SET", .string(Keys.alive(instance.name)), .string(instance.host), "PX",
+                    .int(Int64(Self.silenceMillisecondsMax))),
+                RedisCommand(
+                    "HSET", .string(Keys.instances), .string(instance.name), .string(value)),
+                RedisCommand(
+                    "EXPIRE", .string(Keys.reply(instance.name)),
+                    .int(Int64(StreamBounds.replySecondsToLive))),
+            ])
         if let time = replies.first { BusClock.follow(time, asked: asked, logger: logger) }
         // Redis may answer and still refuse writes: because its memory or disk is full, or because
         // it is a replica.
@@ -123,12 +155,15 @@ package struct Presence: Service {
     private let logger: Logger
 
     package init(
-        _ identity: ServiceIdentity, address: @escaping Address, redis: RedisClient,
+        _ identity: ServiceIdentity, address: @escaping Address, door: Instance.Door? = nil,
+        redis: RedisClient,
         readiness: Readiness, logger: Logger
     ) {
-        instance = Instance(
+        var instance = Instance(
             name: identity.instance, role: identity.role, address: "",
             sinceMilliseconds: wallClockMilliseconds(), host: ServiceIdentity.host)
+        instance.door = door
+        self.instance = instance
         self.address = address
         self.instances = Instances(redis: redis)
         self.readiness = readiness
@@ -175,6 +210,11 @@ extension Instance {
     /// A bridge announces two addresses: one for WebSockets, and one where sync-batchers publish.
     package static func bridgeAddress(live: String, changes: String) -> String {
         "\(live) \(changes)"
+    }
+
+    /// What the ids of a bridge's Socket.IO sessions begin with. It needs no escaping in a URL.
+    package static func sessionPrefix(_ name: String) -> String {
+        name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") } + "."
     }
 
     /// The WebSocket URL of a bridge: `ws://host:port/v1/live`. Nil for other programs.

@@ -55,6 +55,9 @@ package struct HostPort: Hashable, OptionValue, CustomStringConvertible {
         self.init(host: String(host), port: Int(port))
     }
 
+    /// Whether a server that listens here does so on all addresses of its machine.
+    package var isEverywhere: Bool { ["0.0.0.0", "::"].contains(host) }
+
     package var description: String {
         host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
     }

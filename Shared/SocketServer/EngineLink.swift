@@ -35,11 +35,11 @@ final class EngineLink {
 
     /// Begins a session with the GET or the WebSocket that asked for it.
     init(
-        _ limits: EngineLimits, get: HTTPReply? = nil, socket: (any Channel)? = nil,
+        _ limits: EngineLimits, prefix: String, get: HTTPReply? = nil, socket: (any Channel)? = nil,
         on loop: any EventLoop, onEnd: @escaping (String) -> Void
     ) {
         id =
-            String(UInt64.random(in: .min ... .max), radix: 36)
+            prefix + String(UInt64.random(in: .min ... .max), radix: 36)
             + String(UInt64.random(in: .min ... .max), radix: 36)
         self.loop = loop
         self.onEnd = onEnd

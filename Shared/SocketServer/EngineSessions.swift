@@ -16,7 +16,9 @@ final class EngineSessions {
     subscript(id: String) -> EngineLink? { links[id] }
 
     func open(get: HTTPReply? = nil, socket: (any Channel)? = nil) -> EngineLink {
-        let link = EngineLink(options.limits, get: get, socket: socket, on: loop) { [weak self] in
+        let link = EngineLink(
+            options.limits, prefix: options.sessionPrefix, get: get, socket: socket, on: loop
+        ) { [weak self] in
             self?.links[$0] = nil
         }
         // Its client may be gone already.

@@ -10,6 +10,8 @@ package struct SocketServerOptions: Sendable {
     /// The sites whose pages may use HTTP polling, such as `https://example.org`, or `*` for all.
     /// WebSockets are open to all: what a client may do depends on what it says, not on cookies.
     package var origins: Set<String> = []
+    /// What the ids of Engine.IO's sessions begin with, for a proxy in front of several servers.
+    package var sessionPrefix = ""
     /// The path of WebSockets without Engine.IO.
     package var framesPath: String?
     /// What requests for other paths are told, in JSON.

@@ -38,13 +38,15 @@ package final class RawWebSocket: Sendable {
 
     /// Opens a connection. With a token it also logs in, and waits for the bridge's welcome.
     ///
+    /// - Parameter bridge: its name, or `gateway` for whichever that chooses.
     /// - Parameter receiveBytes: the size of the system's receive buffer.
     package static func connected(
         to stack: Stack, bridge: String = "bridge", token: String? = nil,
         receiveBytes: Int32? = nil,
         headers: [String] = [], by dialect: Dialect = .plain
     ) async throws -> RawWebSocket {
-        let socket = try RawSocket(stack.livePort(of: bridge), receiveBytes: receiveBytes)
+        let port = bridge == "gateway" ? stack.gatewayPort : stack.livePort(of: bridge)
+        let socket = try RawSocket(port, receiveBytes: receiveBytes)
         await socket.send(RawHTTP.head("GET", dialect.path, upgrade + headers))
         let answer = await socket.read(within: .seconds(10)) { bytes in
             // The handshake of Engine.IO follows at once.

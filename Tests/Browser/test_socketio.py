@@ -9,10 +9,9 @@ from waiting import equals
 
 # The wheel `nicegui` has the client among its files.
 CLIENT = "lib/python*/site-packages/nicegui/static/socket.io.min.js"
-FOLLOW = """async ([token, list]) => {
-    const { live } = await (await fetch("/v1/endpoints")).json();
+FOLLOW = """async ([bridge, token, list]) => {
     window.told = [];
-    const socket = io(new URL(live).origin, { auth: { token } });
+    const socket = io(bridge, { auth: { token } });
     socket.io.engine.on("upgrade", (transport) => told.push(transport.name));
     socket.on("ready", () => socket.emit("follow", [{ list }], ({ following }) => told.push(following[0].role)));
     socket.on("change", (change) => told.push(change.by));
@@ -44,8 +43,11 @@ def test_the_example_of_thirty_lines_shows_a_list_live(page: Page, person, groce
     expect(items).to_have_text("milk bread apples rice", use_inner_text=True)
 
 
-def test_a_browser_begins_with_polling_at_another_origin_and_changes_to_a_websocket(page: Page, person, groceries):
-    page.evaluate(FOLLOW, [person.token, groceries])
+@pytest.mark.parametrize("service", ["bridge", "gateway"])
+def test_a_browser_begins_with_polling_and_changes_to_a_websocket(page: Page, stack, person, groceries, service):
+    """The bridge is another origin."""
+    port = (stack.home / "ports" / service).read_text().strip()
+    page.evaluate(FOLLOW, [f"http://127.0.0.1:{port}", person.token, groceries])
     equals(lambda: sorted(page.evaluate("told")), ["owner", "websocket"], "what the page was told")
     person.add(groceries, "rice")
     equals(lambda: page.evaluate("told")[2:], [person.username], "who changed the list")

@@ -48,7 +48,7 @@ struct GatewayHarness: Sendable {
         var parts = GatewayAPI.Parts(
             ring: ring, redis: client, key: key,
             addShelfJob: { job in shelfJobs.jobs.withLock { $0.append(job) } },
-            publicURL: { "http://larder.test" }, liveURLs: { [] },
+            publicURL: { "http://larder.test" }, bridges: { [] },
             now: now, logger: logger)
         parts.addTrashJob = { job in shelfJobs.deletions.withLock { $0.append(job) } }
         parts.app = app

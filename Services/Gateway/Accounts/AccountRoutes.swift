@@ -54,7 +54,7 @@ struct AccountRoutes: Sendable {
 
     let handler: AccountHandler
     let proxies: TrustedProxies
-    let publicURL: @Sendable () -> String
+    let address: PublicAddress
 
     var routes: [Route] {
         [
@@ -66,7 +66,7 @@ struct AccountRoutes: Sendable {
                         wanted.username, wanted.password, invitation: wanted.invitation,
                         from: stranger.holder, at: visit(stranger), trace: call.trace)
                 }
-                return try await entered(session, status: .created)
+                return try await entered(session, call, status: .created)
             },
             .open(.post, "/v1/users/restored") { call in
                 let lost = try await call.json(LostAccount.self)
@@ -75,7 +75,7 @@ struct AccountRoutes: Sendable {
                         lost.accessToken, lost.refreshToken, as: lost.username, lost.password,
                         from: stranger.holder, at: visit(stranger), trace: call.trace)
                 }
-                return try await entered(session, status: .created)
+                return try await entered(session, call, status: .created)
             },
             .open(.post, "/v1/sessions") { call in
                 let given = try await call.json(Credentials.self)
@@ -86,7 +86,7 @@ struct AccountRoutes: Sendable {
                         given.username, given.password, from: stranger.holder, device: device,
                         at: visit(stranger), trace: call.trace)
                 }
-                return try await entered(session)
+                return try await entered(session, call)
             },
             .open(.post, "/v1/sessions/refresh") { call in
                 let last = try await call.json(Refresh.self)
@@ -119,12 +119,12 @@ struct AccountRoutes: Sendable {
     }
 
     /// The answer to a registration or log-in. Its cookie identifies the device from now on.
-    func entered(_ session: Session, status: HTTPResponse.Status = .ok) async throws
+    func entered(_ session: Session, _ call: Call, status: HTTPResponse.Status = .ok) async throws
         -> Response
     {
         var response = Response.json(try await answer(session), status: status)
         if let token = handler.deviceToken(for: session.username) {
-            let isSecure = publicURL().hasPrefix("https:")
+            let isSecure = address.of(call).hasPrefix("https:")
             response.headers.append(
                 DeviceCookie.field(token, for: session.username, isSecure: isSecure))
         }

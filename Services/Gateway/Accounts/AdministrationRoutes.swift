@@ -66,7 +66,7 @@ struct AdministrationRoutes: Sendable {
 
     let handler: AdministrationHandler
     let log: SecurityLog
-    let publicURL: @Sendable () -> String
+    let address: PublicAddress
 
     var routes: [Route] {
         [
@@ -110,10 +110,12 @@ struct AdministrationRoutes: Sendable {
                 try handler.accounts.checkPasswordsAreTaken()
                 let reset = try await handler.reset(call.username, by: caller)
                 log.note("reset link made", call, caller, ["of": call.username.lowercased()])
+                // The operator's command line comes at an address that people may not have.
+                let base = caller.user == .operators ? address.fixed() : address.of(call)
                 // Browsers send nobody what stands behind the #.
                 return .json(
                     Link(
-                        token: reset.token, url: "\(publicURL())/reset#\(reset.token)",
+                        token: reset.token, url: "\(base)/reset#\(reset.token)",
                         expiresAt: timeText(reset.expiresMilliseconds)), status: .created)
             },
             .open(.post, "/v1/resets") { call in

@@ -1,4 +1,5 @@
 package import Accounts
+package import Bus
 package import Hummingbird
 package import JobQueue
 package import Logging
@@ -28,8 +29,10 @@ package struct GatewayAPI: Sendable {
         package var writtenBytesPerDay = GatewayLimits.writtenBytesPerDay
         /// Where people reach the gateway, without a slash at the end.
         package var publicURL: @Sendable () -> String
-        /// The WebSocket addresses of the bridges that are up.
-        package var liveURLs: @Sendable () async throws -> [String]
+        /// Whether links follow the address at which a request came instead.
+        package var followsRequests = false
+        /// The bridges that are up.
+        package var bridges: @Sendable () async throws -> [Instance]
         package var now: @Sendable () -> UInt64
         /// The clock that all services share, for sessions and tokens.
         package var sharedNow: @Sendable () -> UInt64
@@ -44,7 +47,7 @@ package struct GatewayAPI: Sendable {
             ring: any DocumentStore, redis: RedisClient, key: SigningKey,
             addShelfJob: @escaping ShelfKeeper.Add,
             publicURL: @escaping @Sendable () -> String,
-            liveURLs: @escaping @Sendable () async throws -> [String],
+            bridges: @escaping @Sendable () async throws -> [Instance],
             now: @escaping @Sendable () -> UInt64, logger: Logger
         ) {
             self.ring = ring
@@ -52,7 +55,7 @@ package struct GatewayAPI: Sendable {
             self.key = key
             self.addShelfJob = addShelfJob
             self.publicURL = publicURL
-            self.liveURLs = liveURLs
+            self.bridges = bridges
             self.now = now
             sharedNow = now
             self.logger = logger
@@ -75,9 +78,11 @@ package struct GatewayAPI: Sendable {
     private let app: WebApp?
     private let authenticator: Authenticator
     let syncs: SyncEndpoint
+    let live: LiveProxy
 
     package init(_ parts: Parts) async {
         app = parts.app
+        live = LiveProxy(bridges: parts.bridges, logger: parts.logger)
         let rates = RequestRates(
             perSecond: parts.requestsPerSecond, writtenBytesPerDay: parts.writtenBytesPerDay)
         let library = Library(ring: parts.ring, rates: rates, now: parts.now)
@@ -109,7 +114,7 @@ package struct GatewayAPI: Sendable {
             keyed: KeyedRequests(
                 redis: parts.redis,
                 receipts: KeyedReceipts(documents: documents, now: parts.sharedNow)),
-            publicURL: parts.publicURL)
+            address: parts.address)
         let log = SecurityLog(proxies: parts.proxies)
         let administration = AdministrationHandler(
             accounts: accounts, resets: PasswordResets(parts.key))
@@ -117,14 +122,15 @@ package struct GatewayAPI: Sendable {
             accounts: accounts, shelves: shelves, trash: trash, add: parts.addShelfJob,
             historyDays: parts.historyDays)
         let accountRoutes = AccountRoutes(
-            handler: accounts, proxies: parts.proxies, publicURL: parts.publicURL)
+            handler: accounts, proxies: parts.proxies, address: parts.address)
         let signOn = SignOnRoutes(
             provider: parts.provider, tokens: await SignOnTokens(parts.key),
             accounts: accountRoutes, log: log)
         let routes =
-            MetaRoutes(liveURLs: parts.liveURLs).routes + accountRoutes.routes + signOn.routes
+            MetaRoutes(bridges: parts.bridges, address: parts.address).routes + accountRoutes.routes
+            + signOn.routes
             + AdministrationRoutes(
-                handler: administration, log: log, publicURL: parts.publicURL
+                handler: administration, log: log, address: parts.address
             ).routes
             + OwnAccountRoutes(keeper: self.accounts, administration: administration, log: log)
             .routes
@@ -143,5 +149,11 @@ package struct GatewayAPI: Sendable {
 
     package func responder() -> RouterResponder<GatewayContext> {
         table.router(authenticator, app: app).buildResponder()
+    }
+}
+
+extension GatewayAPI.Parts {
+    fileprivate var address: PublicAddress {
+        PublicAddress(fixed: publicURL, followsRequests: followsRequests, proxies: proxies)
     }
 }

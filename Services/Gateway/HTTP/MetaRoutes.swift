@@ -1,3 +1,4 @@
+internal import Bus
 internal import HTTPTypes
 internal import Hummingbird
 
@@ -7,8 +8,9 @@ struct MetaRoutes: Sendable {
         var live: String
     }
 
-    /// The WebSocket addresses of the bridges that are up.
-    let liveURLs: @Sendable () async throws -> [String]
+    /// The bridges that are up.
+    let bridges: @Sendable () async throws -> [Instance]
+    let address: PublicAddress
 
     var routes: [Route] {
         [
@@ -18,14 +20,12 @@ struct MetaRoutes: Sendable {
             .open(.get, "/v1/openapi.json") { _ in
                 Answer(OpenAPIDocument.bytes, "application/json; charset=utf-8").response
             },
-            .open(.get, "/v1/endpoints") { _ in
+            .open(.get, "/v1/endpoints") { call in
                 // Any bridge will do. The random choice spreads devices over them.
-                guard let live = try await liveURLs().randomElement() else {
-                    throw APIError(
-                        .unavailable,
-                        "Live updates are not available at this moment. Lists sync all the same.")
-                }
-                return .json(Endpoints(live: live))
+                guard let bridge = try await bridges().randomElement(), let direct = bridge.liveURL
+                else { throw LiveProxy.noBridge }
+                let own = "ws\(address.of(call).dropFirst("http".count))\(LiveProxy.path)"
+                return .json(Endpoints(live: bridge.door?.isUsual == true ? own : direct))
             },
         ]
     }

@@ -57,7 +57,10 @@ struct InvitationRoutes: Sendable {
     var routes: [Route] {
         [
             .signedIn(.post, ListRoutes.path + "/invitations") { call, caller in
-                .json(try await invite(to: call.list, call.json(), by: caller), status: .created)
+                .json(
+                    try await invite(
+                        to: call.list, call.json(), by: caller, at: handler.address.of(call)),
+                    status: .created)
             },
             .open(.get, "/v1/invitations/{token}") { call in
                 let address = AccountRoutes.Stranger(call, proxies).holder
@@ -70,7 +73,9 @@ struct InvitationRoutes: Sendable {
         ]
     }
 
-    private func invite(to list: DocumentID, _ wanted: NewInvitation, by caller: Caller)
+    private func invite(
+        to list: DocumentID, _ wanted: NewInvitation, by caller: Caller, at address: String
+    )
         async throws -> Answer
     {
         let token = InvitationToken(invitingTo: list)
@@ -93,7 +98,7 @@ struct InvitationRoutes: Sendable {
         }
         return Answer(
             id: token.key.id.hex, token: token.text,
-            url: "\(handler.publicURL())/join/\(token.text)",
+            url: "\(address)/join/\(token.text)",
             role: wanted.role.name, expiresAt: timeText(expires))
     }
 

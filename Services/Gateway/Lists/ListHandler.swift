@@ -11,7 +11,7 @@ struct ListHandler: Sendable {
     let keyed: KeyedRequests
     /// Where people reach the gateway. Links begin with it. A function, because it may be known
     /// only after the server has started.
-    let publicURL: @Sendable () -> String
+    let address: PublicAddress
 
     /// The caller's role in the list. Throws if there is no such list or it is not shared with
     /// them.

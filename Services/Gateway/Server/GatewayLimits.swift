@@ -12,6 +12,13 @@ package enum GatewayLimits {
     /// Connections beyond `connectionsMax` that are accepted while none can be closed, because all
     /// have a request under way. After that, new ones have to wait.
     package static let connectionsSpare = 500
+    /// Of the open connections, those that are passed on to bridges.
+    package static let liveConnectionsMax = 4_000
+    /// The body of a request that is passed on to a bridge, which takes no more either.
+    package static let liveBodyBytesMax = 64 * 1024
+    package static let liveConnectTime = TimeAmount.seconds(2)
+    /// How long an end of a live connection may take nothing of what waits for it.
+    package static let liveStallTime = TimeAmount.seconds(30)
     /// How long a connection may be silent before or between requests.
     package static let idleTime = TimeAmount.seconds(60)
     /// Longest time from a request's first byte to the end of its body.

@@ -15,7 +15,7 @@ package struct GatewayServer: Service {
         self.listen = listen
         listener = HTTPListener(
             "gateway", gateway.responder(),
-            server: .http1(configuration: Self.channel(gateway.syncs)),
+            server: .http1(configuration: Self.channel(gateway.syncs, gateway.live)),
             configuration: .init(
                 address: .hostname(listen.host, port: listen.port), backlog: 1_024,
                 availableConnectionsDelegate: MaximumAvailableConnections(
@@ -34,11 +34,13 @@ package struct GatewayServer: Service {
         }
     }
 
-    private static func channel(_ syncs: SyncEndpoint) -> HTTP1Channel.Configuration {
+    private static func channel(_ syncs: SyncEndpoint, _ live: LiveProxy)
+        -> HTTP1Channel.Configuration
+    {
         let room = ConnectionLimiter(countMax: GatewayLimits.connectionsMax)
         return .init(
             additionalChannelHandlers: [
-                ConnectionTimeouts(room: room), SyncChannelHandler(syncs),
+                ConnectionTimeouts(room: room), LiveChannelHandler(live), SyncChannelHandler(syncs),
             ],
             httpDecoderConfiguration: .init(
                 maxHeaderFieldSize: GatewayLimits.headerBytesMax,

@@ -1,10 +1,16 @@
 package import Observability
 
-/// The proxies in front of the gateway. Only their `X-Forwarded-For` headers are believed.
+/// The proxies in front of the gateway. Only their `X-Forwarded-…` headers are believed.
 package struct TrustedProxies: Sendable {
     private let networks: [IPNetwork]
 
     package init(_ networks: [IPNetwork]) { self.networks = networks }
+
+    func trusts(_ connection: String?) -> Bool {
+        connection.flatMap { IPAddress($0) }.map(trusts(address:)) ?? false
+    }
+
+    private func trusts(address: IPAddress) -> Bool { networks.contains { $0.contains(address) } }
 
     /// The address that a request really comes from.
     ///
@@ -16,7 +22,7 @@ package struct TrustedProxies: Sendable {
     package func client(of connection: String?, forwarded: [String]) -> IPAddress? {
         guard var client = connection.flatMap({ IPAddress($0) }) else { return nil }
         var told = forwarded.joined(separator: ",").split(separator: ",")
-        while networks.contains(where: { $0.contains(client) }), let last = told.popLast() {
+        while trusts(address: client), let last = told.popLast() {
             guard let address = IPAddress(last.filter { $0 != " " }) else { break }
             client = address
         }

@@ -48,8 +48,8 @@ struct SignOnRoutes: Sendable {
     let log: SecurityLog
 
     private var handler: AccountHandler { accounts.handler }
-    private var callback: String { "\(accounts.publicURL())\(Self.path)/callback" }
-    private var cookie: SignOnCookie { SignOnCookie(publicURL: accounts.publicURL()) }
+    private var callback: String { "\(accounts.address.fixed())\(Self.path)/callback" }
+    private var cookie: SignOnCookie { SignOnCookie(publicURL: accounts.address.fixed()) }
 
     var routes: [Route] {
         [
@@ -92,7 +92,7 @@ struct SignOnRoutes: Sendable {
                         trace: call.trace)
                     return (session, session.username)
                 }
-                var response = try await accounts.entered(session)
+                var response = try await accounts.entered(session, call)
                 response.headers.append(cookie.field(nil))
                 return response
             },

@@ -40,7 +40,7 @@ struct BrokenGatewayCommand: AsyncParsableCommand {
                 ring: ring, redis: bus.redis,
                 key: try SigningKey.loadOrCreate(path: signingKey),
                 addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { address },
-                liveURLs: { [] },
+                bridges: { [] },
                 now: wallClockMilliseconds, logger: context.logger)
             parts.registration = .open
             let gateway = await GatewayAPI(parts)
