@@ -90,22 +90,19 @@ package struct Instances: Sendable {
     fileprivate func announce(_ instance: Instance, logger: Logger) async throws(RedisError) {
         let value = "\(instance.role) \(instance.sinceMilliseconds) \(instance.address)"
         let asked = BusClock.uptime
-        // Whoever finds the instance finds its door.
-        let door = instance.door.map {
-            RedisCommand(
-                "SET", .string(instance.doorKey), .string($0.text), "PX",
-                .int(Int64(Self.silenceMillisecondsMax)))
+        // A Redis without free memory refuses `SET`, but not `PEXPIRE`. So an instance that was
+        // listed stays listed.
+        func renew(_ key: String, _ text: String) -> [RedisCommand] {
+            let lifetime = RedisArgument.int(Int64(Self.silenceMillisecondsMax))
+            return [
+                RedisCommand("PEXPIRE", .string(key), lifetime),
+                RedisCommand("SET", .string(key), .string(text), "PX", lifetime),
+            ]
         }
+        // Whoever finds the instance finds its door.
+        let door = instance.door.map { renew(instance.doorKey, $0.text) } ?? []
         let replies = try await redis.pipeline(
-            [RedisCommand("TIME")] + [door].compactMap(\.self) + [
-                // A Redis without free memory refuses the writes below, but not this one. So an
-                // instance that was listed stays listed.
-                RedisCommand(
-                    "PEXPIRE", .string(Keys.alive(instance.name)),
-                    .int(Int64(Self.silenceMillisecondsMax))),
-                RedisCommand(
-                    "SET", .string(Keys.alive(instance.name)), .string(instance.host), "PX",
-                    .int(Int64(Self.silenceMillisecondsMax))),
+            [RedisCommand("TIME")] + door + renew(Keys.alive(instance.name), instance.host) + [
                 RedisCommand(
                     "HSET", .string(Keys.instances), .string(instance.name), .string(value)),
                 RedisCommand(

@@ -24,7 +24,7 @@ package final class RawPolling: Sendable {
     {
         let port = stack.livePort
         let opened = try await ask(port, "GET", path)
-        guard let id = opened.firstMatch(of: /"sid":"(\w+)"/)?.1 else {
+        guard let id = opened.firstMatch(of: /"sid":"([^"]+)"/)?.1 else {
             throw TestSupportError("no session: \(opened)")
         }
         let own = "\(path)&sid=\(id)"

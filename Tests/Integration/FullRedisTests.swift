@@ -108,7 +108,8 @@ extension Integration {
                 .map(String.init)
             let signs = try await stack.askRedis("KEYS", "larder:alive:*").split(separator: "\n")
                 .map(String.init)
-            #expect(leases.count == 6 && signs.count == stack.layout.services.count)
+            // The bridge has a second key, for its door.
+            #expect(leases.count == 6 && signs.count == stack.layout.services.count + 1)
             for key in leases + signs { _ = try await stack.askRedis("PEXPIRE", key, "3000") }
             for key in leases + signs {
                 try await eventually(within: .seconds(10), "\(key) is renewed") {
