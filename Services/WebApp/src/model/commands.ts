@@ -163,7 +163,7 @@ export interface Model {
      */
     link(list: ID, options?: LinkOptions): Promise<InvitationLink>;
     /** Notes that the link of a list was sent, so that it stays good when another one is made. */
-    noteSent(list: ID): Promise<void>;
+    noteSent(list: ID, invitation: ID): Promise<void>;
     /** Adds the members of another list, with the same roles. The person has to own both lists. */
     shareAlike(list: ID, source: ID): Promise<void>;
     revokeInvitation(list: ID, invitation: ID): Promise<void>;

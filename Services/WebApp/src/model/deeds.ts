@@ -99,10 +99,20 @@ export class DeedWriter {
         return this.writer.open(list, 0);
     }
 
-    /** Remembers the invitation link of a list, and forgets those that have run out. */
-    keepLink(list: ID, link: InvitationLink): void {
+    /**
+     * Remembers the invitation link of a list, and forgets those that have run out. Returns the
+     * link that it replaces.
+     */
+    keepLink(list: ID, link: InvitationLink): InvitationLink | undefined {
+        const replaced = this.writer.device.links?.[list];
         const links = Object.entries({ ...this.writer.device.links, [list]: link });
         this.writer.device.links = Object.fromEntries(links.filter(([, { expiresMilliseconds }]) => expiresMilliseconds > this.writer.now));
+        return replaced;
+    }
+
+    noteSent(list: ID, invitation: ID): void {
+        const link = this.writer.device.links?.[list];
+        if (link?.id === invitation) this.keepLink(list, { ...link, isSent: true });
     }
 
     /** Discards the changes of a list that wait for the server. */

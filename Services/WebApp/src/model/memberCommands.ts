@@ -18,7 +18,9 @@ export class MemberCommands {
             const known = this.steps.library.device.links?.[list];
             if (known && !options && await this.isGood(known)) return known;
             const made = await this.invite(list, options ?? usualLink);
-            if (known && !known.isSent) await this.revokeInvitation(list, known.id).catch(() => undefined); // it ends by itself
+            // `known` may have been sent meanwhile, also by another tab. The transaction sees that.
+            const replaced = await this.steps.write(async (writer) => writer.keepLink(list, made));
+            if (replaced && !replaced.isSent) await this.revokeInvitation(list, replaced.id).catch(() => undefined); // it ends by itself
             else this.syncer.syncNow();
             return made;
         });
@@ -31,9 +33,7 @@ export class MemberCommands {
         const { id, token, expiresAt } = await this.gateway.json<{ id: ID; token: string; expiresAt: string }>(
             "POST", `/v1/lists/${list}/invitations`, options);
         const url = `${location.origin}/join/${token}`;
-        const link = { ...options, id, url, expiresMilliseconds: Date.parse(expiresAt), isSent: false };
-        await this.steps.write(async (writer) => writer.keepLink(list, link));
-        return link;
+        return { ...options, id, url, expiresMilliseconds: Date.parse(expiresAt), isSent: false };
     }
 
     /**
@@ -46,9 +46,8 @@ export class MemberCommands {
             () => true, (error: ModelError) => !error.code.startsWith("invitation_"));
     }
 
-    async noteSent(list: ID): Promise<void> {
-        const link = this.steps.library.device.links?.[list];
-        if (link && !link.isSent) await this.steps.write(async (writer) => writer.keepLink(list, { ...link, isSent: true }));
+    noteSent(list: ID, invitation: ID): Promise<void> {
+        return this.steps.write(async (writer) => writer.noteSent(list, invitation));
     }
 
     async shareAlike(list: ID, source: ID): Promise<void> {

@@ -12,11 +12,14 @@ interface MadeLinkProps {
     /** What is sent along with the link. */
     message?: string;
     hint: string;
-    /** Called when the link was sent or copied. */
-    onSent?: () => void;
+    /**
+     * Called as sending or copying begins. Its end may come much later, or never if the system
+     * closes the page for the app that gets the link.
+     */
+    onSend?: () => Promise<void>;
 }
 
-export function MadeLink({ url, title, message, hint, onSent }: MadeLinkProps) {
+export function MadeLink({ url, title, message, hint, onSend = () => Promise.resolve() }: MadeLinkProps) {
     const [copied, setCopied] = useState("");
     const send = useRef<HTMLButtonElement>(null);
     // Who has opened a dialog for the link, and touched nothing in it yet, can send it with Enter.
@@ -24,12 +27,14 @@ export function MadeLink({ url, title, message, hint, onSent }: MadeLinkProps) {
         if (document.activeElement?.matches("dialog h2")) send.current!.focus();
     }, []);
     const copy = async () => {
-        if (!await done(copyText(url))) return;
+        if (!await done(Promise.all([onSend(), copyText(url)]))) return;
         setCopied(url);
         announce(t("export.copied"));
-        onSent?.();
     };
-    const share = () => void navigator.share({ title, text: message, url }).then(onSent, () => undefined);
+    const share = () => {
+        void done(onSend());
+        navigator.share({ title, text: message, url }).catch(() => undefined); // the person has closed the dialog
+    };
     const isCopied = copied === url;
     const copying = { icon: isCopied ? "check" : "copy", label: t(isCopied ? "export.copied" : "share.copy"), onClick: () => void copy() } as const;
     const isNative = "share" in navigator;
@@ -37,7 +42,7 @@ export function MadeLink({ url, title, message, hint, onSent }: MadeLinkProps) {
         <div className="made-link">
             <QRCode text={url} label={t("share.qr")} />
             <div className="made-link-words">
-                <Field label={t("share.link")} hideLabel value={url} readOnly dir="ltr" hint={hint} onCopy={onSent}
+                <Field label={t("share.link")} hideLabel value={url} readOnly dir="ltr" hint={hint} onCopy={() => void done(onSend())}
                     onFocus={(event) => event.target.select()} after={isNative && <IconButton {...copying} />} />
                 {isNative
                     ? <Button ref={send} kind="primary" icon="share" label={t("share.native")} onClick={share} />

@@ -53,8 +53,8 @@ export function ShareLink({ model, content, isAway }: { model: Model; content: L
     return (
         <section>
             {link
-                ? <MadeLink url={link.url} title={name} message={t("share.message", { name }).replace(/[\u2068\u2069]/g, "")} onSent={() => void model.noteSent(id)}
-                    hint={t(`share.gives.${link.role}`, { date: formatDate(link.expiresMilliseconds) })} />
+                ? <MadeLink url={link.url} title={name} message={t("share.message", { name }).replace(/[\u2068\u2069]/g, "")}
+                    onSend={() => model.noteSent(id, link.id)} hint={t(`share.gives.${link.role}`, { date: formatDate(link.expiresMilliseconds) })} />
                 : <div className="made-link made-link-none" role="status">
                     {problem && <p>{problem === "offline" ? t("share.offline") : problemText(problem)}</p>}
                     {isRevoked || problem && !isAway
