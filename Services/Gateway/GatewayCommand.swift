@@ -47,7 +47,7 @@ package struct GatewayCommand: AsyncParsableCommand {
     @Option(
         variable: "LARDER_TRUSTED_PROXIES",
         help:
-            "Proxies before the gateway, as addresses or networks (10.0.0.0/8): only from these are X-Forwarded-For, -Host and -Proto believed.",
+            "Proxies before the gateway, as addresses or networks (10.0.0.0/8): only from these are X-Forwarded-For, -Host, -Proto and -Prefix believed.",
         valueName: "networks")
     var trustedProxies = CommaList<IPNetwork>([])
 

@@ -179,7 +179,7 @@ struct WebAppTests {
                     parts.isSuperset(of: [
                         "default-src 'none'", "script-src 'self' 'wasm-unsafe-eval'",
                         "style-src 'self'",
-                        "connect-src 'self' ws: wss:", "base-uri 'none'", "form-action 'self'",
+                        "connect-src 'self' ws: wss:", "base-uri 'self'", "form-action 'self'",
                         "frame-ancestors 'none'",
                     ]))
                 #expect(!policy.contains("'unsafe-inline'") && !policy.contains("'unsafe-eval'"))

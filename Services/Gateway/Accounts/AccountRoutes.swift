@@ -124,9 +124,8 @@ struct AccountRoutes: Sendable {
     {
         var response = Response.json(try await answer(session), status: status)
         if let token = handler.deviceToken(for: session.username) {
-            let isSecure = address.of(call).hasPrefix("https:")
             response.headers.append(
-                DeviceCookie.field(token, for: session.username, isSecure: isSecure))
+                DeviceCookie.field(token, for: session.username, at: address.of(call)))
         }
         return response
     }

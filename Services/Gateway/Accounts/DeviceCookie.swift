@@ -8,9 +8,11 @@ internal import ListCRDT
 /// There is one cookie for each person. It is sent to `/v1/sessions` only, and the app's own code
 /// cannot read it.
 enum DeviceCookie {
-    static func field(_ token: String, for username: String, isSecure: Bool) -> HTTPField {
+    static func field(_ token: String, for username: String, at address: String) -> HTTPField {
+        let isSecure = address.hasPrefix("https:")
+        let below = SubPath(of: address) ?? .root
         let attributes =
-            "Path=/v1/sessions; Max-Age=\(KnownDevices.lifetimeSeconds); HttpOnly; SameSite=Strict"
+            "Path=\(below.text)/v1/sessions; Max-Age=\(KnownDevices.lifetimeSeconds); HttpOnly; SameSite=Strict"
         return HTTPField(
             name: .setCookie,
             value: "\(name(username))=\(token); \(attributes)\(isSecure ? "; Secure" : "")")

@@ -79,9 +79,10 @@ package struct GatewayAPI: Sendable {
     private let authenticator: Authenticator
     let syncs: SyncEndpoint
     let live: LiveProxy
+    let address: PublicAddress
 
     package init(_ parts: Parts) async {
-        app = parts.app
+        (app, address) = (parts.app, parts.address)
         live = LiveProxy(bridges: parts.bridges, logger: parts.logger)
         let rates = RequestRates(
             perSecond: parts.requestsPerSecond, writtenBytesPerDay: parts.writtenBytesPerDay)
@@ -148,7 +149,7 @@ package struct GatewayAPI: Sendable {
     }
 
     package func responder() -> RouterResponder<GatewayContext> {
-        table.router(authenticator, app: app).buildResponder()
+        table.router(authenticator, app: app, at: address).buildResponder()
     }
 }
 

@@ -59,11 +59,13 @@ package struct RouteTable: Sendable {
             && zip(pattern, parts).allSatisfy { $0.hasPrefix("{") || $0 == $1 }
     }
 
-    func router(_ authenticator: Authenticator, app: WebApp?) -> Router<GatewayContext> {
+    func router(_ authenticator: Authenticator, app: WebApp?, at address: PublicAddress) -> Router<
+        GatewayContext
+    > {
         let router = Router(context: GatewayContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: RequestObservation(secretsBehind: ["/v1/invitations/", "/join/"]))
         router.add(middleware: ErrorResponses(table: self, app: app))
-        if let app { router.add(middleware: WebAppAnswers(app: app)) }
+        if let app { router.add(middleware: WebAppAnswers(app: app, at: address)) }
         for route in routes {
             guard let handler = route.handler else { continue }
             router.on(RouterPath(route.path), method: route.method) { request, context in

@@ -15,7 +15,7 @@ package struct GatewayServer: Service {
         self.listen = listen
         listener = HTTPListener(
             "gateway", gateway.responder(),
-            server: .http1(configuration: Self.channel(gateway.syncs, gateway.live)),
+            server: .http1(configuration: Self.channel(gateway)),
             configuration: .init(
                 address: .hostname(listen.host, port: listen.port), backlog: 1_024,
                 availableConnectionsDelegate: MaximumAvailableConnections(
@@ -34,13 +34,13 @@ package struct GatewayServer: Service {
         }
     }
 
-    private static func channel(_ syncs: SyncEndpoint, _ live: LiveProxy)
-        -> HTTP1Channel.Configuration
-    {
+    private static func channel(_ gateway: GatewayAPI) -> HTTP1Channel.Configuration {
+        let (address, live, syncs) = (gateway.address, gateway.live, gateway.syncs)
         let room = ConnectionLimiter(countMax: GatewayLimits.connectionsMax)
         return .init(
             additionalChannelHandlers: [
-                ConnectionTimeouts(room: room), LiveChannelHandler(live), SyncChannelHandler(syncs),
+                ConnectionTimeouts(room: room), SubPathHandler(address), LiveChannelHandler(live),
+                SyncChannelHandler(syncs),
             ],
             httpDecoderConfiguration: .init(
                 maxHeaderFieldSize: GatewayLimits.headerBytesMax,

@@ -7,11 +7,31 @@ internal import Hummingbird
 struct PublicAddress: Sendable {
     private static let forwardedHost = HTTPField.Name("X-Forwarded-Host")
     private static let forwardedProto = HTTPField.Name("X-Forwarded-Proto")
+    private static let forwardedPrefix = HTTPField.Name("X-Forwarded-Prefix")
 
     /// The configured address, or where the gateway listens.
     let fixed: @Sendable () -> String
-    let followsRequests: Bool
-    let proxies: TrustedProxies
+    private let followsRequests: Bool
+    private let proxies: TrustedProxies
+    let fixedPath: SubPath
+
+    init(fixed: @escaping @Sendable () -> String, followsRequests: Bool, proxies: TrustedProxies) {
+        self.fixed = fixed
+        self.followsRequests = followsRequests
+        self.proxies = proxies
+        fixedPath = followsRequests ? .root : SubPath(of: fixed()) ?? .root
+    }
+
+    func subPath(_ headers: HTTPFields, from peer: @autoclosure () -> String?) -> SubPath {
+        guard followsRequests, let name = Self.forwardedPrefix, headers.contains(name),
+            proxies.trusts(peer())
+        else { return fixedPath }
+        return headers[name].flatMap { SubPath($0) } ?? .root
+    }
+
+    func subPath(of call: Call) -> SubPath {
+        subPath(call.request.headers, from: call.context.address)
+    }
 
     func of(_ call: Call) -> String {
         guard followsRequests else { return fixed() }
@@ -27,7 +47,7 @@ struct PublicAddress: Sendable {
             Self.isHost(host)
         else { return fixed() }
         let isSecure = ["https", "wss"].contains(forwarded(Self.forwardedProto)?.lowercased())
-        return "\(isSecure ? "https" : "http")://\(host)"
+        return "\(isSecure ? "https" : "http")://\(host)\(subPath(of: call).text)"
     }
 
     /// Whether it has only the characters of a name or an address, and of a port.

@@ -153,15 +153,16 @@ struct SignOnRoutes: Sendable {
         _ call: Call, _ body: () async throws -> (place: String, cookie: String?)
     ) async -> Response {
         var headers: HTTPFields = [.cacheControl: "no-store"]
+        let base = accounts.address.subPath(of: call).text
         do {
             let (place, token) = try await body()
-            headers[.location] = place
+            headers[.location] = place.hasPrefix("/") ? base + place : place
             headers.append(cookie.field(token))
         } catch {
             let refusal = APIError(error)
             await refusal.holdBack()
             log.refused("sign-on refused", call, error)
-            headers[.location] = "/enter#\(refusal.code.rawValue)"
+            headers[.location] = "\(base)/enter#\(refusal.code.rawValue)"
             headers.append(cookie.field(nil))
         }
         return Response(status: .seeOther, headers: headers)

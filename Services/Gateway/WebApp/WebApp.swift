@@ -18,6 +18,7 @@ package struct WebApp: Sendable {
     /// Files may not have paths that begin with these, because the API and the app's pages use
     /// them.
     private static let reserved: Set<Substring> = ["v1", "list", "join"]
+    static let firstParts = reserved.union(pages.compactMap(\.first) + ["assets"])
 
     /// A file with its compressed forms.
     struct File: Sendable {
@@ -54,7 +55,18 @@ package struct WebApp: Sendable {
         inline = InlineHashes(of: String(decoding: contents[Self.index] ?? [], as: UTF8.self))
     }
 
-    func file(at path: String) -> File? { files[path] ?? (Self.isPage(path) ? page : nil) }
+    func file(at path: String, below subPath: SubPath = .root) -> File? {
+        files[path] ?? (Self.isPage(path) ? page(below: subPath) : nil)
+    }
+
+    /// The app finds all else by the page's base. The build's compressed forms have the root there.
+    private func page(below subPath: SubPath) -> File {
+        guard !subPath.text.isEmpty, let plain = page.forms.first(where: { $0.coding == .identity })
+        else { return page }
+        let text = String(buffer: plain.body).replacing(
+            #"<base href="/">"#, with: #"<base href="\#(subPath.text)/">"#, maxReplacements: 1)
+        return Self.file(Self.index, in: [Self.index: Array(text.utf8)])
+    }
 
     private static func isPage(_ path: String) -> Bool {
         guard path == "/" || !path.hasSuffix("/") else { return false }

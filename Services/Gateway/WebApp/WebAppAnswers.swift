@@ -5,9 +5,11 @@ internal import NIOCore
 /// Answers requests for the app's files and pages. All other requests go on to the API.
 struct WebAppAnswers: RouterMiddleware {
     private let app: WebApp
+    private let address: PublicAddress
     private let protection: HTTPFields
 
-    init(app: WebApp) {
+    init(app: WebApp, at address: PublicAddress) {
+        self.address = address
         self.app = app
         protection = Self.protection(of: app.inline)
     }
@@ -17,7 +19,9 @@ struct WebAppAnswers: RouterMiddleware {
         next: (Request, GatewayContext) async throws -> Response
     ) async throws -> Response {
         guard request.method == .get || request.method == .head,
-            let file = app.file(at: request.uri.path)
+            let file = app.file(
+                at: request.uri.path, below: address.subPath(request.headers, from: context.address)
+            )
         else {
             return try await next(request, context)
         }
@@ -64,7 +68,7 @@ struct WebAppAnswers: RouterMiddleware {
                 "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'\(inline.scripts); "
                     + "style-src 'self'\(inline.styles); img-src 'self' data: blob:; "
                     + "connect-src 'self' ws: wss:; manifest-src 'self'; worker-src 'self'; "
-                    + "base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+                    + "base-uri 'self'; form-action 'self'; frame-ancestors 'none'"
             ),
             ("X-Content-Type-Options", "nosniff"), ("Referrer-Policy", "no-referrer"),
             ("Cross-Origin-Opener-Policy", "same-origin"),
