@@ -64,7 +64,8 @@ async function drawnForms() {
         "--tsconfig=none.json", ...["react", "react-dom"].map((name) => `--alias:${name}=${debian}/${name}`));
     // What the modules of the app ask of a browser before anything is shown.
     Object.assign(globalThis, {
-        location: new URL("http://localhost/"), document: { documentElement: {} }, addEventListener() {}, setInterval() {}, scrollTo() {},
+        location: new URL("http://localhost/"), document: { documentElement: {}, baseURI: "http://localhost/" },
+        addEventListener() {}, setInterval() {}, scrollTo() {},
         history: { pushState: (state, title, path) => (globalThis.location = new URL(path, location)) },
     });
     if (!globalThis.navigator) globalThis.navigator = {};
@@ -131,7 +132,7 @@ const work = mkdtempSync(join(dirname(folder), ".webapp-"));
 const out = join(work, "out");
 try {
     prepare();
-    const named = (...kinds) => ["--public-path=/", ...kinds.map((kind) => `--${kind}-names=assets/[name]-[hash]`)];
+    const named = (...kinds) => kinds.map((kind) => `--${kind}-names=assets/[name]-[hash]`);
     const loaders = ["--loader:.wasm=file", "--loader:.json=file"];
     const built = bundle(["src/main.tsx", "src/ui/style.css"], "--splitting", ...loaders, ...named("entry", "asset", "chunk"));
     for (const path of files(join(out, "assets"))) if (path.endsWith(".js")) squeeze(join(out, "assets", path));
@@ -139,8 +140,8 @@ try {
     esbuild("src/ui/first.css", "--outfile=first.css");
     esbuild("src/first.ts", "--outfile=first/first.js", "--format=iife", ...loaders, ...named("asset"));
     const fill = {
-        "src/ui/style.css": `/${styles.path}`, "src/main.tsx": `/${main.path}`,
-        "<link src/needs>": main.needs.map((path) => `<link rel="modulepreload" href="/${path}">`).join("\n"),
+        "src/ui/style.css": `./${styles.path}`, "src/main.tsx": `./${main.path}`,
+        "<link src/needs>": main.needs.map((path) => `<link rel="modulepreload" href="./${path}">`).join("\n"),
         "src/ui/first.css": readFileSync(join(work, "first.css"), "utf8").trim(),
         "<script type=\"text/html\">src/drawn.tsx</script>": await drawnForms(),
         "src/first.ts": readFileSync(join(work, "first/first.js"), "utf8").trim(),

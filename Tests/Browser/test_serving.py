@@ -105,7 +105,7 @@ def test_the_content_security_policy_allows_only_what_the_build_made(assets, fet
         policy = dict(part.strip().split(" ", 1) for part in headers["content-security-policy"].split(";"))
         assert {name: policy.get(name) for name in wanted} == wanted, path
         assert "unsafe-inline" not in headers["content-security-policy"] and "'unsafe-eval'" not in headers["content-security-policy"]
-        assert (policy["frame-ancestors"], policy["base-uri"]) == ("'none'", "'none'")
+        assert (policy["frame-ancestors"], policy["base-uri"]) == ("'none'", "'self'")
         assert headers["x-content-type-options"] == "nosniff"
         assert headers["referrer-policy"] == "no-referrer"
     assert not re.search(r"<script (?![^>]*(\bsrc=|\btype=\"text/html\"))|<style |<[^>]*\s(style|on\w+)=", page)

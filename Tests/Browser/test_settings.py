@@ -258,7 +258,7 @@ def test_the_app_can_be_installed(device):
     assert manifest["errors"] == []
     assert manifest["url"].startswith(device.url)
     told = json.loads(manifest["data"])
-    assert (told["name"], told["display"], told["start_url"]) == ("Larder", "standalone", "/")
+    assert (told["name"], told["display"], told["start_url"]) == ("Larder", "standalone", "./")
     assert {"192x192", "512x512"} <= {icon["sizes"] for icon in told["icons"]}
     for icon in told["icons"]:
         assert device.page.evaluate("src => createImageBitmap ? fetch(src).then((answer) => answer.status) : 0", icon["src"]) == 200

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { Locks } from "../../Services/WebApp/src/model/locks";
 
+globalThis.location = new URL("http://localhost/");
+
 const settled = () => new Promise(setImmediate);
 const never = () => new Promise(() => undefined);
 

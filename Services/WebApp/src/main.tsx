@@ -2,6 +2,7 @@
 // takes it over; otherwise nothing is shown before it is known who is logged in.
 import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
+import { addressOf } from "./base";
 import { loadLanguage } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/accounts";
 import { App } from "./ui/App";
@@ -27,7 +28,7 @@ async function start(): Promise<void> {
 }
 
 async function keepForOffline(): Promise<void> {
-    await navigator.serviceWorker?.register("/sw.js", { updateViaCache: "none" });
+    await navigator.serviceWorker?.register(addressOf("/sw.js"), { updateViaCache: "none" });
 }
 
 start().catch((error: unknown) => createRoot(page).render(<Failure error={error} />))

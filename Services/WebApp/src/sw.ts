@@ -1,6 +1,8 @@
 // The service worker. It keeps all files of one version of the app, so that the app opens without a
 // network, and further files (other languages, large icons) once they were asked for. It never
 // answers requests to the API.
+import { addressOf, ownName, pathOf } from "./base";
+
 declare const ASSETS: string[];
 declare const VERSION: string;
 
@@ -16,7 +18,7 @@ interface Worker {
 }
 
 const worker = self as unknown as Worker;
-const prefix = "larder-";
+const prefix = ownName("larder-");
 const name = prefix + VERSION;
 const assets = new Set(ASSETS);
 const kept = /^\/(assets\/.+\.json|icon-.+\.png)$/;
@@ -27,8 +29,8 @@ worker.addEventListener("install", (event) => event.waitUntil(install()));
 async function install(): Promise<void> {
     const cache = await caches.open(name);
     // The page has fetched most files already. Those with a hash in their name never change.
-    await cache.addAll(ASSETS.map((path) => new Request(path, { cache: path.startsWith("/assets/") ? "default" : "reload" })));
-    const page = await (await cache.match("/"))?.text() ?? "";
+    await cache.addAll(ASSETS.map((path) => new Request(addressOf(path), { cache: path.startsWith("/assets/") ? "default" : "reload" })));
+    const page = await (await cache.match(addressOf("/")))?.text() ?? "";
     const wanted = page.match(/\/assets\/[\w.-]+/g) ?? [];
     if (!wanted.every((path) => assets.has(path) || kept.test(path))) throw new Error("The page is of another version than this worker; the next visit tries again.");
 }
@@ -46,7 +48,7 @@ async function activate(): Promise<void> {
     for (const key of old) {
         const before = await caches.open(key);
         for (const request of await before.keys()) {
-            const response = kept.test(new URL(request.url).pathname) && await before.match(request);
+            const response = kept.test(pathOf(new URL(request.url))) && await before.match(request);
             if (response) await cache.put(request, response);
         }
     }
@@ -57,29 +59,27 @@ async function activate(): Promise<void> {
 
 worker.addEventListener("fetch", (event) => {
     const { request } = event;
-    const { origin, pathname } = new URL(request.url);
-    if (request.method !== "GET" || origin !== location.origin || pathname.startsWith("/v1/")) return;
-    if (request.mode === "navigate" && pages.test(pathname)) event.respondWith(answer("/", request));
-    else if (assets.has(pathname)) event.respondWith(answer(pathname, request));
-    else if (kept.test(pathname)) event.respondWith(answerAndKeep(pathname, request));
+    const path = pathOf(new URL(request.url));
+    if (request.method !== "GET") return;
+    if (request.mode === "navigate" && pages.test(path)) event.respondWith(answer("/", request));
+    else if (assets.has(path)) event.respondWith(answer(path, request));
+    else if (kept.test(path)) event.respondWith(answerAndKeep(path, request));
 });
 
 async function answer(path: string, request: Request): Promise<Response> {
     const cache = await caches.open(name);
-    return await cache.match(path) ?? await fetch(request);
+    return await cache.match(addressOf(path)) ?? await fetch(request);
 }
 
 async function answerAndKeep(path: string, request: Request): Promise<Response> {
     const cache = await caches.open(name);
-    const known = await cache.match(path);
+    const known = await cache.match(addressOf(path));
     if (known) return known;
     const response = await fetch(request);
-    if (response.ok) await cache.put(path, response.clone());
+    if (response.ok) await cache.put(addressOf(path), response.clone());
     return response;
 }
 
 worker.addEventListener("message", (event) => {
     if (event.data === "skipWaiting") void worker.skipWaiting();
 });
-
-export {};

@@ -1,6 +1,7 @@
 // Fetches the catalogue of groceries in the person's language, and again when they choose another
 // language. The service worker keeps it. Until it is there, nothing has a picture or gets a category
 // by itself.
+import { assetAddress } from "../base";
 import { language } from "../i18n/i18n";
 import ar from "./files/groceries-ar.json";
 import de from "./files/groceries-de.json";
@@ -17,7 +18,7 @@ const pauseMilliseconds = 30_000;
 
 async function fetchCatalogue(): Promise<void> {
     const wanted = language.get();
-    const response = await fetch(files[wanted]).catch(() => null);
+    const response = await fetch(assetAddress(files[wanted])).catch(() => null);
     if (!response?.ok) return void setTimeout(() => void fetchCatalogue(), pauseMilliseconds);
     const file = await response.json() as CatalogueFile;
     if (language.get() !== wanted) return;
@@ -29,6 +30,6 @@ export function followLanguage(): void {
     language.subscribe(() => void fetchCatalogue());
     // On a first visit the catalogue comes before the service worker does. The browser's cache
     // answers this second request.
-    navigator.serviceWorker?.addEventListener("controllerchange", () => void fetch(files[language.get()]).catch(() => null));
+    navigator.serviceWorker?.addEventListener("controllerchange", () => void fetch(assetAddress(files[language.get()])).catch(() => null));
     void fetchCatalogue();
 }

@@ -1,4 +1,5 @@
 // The app's texts in the chosen language, and numbers and dates as that language writes them.
+import { assetAddress } from "../base";
 import { ModelError } from "../model/types";
 import type { Store } from "../model/types";
 import { remember, remembered } from "../ui/kit/remember";
@@ -87,7 +88,7 @@ function useStoredWords(): void {
 }
 
 async function switchTo(lang: Lang): Promise<void> {
-    const response = await fetch(files[lang]).catch(() => null);
+    const response = await fetch(assetAddress(files[lang])).catch(() => null);
     if (!response?.ok) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
     const [keys, words] = await response.json() as [string[], string[]];
     useWords(lang, Object.fromEntries(keys.map((key, index) => [key, words[index]])));

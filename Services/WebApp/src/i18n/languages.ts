@@ -5,7 +5,7 @@ import de from "./words/de.json";
 import en from "./words/en.json";
 import pt from "./words/pt.json";
 
-/** The addresses of the texts. */
+/** The files with the texts. */
 export const files = { en, pt, de, ar };
 
 export type Lang = keyof typeof files;

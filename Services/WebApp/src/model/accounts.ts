@@ -1,5 +1,6 @@
 // The accounts that were used in this browser. This is all that the log-in needs of the model; the
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
+import { ownName } from "../base";
 import { Connection } from "./indexed";
 import { post, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
@@ -29,7 +30,7 @@ export class BrowserAccounts implements Accounts {
     private opened: OpenAccount | null = null;
     /** The last log-in, switch or log-out. The next one waits for it. */
     private turn: Promise<unknown> = Promise.resolve();
-    private readonly registry = new Connection("larder", (database) => {
+    private readonly registry = new Connection(ownName("larder"), (database) => {
         database.createObjectStore("account", { keyPath: "user" });
     }, () => undefined);
 
@@ -205,7 +206,7 @@ export class BrowserAccounts implements Accounts {
     }
 }
 
-const tabKey = "larder.account";
+const tabKey = ownName("larder.account");
 
 /** The account that this tab has open. Other tabs may have another one. */
 function tabAccount(): string | null {

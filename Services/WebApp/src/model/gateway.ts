@@ -1,4 +1,5 @@
 // Talks to the server over HTTP on behalf of the person who is signed in.
+import { addressOf } from "../base";
 import { patienceMilliseconds, type Locks } from "./locks";
 import { ModelError } from "./types";
 
@@ -58,7 +59,7 @@ async function fetchWhole(path: string, init: RequestInit): Promise<{ response: 
     const expire = (): number => window.setTimeout(() => controller.abort(), timeoutMilliseconds);
     let timer = expire();
     try {
-        const response = await fetch(path, { ...init, signal: controller.signal });
+        const response = await fetch(addressOf(path), { ...init, signal: controller.signal });
         const parts: Uint8Array[] = [];
         const reader = response.body?.getReader();
         for (let part = await reader?.read(); part?.value; part = await reader?.read()) {

@@ -1,4 +1,5 @@
 // The queues for locks in IndexedDB, and the means to learn that a tab has ended.
+import { ownName } from "../base";
 
 /** A tab's place in the queue for a lock. The first one of a name holds the lock. */
 export interface ClaimRow {
@@ -9,7 +10,7 @@ export interface ClaimRow {
     tab: string;
 }
 
-const tabDatabase = (tab: string): string => `larder.tab.${tab}`;
+const tabDatabase = (tab: string): string => ownName(`larder.tab.${tab}`);
 
 function succeeded(request: IDBOpenDBRequest): Promise<IDBDatabase> {
     return new Promise((resolve, reject) => {
@@ -63,7 +64,7 @@ export class LockTable {
             };
         }
         if (!this.shared) {
-            const request = indexedDB.open("larder.locks", 1);
+            const request = indexedDB.open(ownName("larder.locks"), 1);
             request.onupgradeneeded = () => request.result.createObjectStore("claim", { keyPath: "turn", autoIncrement: true });
             const shared = this.shared = await succeeded(request);
             shared.onclose = shared.onversionchange = () => {

@@ -1,6 +1,7 @@
 // The locks among the tabs of one account. A browser may stop a tab without notice, and the tab
 // keeps its locks then. So whoever waits for a lock asks whether its holder still runs, and takes
 // the lock if nobody answers. What is done under a lock has to be safe against losing it.
+import { ownName } from "../base";
 import { StoredLocks } from "./storedLocks";
 import type { TabMessage } from "./tabMessages";
 
@@ -121,7 +122,7 @@ export class Locks {
             const hold = (): Promise<void> => new Promise((release) => grant({ lost, release }));
             if (!this.isShared) return grant({ lost, release: () => undefined });
             // A request fails before it is granted if it is aborted, and afterwards if it is robbed.
-            manager().request(`larder-${name}-${this.user}`, options, hold).catch((error: unknown) => {
+            manager().request(ownName(`larder-${name}-${this.user}`), options, hold).catch((error: unknown) => {
                 refuse(error);
                 lose();
             });

@@ -1,4 +1,5 @@
 // The commands that need the server: invitations, members, and the history of a list.
+import { addressOf } from "../base";
 import { GatewayError, type Gateway } from "./gateway";
 import { statuses } from "./rows";
 import type { Steps } from "./steps";
@@ -32,7 +33,7 @@ export class MemberCommands {
         await this.deliver(list);
         const { id, token, expiresAt } = await this.gateway.json<{ id: ID; token: string; expiresAt: string }>(
             "POST", `/v1/lists/${list}/invitations`, options);
-        const url = `${location.origin}/join/${token}`;
+        const url = addressOf(`/join/${token}`);
         return { ...options, id, url, expiresMilliseconds: Date.parse(expiresAt), isSent: false };
     }
 

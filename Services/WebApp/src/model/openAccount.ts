@@ -1,7 +1,8 @@
 // An account that is open: its database, its replica, and what syncs it.
 import Sha256 from "hash.js/lib/hash/sha/256";
+import { assetAddress, ownName } from "../base";
 import { fromHex } from "../core/bytes";
-import wasmURL from "../core/listcrdt.wasm";
+import wasmFile from "../core/listcrdt.wasm";
 import { ListModule } from "../core/listModule";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "./database";
 import { Gateway, type Session, type SessionAnswer } from "./gateway";
@@ -25,7 +26,7 @@ interface Listeners {
 let fetched: Promise<ListModule> | null = null;
 
 export function fetchModule(): Promise<ListModule> {
-    fetched ??= fetch(wasmURL).then(ListModule.load);
+    fetched ??= fetch(assetAddress(wasmFile)).then(ListModule.load);
     return fetched.catch((error: unknown) => {
         fetched = null;
         throw error instanceof TypeError ? new ModelError("offline", String(error)) : error;
@@ -140,7 +141,7 @@ async function openStore(user: ID, session: SessionAnswer | null, onOutdated: ()
     return database;
 }
 
-const databaseName = (user: string): string => `larder-${user}`;
+const databaseName = (user: string): string => ownName(`larder-${user}`);
 
 /**
  * An account that the server had lost may have come back with another name. After a log-out the

@@ -1,5 +1,6 @@
 // A person's replica in this browser. It connects the database, what the screens show of it, and
 // the other tabs that have the account open.
+import { ownName } from "../base";
 import { keyText, replicasOf } from "../core/forms";
 import type { ListModule } from "../core/listModule";
 import { StorageError, type Database, type Transaction } from "./database";
@@ -50,7 +51,7 @@ export class Replica {
         database.onEvicted = () => this.storage.set({ ...this.storage.get(), failure: "evicted" });
         const hasTabs = database.isKept && typeof BroadcastChannel !== "undefined";
         this.locks = new Locks(device.user, database.isKept, (message) => this.tell(message));
-        this.channel = hasTabs ? new BroadcastChannel(`larder-${device.user}`) : null;
+        this.channel = hasTabs ? new BroadcastChannel(ownName(`larder-${device.user}`)) : null;
         if (this.channel) this.channel.onmessage = ({ data }: MessageEvent<TabMessage>) => void this.hear(data);
     }
 

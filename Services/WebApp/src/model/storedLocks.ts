@@ -1,4 +1,5 @@
 // What locks.ts needs of Web Locks, for plain HTTP, where browsers withhold them.
+import { ownName } from "../base";
 import { randomHex } from "../core/random";
 import { StorageError } from "./indexed";
 import { ended, LockTable, type ClaimRow } from "./lockTable";
@@ -19,7 +20,7 @@ interface Claim {
 export class StoredLocks {
     private readonly tab = randomHex(16);
     private readonly table = new LockTable(this.tab, () => this.review());
-    private readonly channel = new BroadcastChannel("larder.locks");
+    private readonly channel = new BroadcastChannel(ownName("larder.locks"));
     /** What this tab holds or waits for. `step` makes the table agree with it. */
     private readonly claims = new Set<Claim>();
     /** The table as it was last read. */

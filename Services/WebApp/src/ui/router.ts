@@ -1,6 +1,7 @@
 // The screen that is shown, as a path in the address bar.
 import { createElement, useSyncExternalStore } from "react";
 import type { AnchorHTMLAttributes, MouseEvent } from "react";
+import { addressOf, pathOf } from "../base";
 import { createStore } from "./kit/store";
 
 export type Route =
@@ -15,8 +16,8 @@ export const sections = ["lists", "today", "templates", "archive", "trash"] as c
 export type Section = typeof sections[number];
 
 function read(): Route {
-    const { pathname, searchParams } = new URL(location.href);
-    const [, first, second] = pathname.split("/");
+    const searchParams = new URLSearchParams(location.search);
+    const [, first = "", second] = pathOf(location).split("/");
     if (first === "") {
         const show = searchParams.get("show");
         return {
@@ -47,8 +48,8 @@ export function useRoute(): Route {
 }
 
 export function navigate(path: string, options: { replace?: boolean } = {}): void {
-    if (path === location.pathname + location.search) return;
-    history[options.replace ? "replaceState" : "pushState"](null, "", path);
+    if (path === pathOf(location) + location.search) return;
+    history[options.replace ? "replaceState" : "pushState"](null, "", addressOf(path));
     scrollTo(0, 0);
     route.set(read());
 }
@@ -105,5 +106,5 @@ export function Link({ to, onClick, ...rest }: LinkProps) {
         event.preventDefault();
         navigate(to);
     };
-    return createElement("a", { href: to, onClick: follow, ...rest });
+    return createElement("a", { href: addressOf(to), onClick: follow, ...rest });
 }

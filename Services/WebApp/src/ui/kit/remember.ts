@@ -1,6 +1,8 @@
 // Small settings that are stored in this browser by name. If it keeps no data, reading gives null
 // and writing does nothing.
-const key = (name: string) => `larder.${name}`;
+import { ownName } from "../../base";
+
+const key = (name: string) => ownName(`larder.${name}`);
 
 export function remembered(name: string): string | null {
     try { return localStorage.getItem(key(name)); } catch { return null; }

@@ -1,5 +1,6 @@
 // What an invitation says, with or without an account: who invites to which list.
 import { useEffect, useState } from "react";
+import { addressOf } from "../../base";
 import { t } from "../../i18n/i18n";
 import type { Role } from "../../model/types";
 import { problemText } from "../run";
@@ -20,7 +21,7 @@ export function useInvited(token: string | null): Invited | null {
     const [invited, setInvited] = useState<Invited | null>(null);
     useEffect(() => {
         if (token === null) return;
-        void fetch(`/v1/invitations/${encodeURIComponent(token)}`).then(async (answer) => {
+        void fetch(addressOf(`/v1/invitations/${encodeURIComponent(token)}`)).then(async (answer) => {
             const { list, invitedBy, role, error } = await answer.json();
             if (answer.ok) setInvited({ by: invitedBy, list, role, problem: null });
             else if (/^invitation_/.test(error?.code)) setInvited({ ...unknown, problem: error.code });

@@ -1,6 +1,7 @@
 // The log-in screen. It offers the accounts of this browser, which open without a network, and a
 // form to log in or register, which needs one.
 import { useEffect, useState } from "react";
+import { addressOf } from "../../base";
 import { language, languages, setLanguage, t } from "../../i18n/i18n";
 import type { Lang } from "../../i18n/i18n";
 import type { Account, Accounts } from "../../model/types";
@@ -25,7 +26,7 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
     const ended = current && !current.account.signedIn ? current.account.username : "";
     useEffect(() => {
         document.title = "Larder";
-        void fetch("/v1/oidc/provider").then(async (answer) => setProvider(await answer.json())).catch(() => undefined);
+        void fetch(addressOf("/v1/oidc/provider")).then(async (answer) => setProvider(await answer.json())).catch(() => undefined);
     }, []);
     return (
         <div className="login">
@@ -55,7 +56,7 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
                         </p>
                     </>}
                     {provider.name && (
-                        <a className="button button-plain" href={`/v1/oidc?join=${invitation() ?? ""}`}>{t("login.with", { name: provider.name })}</a>
+                        <a className="button button-plain" href={addressOf(`/v1/oidc?join=${invitation() ?? ""}`)}>{t("login.with", { name: provider.name })}</a>
                     )}
                     <KnownAccounts accounts={accounts} known={known.filter(({ user }) => user !== current?.account.user)} />
                 </section>

@@ -1,5 +1,6 @@
 // The lists and items that were found, grouped by list.
 import { useDeferredValue, useEffect, useMemo } from "react";
+import { addressOf } from "../../base";
 import { plural, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
 import { announce, Button, Empty, Icon, useStore } from "../kit";
@@ -23,7 +24,7 @@ export function SearchResults({ model, text, onEnd }: SearchResultsProps) {
     const { found, count, left } = useMemo(() => search(lists, (list) => model.peek(list)?.items ?? [], sought, shownMax), [model, lists, sought]);
     useEffect(() => announce(t("search.found", { count })), [count]);
     // Whoever comes back from a list finds the results again.
-    const keep = () => history.replaceState(null, "", `/?find=${encodeURIComponent(text)}`);
+    const keep = () => history.replaceState(null, "", addressOf(`/?find=${encodeURIComponent(text)}`));
     if (found.length === 0) return <Empty icon="search" title={t("search.nothing")} action={<Button label={t("search.end")} onClick={onEnd} />} />;
     return (
         <div className="lines">

@@ -1,5 +1,6 @@
 // The page for administrators: who has an account on this server, and who may make one.
 import { useEffect, useState } from "react";
+import { addressOf } from "../../base";
 import { formatDate, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
 import { Avatar, Button, Checkbox, Dialog, Icon, Segmented, confirmDialog, useStore } from "../kit";
@@ -108,7 +109,7 @@ function PersonDialog({ model, person, onChange, onDeleted, onClose }: {
     };
     const reset = async () => {
         const made = await run(model.ask<{ token: string; expiresAt: string }>("POST", `/v1/admin/users/${username}/reset`));
-        if (made) setLink({ url: `${location.origin}/reset#${made.token}`, expiresAt: made.expiresAt });
+        if (made) setLink({ url: addressOf(`/reset#${made.token}`), expiresAt: made.expiresAt });
     };
     const remove = async () => {
         const title = t("account.delete");

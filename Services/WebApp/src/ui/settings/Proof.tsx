@@ -2,6 +2,7 @@
 // log-in through the identity provider, because such accounts may have no password.
 import { useState } from "react";
 import type { ReactNode } from "react";
+import { addressOf } from "../../base";
 import { t } from "../../i18n/i18n";
 import { ModelError } from "../../model/types";
 import { Field } from "../kit/Field";
@@ -43,7 +44,7 @@ export function useProof(carryOut: (password?: string) => Promise<void>, provide
             autoComplete="current-password" onChange={(event) => setPassword(event.target.value)} />
     ) : wrong?.isProof && <>
         <p className="field-error" role="alert">{t("account.proof")}</p>
-        <a className="button button-plain" href="/v1/oidc">{t("login.with", { name: provider })}</a>
+        <a className="button button-plain" href={addressOf("/v1/oidc")}>{t("login.with", { name: provider })}</a>
     </>;
     return { submit: () => void submit(), busy, field, trouble: wrong?.isProof ? null : wrong?.text ?? null };
 }

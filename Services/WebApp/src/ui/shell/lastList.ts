@@ -1,5 +1,6 @@
 // On a desktop the app begins with the list that was open last. The way back leads to all lists.
 import { useEffect, useLayoutEffect } from "react";
+import { pathOf } from "../../base";
 import type { Model } from "../../model/types";
 import { sectionOf } from "../dashboard/Dashboard";
 import { remember, remembered } from "../kit/remember";
@@ -10,7 +11,7 @@ import type { Route } from "../router";
  * Whether the app was just opened, and at no special address. Who loads the overview again wants to
  * see the overview.
  */
-let isBeginning = location.pathname + location.search === "/"
+let isBeginning = pathOf(location) + location.search === "/"
     && (performance.getEntriesByType("navigation")[0] as PerformanceNavigationTiming | undefined)?.type === "navigate";
 
 export function useLastList(model: Model, route: Route): void {
