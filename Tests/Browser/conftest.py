@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, Error, Playwright, sync_playwright
 from api import Person
 from device import Device, leaders
 from profile_copy import Profile
+from proxies import HOME_SERVER
 from stack import ROOT, Stack
 from waiting import eventually
 
@@ -22,9 +23,8 @@ HEADLESS = os.environ.get("LARDER_TEST_CHROMIUM", "/usr/bin/chromium-headless-sh
 # For tests that need a profile on the disk.
 CHROMIUM = "/usr/bin/chromium"
 ARTEFACTS = ROOT / ".build" / "tests" / "browser"
-# A name that Chromium takes for another machine, so that its pages are no secure context.
-HOME_SERVER = "nas.test"
-OPTIONS = ["--no-sandbox", "--no-proxy-server", f"--host-resolver-rules=MAP {HOME_SERVER} 127.0.0.1"]
+# The proxies of the tests make their own certificates.
+OPTIONS = ["--no-sandbox", "--no-proxy-server", f"--host-resolver-rules=MAP {HOME_SERVER} 127.0.0.1", "--ignore-certificate-errors"]
 DESKTOP = {"width": 1280, "height": 800}
 PHONE = {"width": 390, "height": 844}
 
@@ -116,7 +116,7 @@ def open_device(address: str, browser: Browser, devices: list[Device]) -> OpenDe
             context.add_init_script(init)
         device = Device(context, address, person, name or f"device {len(devices) + 1}")
         devices.append(device)
-        if HOME_SERVER in address:
+        if address.startswith(f"http://{HOME_SERVER}"):
             device.expects("Cross-Origin-Opener-Policy header has been ignored")
         device.open(path)
         if person and log_in and not profile:

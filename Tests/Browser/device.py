@@ -2,7 +2,6 @@
 by their roles and accessible names."""
 import re
 from contextlib import contextmanager
-from urllib.parse import urlsplit
 
 from playwright.sync_api import BrowserContext, Error, Locator, Page, expect
 
@@ -80,6 +79,11 @@ class Device:
         """A first visit shows the log-in form before its buttons work. Waits until they do."""
         eventually(lambda: self.page.evaluate(IS_TAKEN_OVER), f"the app on {self.name} has started")
 
+    def wait_installed(self) -> None:
+        """Waits until the app's service worker controls the page."""
+        controls = "navigator.serviceWorker.controller?.scriptURL === new URL('sw.js', document.baseURI).href"
+        eventually(lambda: self.page.evaluate(controls), f"the app on {self.name} is installed")
+
     def log_in(self, password: str | None = None) -> "Device":
         """Logs in. The page may show the form to register instead, which is then switched."""
         page, person = self.page, self.person
@@ -98,7 +102,7 @@ class Device:
         """Opens a list, and waits until it is shown. An app that is open is not loaded again."""
         page = page or self.page
         if page.locator(".shell").count() > 0:
-            page.evaluate(GO, f"/list/{list_id}")
+            page.evaluate(GO, f"{self.url}/list/{list_id}")
         else:
             page.goto(f"{self.url}/list/{list_id}")
         expect(page.locator(".list-progress")).to_be_visible()
@@ -112,7 +116,7 @@ class Device:
         dialog.get_by_label("Name of the list").fill(name)
         dialog.get_by_role("button", name="Create", exact=True).click()
         expect(page.get_by_role("heading", level=1, name=name)).to_be_visible()
-        return urlsplit(page.url).path.removeprefix("/list/")
+        return page.url.removeprefix(f"{self.url}/list/")
 
     def new_tab(self, path: str = "/") -> Page:
         page = self.context.new_page()

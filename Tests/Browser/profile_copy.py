@@ -44,7 +44,8 @@ try {
 """
 
 WAITING = CODEC + """
-const names = (await indexedDB.databases()).map(({ name }) => name).filter((name) => name.startsWith("larder-"));
+const prefix = (document.querySelector("base")?.getAttribute("href") ?? "/").slice(0, -1).replace(/.$/, "$&#");
+const names = (await indexedDB.databases()).map(({ name }) => name).filter((name) => name.startsWith(`${prefix}larder-`));
 const counts = await Promise.all(names.map(async (name) => {
     const database = await promised(indexedDB.open(name));
     try {

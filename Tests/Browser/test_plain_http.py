@@ -1,18 +1,19 @@
 """The app at a plain HTTP address of a home network, where browsers withhold Web Locks, Web Crypto,
 the clipboard and service workers."""
 
-import uuid
 from urllib.parse import urlsplit
 
 import profile_copy as profile
 import pytest
-from api import PASSWORD, Person
-from conftest import HOME_SERVER, OpenDevice
+from api import Person
+from conftest import OpenDevice
 from device import Device, leaders
 from freezing import STOP_WHEN_IDLE, Freezer
 from playwright.sync_api import Locator, Page, expect
+from proxies import HOME_SERVER
 from share_sheet import link_in, open_sheet
 from stack import Stack
+from two_people import create_account, expect_live
 from two_tabs import GROCERIES, Tabs, expect_everywhere, hold_answer, renew_session
 from waiting import equals
 
@@ -28,16 +29,6 @@ def address(stack: Stack) -> str:
 @pytest.fixture
 def device(open_device: OpenDevice, person: Person) -> Device:
     return open_device(person, name="laptop", init=STOP_WHEN_IDLE)
-
-
-def create_account(device: Device, name: str, button: str) -> None:
-    page = device.page
-    assert not page.evaluate("isSecureContext")
-    page.get_by_label("User name").fill(f"{name}-{uuid.uuid4().hex[:10]}")
-    page.get_by_label("Password", exact=True).fill(PASSWORD)
-    page.locator("form").get_by_role("button", name=button).click()
-    expect(page.locator(".shell").or_(page.locator("form").get_by_role("alert"))).to_be_visible()
-    assert page.locator("form").get_by_role("alert").all_inner_texts() == []
 
 
 def clipboard(device: Device, stack: Stack) -> str:
@@ -56,6 +47,7 @@ def test_two_people_register_share_by_a_copied_link_and_get_changes_live(
     open_device: OpenDevice, stack: Stack
 ) -> None:
     anna = open_device(None, name="laptop")
+    assert not anna.page.evaluate("isSecureContext")
     create_account(anna, "anna", "Create account")
     anna.create_list("Groceries")
     anna.add("milk")
@@ -69,12 +61,8 @@ def test_two_people_register_share_by_a_copied_link_and_get_changes_live(
     bert = open_device(None, urlsplit(link).path, name="phone")
     create_account(bert, "bert", "Create account and join")
     bert.wait_names("milk")
-    for one in anna, bert:
-        one.wait_live()
-    bert.add("tea")
-    anna.wait_names("milk", "tea")
-    anna.check("milk")
-    bert.wait_checked("milk")
+    expect_live(bert, anna, "tea")
+    expect_live(anna, bert, "rice")
 
 
 def test_the_app_says_once_what_needs_https_and_copies_an_export(

@@ -6,7 +6,6 @@ import shutil
 import pytest
 from playwright.sync_api import expect
 from stack import WEB_ROOT
-from waiting import eventually
 
 
 @pytest.fixture
@@ -41,10 +40,6 @@ def expect_version(page, version: str) -> None:
     expect(page.locator("html[data-version=new]")).to_have_count(1 if version == "new" else 0)
 
 
-def wait_installed(page) -> None:
-    eventually(lambda: page.evaluate("navigator.serviceWorker.controller !== null"), "the service worker controls the page")
-
-
 def offer_of(page):
     """Lets the browser look for an update. Returns the button that reloads into the new version."""
     page.evaluate("async () => { await (await navigator.serviceWorker.ready).update(); }")
@@ -61,7 +56,7 @@ def test_an_old_tab_goes_on_after_an_update_and_offers_to_reload_into_it(device,
     device.open_list(groceries)
     device.wait_names("milk", "bread", "apples")
     device.wait_saved()
-    wait_installed(page)
+    device.wait_installed()
 
     stack.serve(new_version)
     offer = offer_of(page)
@@ -84,7 +79,7 @@ def test_a_tab_that_stays_in_the_old_version_works_without_a_network_too(device,
     """The old version keeps working, also offline, until the person chooses to reload."""
     device.expects_no_server()
     device.open_list(groceries)
-    wait_installed(device.page)
+    device.wait_installed()
     stack.serve(new_version)
     offer_of(device.page)
     device.go_offline()
@@ -100,7 +95,7 @@ def test_a_tab_left_in_the_old_version_goes_on_beside_a_tab_in_the_new_one(devic
     device.expects_no_server()
     device.open_list(groceries)
     device.wait_names("milk", "bread", "apples")
-    wait_installed(device.page)
+    device.wait_installed()
     old, new = device.page, device.new_tab(f"/list/{groceries}")
     device.wait_names("milk", "bread", "apples", page=new)
     stack.serve(new_version)

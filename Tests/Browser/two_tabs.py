@@ -4,9 +4,9 @@ from collections.abc import Callable
 
 import profile_copy as profile
 from api import Person
-from conftest import HOME_SERVER
 from device import Device, leaders
 from playwright.sync_api import APIResponse, Page, Route
+from proxies import HOME_SERVER
 from waiting import equals, eventually
 
 Tabs = tuple[Page, Page]

@@ -2,10 +2,9 @@
 
 import json
 import queue
-import shutil
 import socket
-import subprocess
 from contextlib import contextmanager
+from urllib.parse import urlsplit
 
 import pytest
 import redis
@@ -14,29 +13,9 @@ import socketio
 import websocket
 from api import Person, ask
 from deployment import deployed
-from programs import TODAY, output, run
+from programs import TODAY
+from proxies import FRONTS, HOME_SERVER
 from waiting import eventually
-
-EXAMPLES = TODAY.root / "compose" / "proxy"
-NAME = "nas.test"
-CADDY = """{{
-    admin off
-    local_certs
-    skip_install_trust
-    auto_https disable_redirects
-    default_bind 127.0.0.1
-    storage file_system {folder}
-}}
-"""
-NGINX = """daemon off;
-pid {folder}/pid;
-error_log stderr;
-events {{}}
-http {{
-    access_log off;
-    {site}
-}}
-"""
 
 
 @pytest.fixture(scope="module")
@@ -53,62 +32,23 @@ def name_on_loopback(monkeypatch):
     monkeypatch.setattr(
         socket,
         "getaddrinfo",
-        lambda host, *rest, **more: resolve("127.0.0.1" if host == NAME else host, *rest, **more),
+        lambda host, *rest, **more: resolve(
+            "127.0.0.1" if host == HOME_SERVER else host, *rest, **more
+        ),
     )
     monkeypatch.setenv("no_proxy", "*")
 
 
-@contextmanager
-def running(*command):
-    process = subprocess.Popen(command, env={"HOME": str(command[-1].parent)})
-    try:
-        yield
-    finally:
-        process.terminate()
-        process.wait()
-
-
-def example(name, servers):
-    text = (EXAMPLES / name).read_text()
-    return text.replace("127.0.0.1:8080", f"127.0.0.1:{servers.port('gateway')}")
-
-
-@contextmanager
-def plain(servers, _folder):
-    yield f"http://{NAME}:{servers.port('gateway')}", None
-
-
-@contextmanager
-def caddy(servers, folder):
-    address = f"{NAME}:{servers.port('caddy')}"
-    site = example("Caddyfile", servers).replace("lists.example.org", address)
-    (folder / "Caddyfile").write_text(CADDY.format(folder=folder) + site)
-    with running(shutil.which("caddy"), "run", "--config", folder / "Caddyfile"):
-        yield f"https://{address}", folder / "pki/authorities/local/root.crt"
-
-
-@contextmanager
-def nginx(servers, folder):
-    certificate, port = folder / "fullchain.pem", servers.port("nginx")
-    request = f"req -x509 -newkey rsa -nodes -subj /CN={NAME} -addext subjectAltName=DNS:{NAME}"
-    output(run("openssl", *request.split(), "-keyout", folder / "key.pem", "-out", certificate))
-    site = example("nginx.conf", servers).replace("listen 443", f"listen 127.0.0.1:{port}")
-    site = site.replace("lists.example.org", NAME).replace("/etc/ssl/larder", str(folder))
-    for kind in "client_body", "proxy", "fastcgi", "uwsgi", "scgi":
-        site += f"{kind}_temp_path {folder}/{kind};\n"
-    (folder / "nginx.conf").write_text(NGINX.format(folder=folder, site=site))
-    with running("/usr/sbin/nginx", "-e", "stderr", "-c", folder / "nginx.conf"):
-        yield f"https://{NAME}:{port}", certificate
-
-
-@pytest.mark.parametrize("front", [plain, caddy, nginx])
-def test_links_and_live_updates_are_at_the_address_at_which_people_came(front, servers, tmp_path):
+@pytest.mark.parametrize("name", FRONTS)
+def test_links_and_live_updates_are_at_the_address_at_which_people_came(name, servers, tmp_path):
     anna = Person.register(servers.url, "anna")
     groceries = anna.create_list("Groceries")
-    with front(servers, tmp_path) as (url, authority), requests.Session() as web:
+    with FRONTS[name](servers.url, tmp_path) as front, requests.Session() as web:
+        url, authority = front.url, front.authority
         web.trust_env, web.verify = False, str(authority) if authority else True
         web.headers["Authorization"] = f"Bearer {anna.token}"
-        eventually(lambda: answers(web, url), "the proxy serves", 30)
+        if name != "plain":
+            web.headers["X-Forwarded-Prefix"] = "/only-the-proxy-may-say-this"
         invited = web.post(f"{url}/v1/lists/{groceries}/invitations", json={"role": "editor"})
         assert invited.json()["url"].startswith(f"{url}/join/")
         live = web.get(f"{url}/v1/endpoints").json()["live"]
@@ -124,7 +64,13 @@ def test_links_and_live_updates_are_at_the_address_at_which_people_came(front, s
         changes = queue.Queue()
         polling = socketio.Client(http_session=web)
         polling.on("change", changes.put)
-        polling.connect(url, auth={"token": anna.token}, transports=["polling"], wait_timeout=20)
+        polling.connect(
+            url,
+            auth={"token": anna.token},
+            transports=["polling"],
+            socketio_path=f"{urlsplit(url).path}/socket.io",
+            wait_timeout=20,
+        )
         try:
             polling.call("follow", [{"list": groceries}])
             anna.add(groceries, "milk")
@@ -133,13 +79,6 @@ def test_links_and_live_updates_are_at_the_address_at_which_people_came(front, s
         finally:
             polling.disconnect()
             frames.close()
-
-
-def answers(web, url):
-    try:
-        return web.get(f"{url}/v1/endpoints").ok
-    except OSError:
-        return False
 
 
 @pytest.mark.parametrize(
