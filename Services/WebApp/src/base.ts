@@ -15,6 +15,9 @@ export function pathOf({ origin, pathname }: Pick<URL, "origin" | "pathname">): 
     return (origin + pathname).startsWith(addressOf("/")) ? pathname.slice(prefix().length) : "";
 }
 
+/** A page with this query parameter is asked of the network, so that a proxy can lead to its log-in. */
+export const throughProxy = "through-proxy";
+
 /**
  * The name of a database, cache, lock, channel or stored setting. Browsers share these among all
  * paths of a host, so each Larder under a path puts that first. No path contains a "#".

@@ -1,7 +1,7 @@
 // Runs within the page, before any other script has come. On a first visit it shows the log-in form
 // in the person's language: the build has drawn it with React, which takes it over (main.tsx). Who
 // was here before may be logged in, so they see nothing until that is known.
-import { addressOf, assetAddress, pathOf, prefix } from "./base";
+import { addressOf, assetAddress, pathOf, prefix, throughProxy } from "./base";
 import { files, markLanguage, preferredLanguage } from "./i18n/languages";
 import { remembered } from "./ui/kit/remember";
 
@@ -9,6 +9,12 @@ const path = pathOf(location);
 // The gateway serves the page also at /larder, and without the prefix. Both are outside the service
 // worker's scope, /larder/.
 if (!path) location.replace(addressOf((location.pathname === prefix() ? "/" : location.pathname) + location.search + location.hash));
+
+const address = new URL(location.href);
+if (path && address.searchParams.has(throughProxy)) {
+    address.searchParams.delete(throughProxy);
+    history.replaceState(null, "", address);
+}
 
 const lang = preferredLanguage();
 document.documentElement.dataset.theme = remembered("theme") ?? "";

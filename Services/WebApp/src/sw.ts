@@ -1,7 +1,7 @@
 // The service worker. It keeps all files of one version of the app, so that the app opens without a
 // network, and further files (other languages, large icons) once they were asked for. It never
 // answers requests to the API.
-import { addressOf, ownName, pathOf } from "./base";
+import { addressOf, ownName, pathOf, throughProxy } from "./base";
 
 declare const ASSETS: string[];
 declare const VERSION: string;
@@ -28,8 +28,11 @@ worker.addEventListener("install", (event) => event.waitUntil(install()));
 
 async function install(): Promise<void> {
     const cache = await caches.open(name);
-    // The page has fetched most files already. Those with a hash in their name never change.
-    await cache.addAll(ASSETS.map((path) => new Request(addressOf(path), { cache: path.startsWith("/assets/") ? "default" : "reload" })));
+    // The page has fetched most files already. Those with a hash in their name never change. A
+    // redirect would bring a proxy's log-in page.
+    await cache.addAll(ASSETS.map((path) => (
+        new Request(addressOf(path), { cache: path.startsWith("/assets/") ? "default" : "reload", redirect: "error" })
+    )));
     const page = await (await cache.match(addressOf("/")))?.text() ?? "";
     const wanted = page.match(/\/assets\/[\w.-]+/g) ?? [];
     if (!wanted.every((path) => assets.has(path) || kept.test(path))) throw new Error("The page is of another version than this worker; the next visit tries again.");
@@ -59,8 +62,9 @@ async function activate(): Promise<void> {
 
 worker.addEventListener("fetch", (event) => {
     const { request } = event;
-    const path = pathOf(new URL(request.url));
-    if (request.method !== "GET") return;
+    const url = new URL(request.url);
+    const path = pathOf(url);
+    if (request.method !== "GET" || url.searchParams.has(throughProxy) && navigator.onLine) return;
     if (request.mode === "navigate" && pages.test(path)) event.respondWith(answer("/", request));
     else if (assets.has(path)) event.respondWith(answer(path, request));
     else if (kept.test(path)) event.respondWith(answerAndKeep(path, request));
@@ -76,7 +80,7 @@ async function answerAndKeep(path: string, request: Request): Promise<Response> 
     const known = await cache.match(addressOf(path));
     if (known) return known;
     const response = await fetch(request);
-    if (response.ok) await cache.put(addressOf(path), response.clone());
+    if (response.ok && !response.redirected) await cache.put(addressOf(path), response.clone());
     return response;
 }
 

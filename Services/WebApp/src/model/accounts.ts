@@ -2,7 +2,7 @@
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
 import { ownName } from "../base";
 import { Connection } from "./indexed";
-import { post, type SessionAnswer } from "./gateway";
+import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
 import { Cell } from "./stores";
 import { isHeldUp, transact } from "./transactions";
@@ -45,6 +45,10 @@ export class BrowserAccounts implements Accounts {
 
     // Logging in and out
 
+    provider(): Promise<{ name?: string; only?: boolean }> {
+        return askAnonymously("GET", "/v1/oidc/provider");
+    }
+
     register(username: string, password: string, invitation: string | null): Promise<void> {
         return this.enter("/v1/users", { username, password, invitation });
     }
@@ -58,7 +62,7 @@ export class BrowserAccounts implements Accounts {
     }
 
     async reset(token: string, password: string): Promise<void> {
-        const { username } = await post<{ username: string }>("/v1/resets", { token, password });
+        const { username } = await askAnonymously<{ username: string }>("POST", "/v1/resets", { token, password });
         return this.logIn(username, password);
     }
 
@@ -67,7 +71,7 @@ export class BrowserAccounts implements Accounts {
     }
 
     private async enter(path: string, body: object): Promise<void> {
-        const session = await post<SessionAnswer>(path, body);
+        const session = await askAnonymously<SessionAnswer>("POST", path, body);
         const { id: user } = session.user;
         await this.inTurn(async () => {
             if (this.opened?.user !== user) return this.show(user, session);

@@ -12,6 +12,8 @@ export interface Accounts {
     readonly known: Store<readonly Account[]>;
     /** The account that is open; null if there is none. */
     readonly current: Store<Model | null>;
+    /** The server's identity provider, if it has one, and whether that is the only way in. */
+    provider(): Promise<{ name?: string; only?: boolean }>;
     /** Some servers want an invitation to a list, by its token. It still has to be accepted. */
     register(username: string, password: string, invitation: string | null): Promise<void>;
     logIn(username: string, password: string): Promise<void>;

@@ -37,16 +37,20 @@ export class GatewayError extends ModelError {
  * Sends a request and returns the body of the answer. Throws a GatewayError if the server refused.
  */
 async function request(method: string, path: string, token: string | null, body?: Uint8Array | object): Promise<Uint8Array> {
-    const headers: Record<string, string> = {};
+    const headers: Record<string, string> = { Accept: "application/json, */*" };
     if (token) headers["Authorization"] = `Bearer ${token}`;
     const isBinary = body instanceof Uint8Array;
     if (body) headers["Content-Type"] = isBinary ? "application/vnd.larder.sync" : "application/json";
     const { response, bytes } = await fetchWhole(path, {
-        method, headers, body: isBinary ? body : body ? JSON.stringify(body) : null, cache: "no-store",
+        method, headers, body: isBinary ? body : body ? JSON.stringify(body) : null, cache: "no-store", redirect: "manual",
     });
     if (response.ok) return bytes;
     const retryAfter = Number(response.headers.get("Retry-After"));
-    const { error } = toldIn(bytes);
+    const error = errorIn(bytes);
+    // The API never redirects. Status 0 keeps this from being taken for the end of the session.
+    if (response.type === "opaqueredirect" || response.status === 401 && !error) {
+        throw new GatewayError(0, "proxy_login", "Something in front of the server wants a log-in.");
+    }
     throw new GatewayError(
         response.status, error?.code ?? "unavailable", error?.message ?? `The server answered ${response.status}.`, retryAfter || null);
 }
@@ -88,20 +92,24 @@ function asJson<Answer>(bytes: Uint8Array): Answer {
  */
 export const notTheServer = (): GatewayError => new GatewayError(0, "offline", "What answered is not the server.");
 
-function toldIn(bytes: Uint8Array): { error?: { code: string; message: string } } {
+/** The server's own error; null for what a proxy says, which may be JSON too. */
+function errorIn(bytes: Uint8Array): { code: string; message: string } | null {
     try {
-        return asJson(bytes);
+        const { error } = asJson<{ error: { code: string; message: string } }>(bytes);
+        return typeof error.code === "string" ? error : null;
     } catch {
-        return {};
+        return null;
     }
 }
 
 /** Sends a request of somebody who is not signed in. */
-export async function post<Answer>(path: string, body: object): Promise<Answer> {
-    return asJson(await request("POST", path, null, body));
+export async function askAnonymously<Answer>(method: string, path: string, body?: object): Promise<Answer> {
+    return asJson(await request(method, path, null, body));
 }
 
 export class Gateway {
+    /** Called when a proxy wants a log-in for a request other than a sync. */
+    onProxyLogin: () => void = () => undefined;
     /**
      * A session that could not be saved because the disk is full. It is used instead of the saved
      * one, which the server no longer accepts.
@@ -112,7 +120,10 @@ export class Gateway {
     constructor(private readonly keeper: SessionKeeper, private readonly locks: Locks, private readonly onSignedOut: () => void) {}
 
     async json<Answer>(method: string, path: string, body?: object): Promise<Answer> {
-        const bytes = await this.ask(method, path, body);
+        const bytes = await this.ask(method, path, body).catch((error: unknown) => {
+            if (error instanceof GatewayError && error.code === "proxy_login") this.onProxyLogin();
+            throw error;
+        });
         return bytes.length > 0 ? asJson<Answer>(bytes) : undefined as Answer;
     }
 

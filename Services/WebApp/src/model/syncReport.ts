@@ -64,7 +64,7 @@ export class SyncReport {
     sayFailure(error: unknown): void {
         const problem = error instanceof ModelError ? error.code : "internal";
         if (error instanceof Unconfirmed) this.say(error.isStalled ? { phase: "refused", problem: "stalled" } : { phase: "unconfirmed", problem: null });
-        else if (error instanceof GatewayError && error.status === 0) this.say({ phase: "offline", problem: null });
+        else if (error instanceof GatewayError && error.status === 0) this.say({ phase: "offline", problem: problem === "offline" ? null : problem });
         else if (error instanceof GatewayError && mayPass(error)) this.say({ phase: "unconfirmed", problem });
         else this.say({ phase: "refused", problem }); // by the server, or this device's storage is full, which is reported separately
     }

@@ -41,6 +41,10 @@ export class Syncer {
         this.openLists = new OpenLists(replica, () => {
             if (this.report.isLeader) this.live.tellOpen(this.openLists.all);
         });
+        // The status has to tell it, in every tab, and only a sync sets that.
+        gateway.onProxyLogin = () => {
+            if (this.status.get().problem !== "proxy_login") this.syncNow();
+        };
         replica.onMessage = (message) => this.hear(message);
         replica.onOpen = () => this.openLists.tell();
     }

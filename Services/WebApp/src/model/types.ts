@@ -247,9 +247,9 @@ export interface Suggestion {
 }
 
 /**
- * An error with a code: one of the server's, or `offline`, `storage_full`, `storage_refused`,
- * `forbidden`, `empty_name`, `too_long`, `too_many`, or `unknown_account` for an account that is
- * not on this device any more.
+ * An error with a code: one of the server's, or `offline`, `proxy_login`, `storage_full`,
+ * `storage_refused`, `forbidden`, `empty_name`, `too_long`, `too_many`, or `unknown_account` for an
+ * account that is not on this device any more.
  */
 export class ModelError extends Error {
     constructor(readonly code: string, message: string) {

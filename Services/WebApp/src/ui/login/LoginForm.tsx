@@ -9,23 +9,27 @@ import { Button, IconButton } from "../kit/Button";
 import { Field } from "../kit/Field";
 import { Notice } from "../kit/Show";
 import { fetchParts } from "../later";
+import { ProxyLogin } from "../ProxyLogin";
 import { acceptInvitation, currentRoute, invitation, navigateIn } from "../router";
 import { errorText } from "../run";
 
 interface Wrong {
-    at: "username" | "password" | "form";
+    at: "username" | "password" | "form" | "proxy";
     text: string;
 }
 
 const places: Record<string, Wrong["at"]> = {
     username_taken: "username", invalid_username: "username", weak_password: "password", wrong_credentials: "password",
+    proxy_login: "proxy",
 };
 
-export function LoginForm({ accounts, registering, username: known, keepsName, action }: {
+export function LoginForm({ accounts, registering, username: known, keepsName, proxyAsks, action }: {
     accounts: Pick<Accounts, "register" | "logIn">;
     registering: boolean;
     username: string;
     keepsName?: boolean;
+    /** A proxy in front of the server is known to want its own log-in first. */
+    proxyAsks?: boolean;
     /** The label of the button, if it is not the usual one. */
     action?: string;
 }) {
@@ -43,7 +47,7 @@ export function LoginForm({ accounts, registering, username: known, keepsName, a
         if (!isElsewhere && matchMedia("(pointer: fine)").matches) (known ? fields.password : fields.username).current?.focus();
     }, []);
     useEffect(() => {
-        if (wrong && wrong.at !== "form") fields[wrong.at].current?.focus();
+        if (wrong?.at === "username" || wrong?.at === "password") fields[wrong.at].current?.focus();
     }, [wrong]);
 
     const submit = async (event: FormEvent) => {
@@ -69,6 +73,7 @@ export function LoginForm({ accounts, registering, username: known, keepsName, a
     const errorAt = (at: Wrong["at"]) => wrong?.at === at ? wrong.text : null;
     return (
         <form className="stack" onSubmit={(event) => void submit(event)} noValidate>
+            {(proxyAsks || errorAt("proxy")) && <ProxyLogin />}
             {errorAt("form") && <Notice icon="alert" kind="danger">{errorAt("form")}</Notice>}
             <Field ref={fields.username} label={t("login.username")} name="username" value={username} error={errorAt("username")} maxLength={32}
                 readOnly={keepsName} autoComplete="username" autoCapitalize="none" autoCorrect="off" spellCheck={false} dir="ltr" required

@@ -4,7 +4,7 @@ import { useEffect, useState } from "react";
 import { addressOf } from "../../base";
 import { language, languages, setLanguage, t } from "../../i18n/i18n";
 import type { Lang } from "../../i18n/i18n";
-import type { Account, Accounts } from "../../model/types";
+import type { Account, Accounts, ModelError } from "../../model/types";
 import { Icon } from "../kit/Icon";
 import { Menu } from "../kit/Menu";
 import { Avatar } from "../kit/Show";
@@ -22,11 +22,12 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
     const [registering, setRegistering] = useState(known.length === 0 && !current);
     /** The identity provider, and whether it is the only way in. */
     const [provider, setProvider] = useState<{ name?: string; only?: boolean }>({});
+    const [proxyAsks, setProxyAsks] = useState(false);
     const invited = useInvited(invitation());
     const ended = current && !current.account.signedIn ? current.account.username : "";
     useEffect(() => {
         document.title = "Larder";
-        void fetch(addressOf("/v1/oidc/provider")).then(async (answer) => setProvider(await answer.json())).catch(() => undefined);
+        accounts.provider().then(setProvider, ({ code }: ModelError) => setProxyAsks(code === "proxy_login"));
     }, []);
     return (
         <div className="login">
@@ -47,7 +48,7 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
                     <h2>{t(registering && !provider.only ? "login.registerTitle" : "login.loginTitle")}</h2>
                     {!provider.only && <>
                         <LoginForm key={String(registering)} accounts={accounts} registering={registering} username={registering ? "" : ended}
-                            action={invited && !invited.problem ? t(registering ? "join.register" : "join.logIn") : undefined} />
+                            proxyAsks={proxyAsks} action={invited && !invited.problem ? t(registering ? "join.register" : "join.logIn") : undefined} />
                         <p className="login-other">
                             {registering ? t("login.haveAccount") : t("login.noAccount")}{" "}
                             <button type="button" className="text-button" onClick={() => setRegistering(!registering)}>

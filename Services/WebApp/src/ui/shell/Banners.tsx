@@ -8,12 +8,13 @@ import { useStore } from "../kit/store";
 import { PlainHttpNotice } from "./PlainHttpNotice";
 import { ReturnedNotice } from "./ReturnedNotice";
 import { showOverlay } from "../overlay";
+import { ProxyLogin } from "../ProxyLogin";
 import { problemText } from "../run";
 import { Link, loginPath } from "../router";
 
 export function Banners({ model }: { model: Model }) {
     const { failure } = useStore(model.storage);
-    const { phase, problem, setAside, returned } = useStore(model.sync);
+    const { phase, problem, setAside, returned, syncedMilliseconds } = useStore(model.sync);
     const details = <Button label={t("sync.details")} onClick={() => showOverlay({ kind: "sync" })} />;
     return (
         <div className="banners">
@@ -30,6 +31,7 @@ export function Banners({ model }: { model: Model }) {
                     {t("sync.signed-out.text")}
                 </Notice>
             )}
+            {problem === "proxy_login" && <ProxyLogin isKept={!failure} syncedMilliseconds={syncedMilliseconds ?? 0} />}
             {phase === "refused" && <Notice icon="alert" kind="warning" action={details}>{problemText(problem ?? "internal")}</Notice>}
             {setAside.length > 0 && <Notice icon="alert" kind="warning" action={details}>{t("sync.setAside", { count: setAside.length })}</Notice>}
             {returned > 0 && <ReturnedNotice model={model} />}
