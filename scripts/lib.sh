@@ -72,6 +72,22 @@ build() { # PRODUCT...
   for product in "$@"; do swift_build "$product" --product "$product"; done
 }
 
+# Builds what a deployment needs: all programs, and the list app.
+build_everything() {
+  need_swift
+  install_packages "${BUILD_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
+  build "${PROGRAMS[@]}"
+  say "building the list app for browsers"
+  "$ROOT/scripts/build-webapp"
+}
+
+# Ends the script unless these programs and the list app have been built.
+need_built() { # PROGRAM...
+  local program
+  for program in "$@"; do [ -x "$BIN/$program" ] || die "$BIN/$program is missing: scripts/build makes it"; done
+  [ -e "$ROOT/.build/webapp/index.html" ] || die "$ROOT/.build/webapp is missing: scripts/build-webapp makes it"
+}
+
 swift_build() { # WHAT OPTION...
   local log="$ROOT/.build/build.log"
   mkdir -p "$ROOT/.build"
