@@ -1,14 +1,17 @@
 # Redis, three Postgres servers (one a zone), and any number of containers of each program.
-# compose/up starts them. The passwords are in .env, where compose/passwords writes them; every
-# other variable has a default here.
+# compose/up starts them, or `docker compose up -d`. The passwords are in .env, where
+# compose/passwords writes them; every other variable has a default here.
 #
 # No service depends on another: programs wait for Redis and Postgres by themselves. With
 # depends_on, podman could neither restart nor replace one container alone.
+#
+# Only one service of each image has a build section, or Compose would build it many times at once.
 name: larder
 
 x-safe: &safe
   # Not unless-stopped: podman-restart.service starts only these after a reboot.
   restart: always
+  pull_policy: never
   read_only: true
   cap_drop: [ALL]
   security_opt: [no-new-privileges]
@@ -31,10 +34,14 @@ x-program-environment: &program-environment
   LARDER_LOG_LEVEL: ${LARDER_LOG_LEVEL:-info}
   LARDER_SHUTDOWN_SECONDS: "20"
 
-x-postgres-urls: &postgres-urls "\
+# compose/up replaces the containers that were made for another domain.
+x-domain: &domain
+  larder.domain: ${LARDER_DOMAIN:-}
+
+x-postgres-urls: &postgres-urls "${LARDER_POSTGRES_URLS:-\
   z1=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z1:-postgres-z1}/larder,\
   z2=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z2:-postgres-z2}/larder,\
-  z3=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3:-postgres-z3}/larder"
+  z3=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3:-postgres-z3}/larder}"
 
 x-postgres: &postgres
   <<: *safe
@@ -55,9 +62,11 @@ x-postgres: &postgres
     timeout: 3s
 
 services:
+  # compose/up starts none if LARDER_REDIS_URL names another.
   redis:
     <<: *safe
     image: localhost/larder-servers:${LARDER_SERVERS_VERSION:-latest}
+    build: {context: servers, dockerfile: ../Containerfile.servers}
     command: larder-redis
     user: redis
     environment:
@@ -77,8 +86,10 @@ services:
       test: REDISCLI_AUTH=$$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep -q PONG
       interval: 30s
       timeout: 3s
+    deploy: {mode: replicated, replicas: "${LARDER_RUN_REDIS:-1}"}
 
-  # compose/up starts none for a zone whose Postgres is elsewhere (LARDER_POSTGRES_Z1 and so on).
+  # compose/up starts none for a zone whose Postgres is elsewhere (LARDER_POSTGRES_URLS, or
+  # LARDER_POSTGRES_Z1 and so on).
   postgres-z1:
     <<: *postgres
     volumes: ["postgres-z1:/var/lib/larder/postgres"]
@@ -98,7 +109,7 @@ services:
     command: larderd storage-replica
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: redis://storage-replica:${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}@redis:6379
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://storage-replica:${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}@redis:6379}
       LARDER_RING_SHARDS: ${LARDER_RING_SHARDS:-6}
       LARDER_CACHE_MEGABYTES: ${LARDER_CACHE_MEGABYTES:-128}
       LARDER_HISTORY_DAYS: ${LARDER_HISTORY_DAYS:-90}
@@ -112,7 +123,7 @@ services:
     command: larderd ring-router
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: redis://ring-router:${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}@redis:6379
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://ring-router:${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}@redis:6379}
     deploy:
       mode: replicated
       replicas: ${LARDER_RING_ROUTERS:-1}
@@ -122,17 +133,22 @@ services:
     command: larderd sync-batcher
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: redis://sync-batcher:${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}@redis:6379
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://sync-batcher:${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}@redis:6379}
     deploy:
       mode: replicated
       replicas: ${LARDER_SYNC_BATCHERS:-1}
 
   gateway:
     <<: *program
-    command: larderd gateway
+    build:
+      context: ..
+      dockerfile: compose/Containerfile
+      target: compiled
+    command: [sh, -c, "exec ${LARDER_DOMAIN:+trust-neighbours} larderd gateway"]
+    labels: *domain
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: redis://gateway:${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}@redis:6379
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://gateway:${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}@redis:6379}
       LARDER_LISTEN: 0.0.0.0:8080
       LARDER_WEB_ROOT: /opt/larder/webapp
       LARDER_PUBLIC_URL: ${LARDER_PUBLIC_URL:-}
@@ -162,7 +178,7 @@ services:
     user: larder-bridge
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: redis://bridge:${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}@redis:6379
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://bridge:${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}@redis:6379}
       LARDER_LIVE_LISTEN: 0.0.0.0:8081
       LARDER_LIVE_URL: ${LARDER_LIVE_URL:-}
       LARDER_LIVE_ORIGINS: ${LARDER_LIVE_ORIGINS:-}
@@ -173,6 +189,26 @@ services:
     deploy:
       mode: replicated
       replicas: ${LARDER_BRIDGES:-1}
+
+  # HTTPS for LARDER_DOMAIN. compose/up turns the profile on when that is set.
+  caddy:
+    <<: *safe
+    profiles: [https]
+    image: localhost/larder-caddy:${LARDER_SERVERS_VERSION:-latest}
+    build: {context: caddy, dockerfile: ../Containerfile.caddy}
+    labels: *domain
+    environment:
+      LARDER_DOMAIN: ${LARDER_DOMAIN:-}
+      LARDER_CERTIFICATE: ${LARDER_CERTIFICATE:-}
+    # Lets it listen on 80 and 443 without a capability.
+    sysctls: {net.ipv4.ip_unprivileged_port_start: "0"}
+    tmpfs: [/tmp]
+    volumes: ["caddy:/var/lib/larder/caddy"]
+    ports: ["${LARDER_HTTP_PUBLISH:-80:80}", "${LARDER_HTTPS_PUBLISH:-443:443}"]
+    healthcheck:
+      test: larder-caddy --check
+      interval: 30s
+      timeout: 5s
 
   # compose/up backup=1 starts it; compose/backup and compose/restore use it for one command. The
   # folder with the backups is one of this machine and may belong to anybody, so it runs as root.
@@ -188,7 +224,7 @@ services:
     user: root
     cap_add: [CHOWN, DAC_OVERRIDE]
     environment:
-      LARDER_REDIS_URL: redis://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@redis:6379
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@redis:6379}
       LARDER_POSTGRES_URLS: *postgres-urls
       LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
       LARDER_BACKUP_HOURS: ${LARDER_BACKUP_HOURS:-24}
@@ -209,3 +245,4 @@ volumes:
   postgres-z2:
   postgres-z3:
   keys:
+  caddy:

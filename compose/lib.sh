@@ -6,6 +6,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 # The services that may have any number of containers.
 PROGRAMS=(storage-replica ring-router sync-batcher gateway bridge backup)
 ZONES=(z1 z2 z3)
+SERVERS=(redis "${ZONES[@]/#/postgres-}")
 
 # It holds passwords, so nobody but the owner may read it.
 touch .env
@@ -13,37 +14,50 @@ chmod 600 .env
 
 die() { echo "error: $*" >&2; exit 1; }
 
-# Prints a setting as compose finds it: in the environment, or else in .env.
-setting() { # NAME [DEFAULT]
-  local value="${!1:-}"
-  [ -n "$value" ] || value="$(sed -n "s/^$1=//p" .env | tail -n 1)"
-  echo "${value:-${2:-}}"
-}
+. ./engine.sh
+. ./env.sh
 
-put() { # NAME VALUE, into .env
-  sed -i "/^$1=/d" .env
-  echo "$1=$2" >>.env
-}
-
+# Only .env can name existing servers. A shell has these for operator commands, or from scripts/up.
+unset LARDER_REDIS_URL LARDER_POSTGRES_URLS
+read_env
 PROJECT="$(setting COMPOSE_PROJECT_NAME larder)"
-ENGINE="${CONTAINER_ENGINE:-$(command -v podman >/dev/null && echo podman || echo docker)}"
 
 # Prints where the Postgres of a zone is: the name of a service here, or another host.
 postgres_of() { setting "LARDER_POSTGRES_${1^^}" "postgres-$1"; } # ZONE
 
-compose() {
-  local zone command=(docker compose)
-  [ "$ENGINE" = docker ] || command=(podman-compose)
-  # A zone that uses another Postgres has no container for its own.
-  for zone in "${ZONES[@]}"; do
-    [ "$(postgres_of "$zone")" = "postgres-$zone" ] || local -x "LARDER_RUN_POSTGRES_${zone^^}=0"
-  done
-  "${command[@]}" -p "$PROJECT" "$@"
+# Whether the settings ask for a service that is not a program.
+is_wanted() { # SERVICE
+  case "$1" in
+    caddy) [ -n "$(setting LARDER_DOMAIN)" ] ;;
+    redis) [ -z "$(setting LARDER_REDIS_URL)" ] ;;
+    postgres-*) [[ -z "$(setting LARDER_POSTGRES_URLS)" && "$(postgres_of "${1#postgres-}")" = "$1" ]] ;;
+    *) return 1 ;;
+  esac
 }
 
-# Starts the containers that are missing. Without --no-recreate, podman-compose would stop all
-# containers of a service whose number has changed.
-start_missing() { compose up -d --no-recreate "$@" >/dev/null; } # [SERVICE...]
+wanted() { # SERVICE...
+  local service
+  for service in "$@"; do ! is_wanted "$service" || echo "$service"; done
+}
+
+compose() (
+  # podman-compose reads .env by other rules, but prefers the environment.
+  read_env
+  for name in "${!ENV_VALUES[@]}"; do
+    [[ ! "$name" =~ ^LARDER_[A-Z0-9_]+$ ]] || export "$name=${!name-${ENV_VALUES[$name]}}"
+  done
+  for server in "${SERVERS[@]}"; do
+    name="${server//-/_}"
+    is_wanted "$server" || export "LARDER_RUN_${name^^}=0"
+  done
+  if is_wanted caddy; then
+    COMPOSE_PROFILES="$(setting COMPOSE_PROFILES)"
+    export COMPOSE_PROFILES="https${COMPOSE_PROFILES:+,$COMPOSE_PROFILES}"
+  fi
+  command=(docker compose)
+  [ "$ENGINE" = docker ] || command=(podman-compose)
+  "${command[@]}" -p "$PROJECT" "$@"
+)
 
 # Prints the names of the containers that run, those with the highest numbers last. With -a, those
 # that do not run as well.
@@ -59,17 +73,10 @@ remove() { # CONTAINER...
   "$ENGINE" rm -f "$@" >/dev/null
 }
 
-# Whether a service has containers, and all can work: a program, a Postgres or Redis. The one for
-# backups waits for the others by itself.
-ready() { # SERVICE
-  local container all
-  all="$(containers "$1" -a)"
-  [ -n "$all" ] || return 1
-  for container in $all; do
-    "$ENGINE" exec "$container" sh -c 'curl -fsS -m 2 http://127.0.0.1:9090/readyz ||
-      pg_isready -h 127.0.0.1 || test -d /backups ||
-      REDISCLI_AUTH=$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep PONG' >/dev/null 2>&1 || return 1
-  done
+keep_only() { # NUMBER SERVICE
+  local extra
+  mapfile -t extra < <(containers "$2" -a | tail -n "+$(($1 + 1))")
+  [ ${#extra[@]} -eq 0 ] || remove "${extra[@]}"
 }
 
 # Runs a command until it succeeds, and ends the script if that takes too long.
@@ -86,14 +93,14 @@ await() { # SECONDS WHAT COMMAND...
 # of a gateway, which has the signing key.
 larder() {
   local container service=storage-replica terminal=()
-  if [ "${1:-}" = users ]; then
+  if [[ "${1:-}" == users || "${1:-}" == doctor ]]; then
     service=gateway
     set -- "$@" --as-operator
   fi
   container="$(containers $service | sed -n 1p)"
   [ -n "$container" ] || die "no $service is running: compose/up starts what is missing"
   if [ -t 0 ] && [ -t 1 ]; then terminal=(-it); fi
-  LARDER_REDIS_URL="redis://operator:$(setting LARDER_REDIS_OPERATOR_PASSWORD)@redis:6379" \
+  LARDER_REDIS_URL="$(setting LARDER_REDIS_URL "redis://operator:$(setting LARDER_REDIS_OPERATOR_PASSWORD)@redis:6379")" \
     "$ENGINE" exec "${terminal[@]}" -e LARDER_REDIS_URL "$container" larder "$@"
 }
 

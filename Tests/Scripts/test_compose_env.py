@@ -1,0 +1,168 @@
+"""The scripts in compose/ read and write .env as Docker Compose does."""
+
+import json
+import os
+import shutil
+import subprocess
+
+import pytest
+from programs import TODAY
+
+# A file, and the value of V that `docker compose config` shows for it (Compose 5.5).
+FILES = [
+    ("V=a\n", "a"),
+    ("V=a", "a"),
+    ("W=b\r\nV=a\r\n", "a"),
+    ("\ufeffV=a\n", "a"),
+    ("# V=b\n\n  export  V = a \n", "a"),
+    ("V: a\n", "a"),
+    ("V=b\nV=a\n", "a"),
+    ("V=\nW=b\n", ""),
+    ("V\nW=b\n", ""),
+    ("a-b.c=1\nV=ä b=c\n", "ä b=c"),
+    ("V=a # comment\n", "a"),
+    ("V=a#b\n", "a#b"),
+    ('V="a # b" # comment\r\n', "a # b"),
+    ("V='a b'\r\n", "a b"),
+    ("V=it's\n", "it's"),
+    (r"V='it\'s $W \n'", r"it's $W \n"),
+    (r'V="\"a\"\t\\n \$W \q"', '"a"\t\\n $W \\q'),
+    (r"V=a\nb", r"a\nb"),
+    ('V="a\nW=b"\n', "a\nW=b"),
+    ('V=a\nW="b\nV=c"\n', "a"),
+    ('W=b\nV="$W ${W}c $$W $5 $"', "b bc $W $5 $"),
+    ("V=$W\nW=b\n", ""),
+    ("W=\nV=${W:-a}${W-b}${X-c}${W:+d}${W+e}${X+f}", "ace"),
+    ("W=b\nV=${X:-${Y:-$W}}c}${W:?needed}", "bc}b"),
+    ("OUTER=file\nV=$OUTER", "environment"),
+]
+BROKEN = [
+    ('W=b\nV="a\n', "line 2: the quote of V is not closed"),
+    ("V=pa${word", "line 1: a ${ in V is not closed"),
+    ("V=${W/a/b}", "line 1: V has an invalid"),
+    ("V=${W:?set it}", "line 1: W needs a value: set it"),
+    ('W="a\nb"\nnot a=setting\n', "line 3: expected NAME=value"),
+]
+WRITTEN = ["a", "", "a b ", "a #b", "it's", '"', "$W ${W}", "a\\", "\\$", "a\nb"]
+
+
+@pytest.fixture
+def folder(tmp_path):
+    for file in ["passwords", "up", "compose.yaml", "lib.sh", "env.sh", "engine.sh", "starting.sh"]:
+        shutil.copy(TODAY.root / "compose" / file, tmp_path)
+    return tmp_path
+
+
+def execute(folder, *command, **variables):
+    # `false` is an engine without volumes, which does not answer.
+    environment = {"PATH": os.environ["PATH"], "CONTAINER_ENGINE": "false", "OUTER": "environment"}
+    return subprocess.run(
+        command, cwd=folder, env=environment | variables, capture_output=True, text=True, timeout=30
+    )
+
+
+def call(folder, *words, **variables):
+    done = execute(folder, "bash", "-c", '. ./lib.sh; "$@"', "bash", *words, **variables)
+    assert done.returncode == 0, done.stderr
+    return done.stdout.removesuffix("\n")
+
+
+def write(folder, text):
+    (folder / ".env").write_bytes(text.encode())
+
+
+@pytest.mark.parametrize(("text", "value"), FILES)
+def test_a_setting_has_the_value_that_compose_gives_it(folder, text, value):
+    write(folder, text)
+    assert call(folder, "setting", "V") == value
+
+
+@pytest.mark.parametrize(("text", "reason"), BROKEN)
+def test_a_file_that_compose_refuses_is_refused_with_its_line(folder, text, reason):
+    write(folder, text)
+    done = execute(folder, "./passwords")
+    assert done.returncode == 1
+    assert reason in done.stderr
+    assert (folder / ".env").read_text() == text
+
+
+def test_the_environment_comes_first_but_names_no_servers(folder):
+    write(folder, "V=file\n")
+    assert call(folder, "setting", "V", V="environment") == "environment"
+    assert call(folder, "setting", "V", "default", V="") == "default"
+    assert call(folder, "wanted", "redis", LARDER_REDIS_URL="redis://127.0.0.1") == "redis"
+
+
+@pytest.mark.parametrize("value", WRITTEN)
+def test_what_is_written_is_read_again(folder, value):
+    write(folder, "W=b")
+    call(folder, "change_env", f"V={value}")
+    assert [call(folder, "setting", name) for name in "VW"] == [value, "b"]
+
+
+def test_a_change_keeps_other_lines_and_their_endings(folder):
+    write(folder, '# mine\r\nexport V="1" # old\r\nW="a\r\nV=b"\r\nV=2\r\nX=3\r\nY=4')
+    call(folder, "change_env", "V=5", "X", "Z=6")
+    assert (folder / ".env").read_bytes() == b'# mine\r\nV=5\r\nW="a\r\nV=b"\r\nY=4\r\nZ=6\r\n'
+    assert (folder / ".env").stat().st_mode & 0o777 == 0o600
+
+
+def test_passwords_are_added_to_a_file_without_a_last_newline_and_given_ones_stay(folder):
+    write(folder, "export LARDER_POSTGRES_PASSWORD='mine'\nLARDER_REGISTRATION=open")
+    assert execute(folder, "./passwords").returncode == 0
+    assert "\nLARDER_REGISTRATION=open\n" in (folder / ".env").read_text()
+    assert call(folder, "setting", "LARDER_POSTGRES_PASSWORD") == "mine"
+    assert len(call(folder, "setting", "LARDER_REDIS_GATEWAY_PASSWORD")) == 48
+
+
+@pytest.mark.parametrize(
+    ("text", "servers"),
+    [
+        ("", "redis postgres-z1 postgres-z2"),
+        ("LARDER_POSTGRES_Z2=postgres-z1\r\n", "redis postgres-z1"),
+        ("LARDER_REDIS_URL=redis://other\n", "postgres-z1 postgres-z2"),
+        ("LARDER_POSTGRES_URLS=postgresql://other\nLARDER_DOMAIN=nas.test", "redis caddy"),
+    ],
+)
+def test_the_settings_choose_the_servers(folder, text, servers):
+    write(folder, text)
+    asked = call(folder, "wanted", "redis", "postgres-z1", "postgres-z2", "caddy")
+    assert asked.split() == servers.split()
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("LARDER_REDIS_URL=redis://:secret@localhost:6379", "names localhost"),
+        ("LARDER_POSTGRES_URLS=z1=postgresql://127.0.0.1/larder", "names 127.0.0.1"),
+        ("LARDER_WAIT_SECONDS=soon", "not a number of seconds"),
+        ("LARDER_REDIS_URL=redis://localhost.example.org", "false does not answer"),
+    ],
+)
+def test_up_says_what_cannot_work(folder, text, reason):
+    write(folder, text)
+    done = execute(folder, "./up")
+    assert done.returncode == 1
+    assert reason in done.stderr
+
+
+@pytest.mark.skipif(not shutil.which("docker-compose"), reason="docker-compose is not on the PATH")
+def test_docker_compose_agrees(folder):
+    (folder / "compose.yaml").write_text('services: {a: {image: a, environment: {V: "${V-}"}}}')
+
+    def config():
+        return execute(folder, "docker-compose", "-p", "a", "config", "--format", "json")
+
+    def shown():
+        return json.loads(config().stdout)["services"]["a"]["environment"]["V"].replace("$$", "$")
+
+    for text, value in FILES:
+        write(folder, text)
+        assert shown() == value, text
+    for text, _ in BROKEN:
+        write(folder, text)
+        assert config().returncode != 0, text
+    for value in WRITTEN:
+        write(folder, "W=b")
+        call(folder, "change_env", f"V={value}")
+        assert shown() == value

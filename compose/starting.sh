@@ -1,0 +1,119 @@
+# Starts services, and waits for them. To be sourced after lib.sh, not run.
+# shellcheck shell=bash
+
+WAIT_SECONDS="$(setting LARDER_WAIT_SECONDS 120)"
+[[ "$WAIT_SECONDS" =~ ^[1-9][0-9]*$ ]] || die "LARDER_WAIT_SECONDS is not a number of seconds: $WAIT_SECONDS"
+
+# Refuses what cannot work, then draws missing passwords and builds missing images.
+prepare() {
+  local name said missing=() own='(//|@|,|host=)(localhost|127\.[0-9.]+|\[::1\])([:/,?&]|$)'
+  for name in LARDER_REDIS_URL LARDER_POSTGRES_URLS; do
+    [[ ! "$(setting "$name")" =~ $own ]] ||
+      die "$name in .env names ${BASH_REMATCH[2]}, which in a container is that container: use this machine's address in your network"
+  done
+  need_engine
+  said="$("$ENGINE" ps 2>&1)" || die "$ENGINE does not answer: $said"
+  said="$(compose version 2>&1)" || die "docker compose, or podman-compose 1.5 or later, is needed: $said"
+  ./passwords
+
+  local -x LARDER_VERSION LARDER_SERVERS_VERSION
+  LARDER_VERSION="$(setting LARDER_VERSION latest)"
+  LARDER_SERVERS_VERSION="$(setting LARDER_SERVERS_VERSION latest)"
+  has_image "larder:$LARDER_VERSION" || missing+=(larder)
+  [ -z "$(wanted "${SERVERS[@]}")" ] || has_image "larder-servers:$LARDER_SERVERS_VERSION" || missing+=(larder-servers)
+  ! is_wanted caddy || has_image "larder-caddy:$LARDER_SERVERS_VERSION" || missing+=(larder-caddy)
+  [ ${#missing[@]} -eq 0 ] || ./build-image "${missing[@]}"
+}
+
+has_image() { "$ENGINE" image inspect "localhost/$1" >/dev/null 2>&1; } # NAME:TAG
+
+# Starts the containers that are missing. Without --no-recreate, podman-compose would stop all
+# containers of a service whose number has changed.
+start_missing() { # [SERVICE...]
+  compose up -d --no-recreate --no-build "$@" >/dev/null || die "not all containers could be started; the reason is above"
+}
+
+# Whether a container can work. Prints what it says about that.
+probe() { # SERVICE CONTAINER
+  local check
+  # shellcheck disable=SC2016 # the container's shell expands it
+  case "$1" in
+    redis) check='REDISCLI_AUTH=$LARDER_REDIS_OPERATOR_PASSWORD redis-cli -e --user operator ping' ;;
+    postgres-*) check='pg_isready -h 127.0.0.1' ;;
+    caddy) check='larder-caddy --check' ;;
+    backup) check=true ;; # it waits for the others by itself
+    *) check='curl -sS --fail-with-body -m 2 http://127.0.0.1:9090/readyz' ;;
+  esac
+  "$ENGINE" exec "$2" sh -c "$check" 2>&1
+}
+
+restarts() { "$ENGINE" inspect -f '{{.RestartCount}}' "$1"; } # CONTAINER
+
+# Waits until all containers of the services can work. Ends the script, with the reason, if one keeps
+# ending or takes too long.
+await_ready() { # SERVICE...
+  local service container said deadline=$((SECONDS + WAIT_SECONDS)) waiting=() still
+  local -A service_of=() restarts_before=()
+  for service in "$@"; do
+    for container in $(containers "$service" -a); do
+      service_of[$container]="$service"
+      waiting+=("$container")
+    done
+  done
+  while [ ${#waiting[@]} -gt 0 ]; do
+    still=()
+    for container in "${waiting[@]}"; do
+      if said="$(probe "${service_of[$container]}" "$container")"; then continue; fi
+      still+=("$container")
+      : "${restarts_before[$container]:=$(restarts "$container")}"
+      [ "$(restarts "$container")" -lt $((${restarts_before[$container]} + 2)) ] ||
+        die_with_log "$container" "${service_of[$container]} ends as soon as it starts"
+      [ $SECONDS -lt $deadline ] ||
+        die_with_log "$container" "${service_of[$container]} is not ready after $WAIT_SECONDS s: $said"
+    done
+    waiting=("${still[@]}")
+    [ ${#waiting[@]} -eq 0 ] || sleep 0.5
+  done
+}
+
+# A storage-replica is ready before it has tried its shards, and with them Postgres.
+await_shards() {
+  local container deadline=$((SECONDS + WAIT_SECONDS))
+  container="$(containers storage-replica | sed -n 1p)"
+  [ -n "$container" ] || return 0
+  until [[ "$(larder ring status --json 2>&1 </dev/null | tr -d ' \n')" == *'"withoutOwner":[]'* ]]; do
+    [ $SECONDS -lt $deadline ] ||
+      die_with_log "$container" "not all shards are served after $WAIT_SECONDS s: $(probe storage-replica "$container")"
+    sleep 0.5
+  done
+}
+
+die_with_log() { # CONTAINER MESSAGE
+  die "$2
+The end of \`$ENGINE logs $1\`:
+$("$ENGINE" logs "$1" 2>&1 | tail -n 12 | awk '!seen[$0]++ { print "  " $0 }')
+After changing a setting in $PWD/.env, run compose/up --recreate."
+}
+
+# Prints where a port of a service's first container is published, such as 0.0.0.0:8080.
+published() { "$ENGINE" port "$(containers "$1" | sed -n 1p)" "$2/tcp" | sed -n 1p; } # SERVICE PORT
+
+print_address() {
+  local address own
+  [ -n "$(containers gateway)" ] || return 0
+  if is_wanted caddy; then
+    address="$(published caddy 443)"
+    address="https://$(setting LARDER_DOMAIN):${address##*:}"
+    address="${address%:443}"
+  else
+    address="http://$(published gateway 8080)"
+    # Not every hostname knows -I.
+    if [[ "$address" == http://0.0.0.0:* ]]; then
+      own="$(hostname -I 2>/dev/null | cut -d' ' -f1)" || own="$HOSTNAME"
+      address="http://${own:-localhost}:${address##*:}"
+    fi
+  fi
+  echo "Larder is up: $(setting LARDER_PUBLIC_URL "$address")"
+  echo "The first account on a new server is its administrator."
+  ! is_wanted caddy || "$ENGINE" exec "$(containers caddy)" larder-caddy --authority
+}

@@ -1,0 +1,58 @@
+# What compose/test and compose/test-setups share: a copy of this folder that deploys a project of
+# its own, and is removed with it at the end. To be sourced, not run.
+# shellcheck shell=bash
+set -euo pipefail
+readonly GATEWAY=18080 BRIDGE=18081 HTTP=18082 HTTPS=18443
+SOURCE="$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")"
+WORK="$(mktemp -d)"
+# Without build-image, so that a test never compiles.
+cp -r "$SOURCE"/compose/{compose.yaml,home.env,.env.example,*.sh,Containerfile*,caddy,servers} \
+  "$SOURCE"/compose/{backup,up,down,larder,passwords,replace-zone,restore} "$WORK/"
+
+settings() {
+  cat <<ENVIRONMENT
+COMPOSE_PROJECT_NAME=larder-test
+LARDER_VERSION=${LARDER_VERSION:-latest}
+LARDER_SERVERS_VERSION=${LARDER_SERVERS_VERSION:-latest}
+LARDER_GATEWAY_PUBLISH=$GATEWAY:8080
+LARDER_BRIDGE_PUBLISH=$BRIDGE:8081
+LARDER_HTTP_PUBLISH=$HTTP:80
+LARDER_HTTPS_PUBLISH=$HTTPS:443
+ENVIRONMENT
+}
+settings >"$WORK/.env"
+# shellcheck source=compose/lib.sh
+. "$WORK/lib.sh" # which also goes there
+# shellcheck source=compose/starting.sh
+. ./starting.sh
+
+IMAGE="localhost/larder:${LARDER_VERSION:-latest}"
+for image in "$IMAGE" localhost/larder-{servers,caddy}":${LARDER_SERVERS_VERSION:-latest}"; do
+  "$ENGINE" image inspect "$image" >/dev/null || die "no image $image: compose/build-image makes it"
+done
+
+step() { printf '\n\033[1m%s\033[0m\n' "$*"; }
+identities() { for container in $(containers); do "$ENGINE" inspect -f '{{.Id}}' "$container"; done | sort; }
+
+# Starts a container that is no part of the deployment.
+outside() { # NAME ARGUMENT-OF-RUN...
+  "$ENGINE" run -d --name "$PROJECT-$1" --label "larder.test=$PROJECT" --stop-signal KILL "${@:2}" >/dev/null
+}
+
+clean() {
+  local result=$? container
+  jobs -p | xargs -r kill 2>/dev/null || true
+  wait
+  [ $result -eq 0 ] || for container in $(containers); do
+    echo "== $container"; "$ENGINE" logs --tail 3 "$container" 2>&1
+  done >&2
+  "$ENGINE" ps -aq --filter "label=larder.test=$PROJECT" | xargs -r "$ENGINE" rm -f >/dev/null
+  ./down -v || result=1
+  rm -rf "$WORK"
+  exit $result
+}
+trap clean EXIT
+
+keep() {
+  trap 'echo "to remove it: $WORK/down -v; $ENGINE rm -f \$($ENGINE ps -aq --filter label=larder.test=$PROJECT)"' EXIT
+}
