@@ -24,8 +24,9 @@ struct ConnectionHandle: ~Copyable {
     private let interrupt: Interrupt
 
     /// Begins to connect. Call `finishConnecting` next.
-    init(_ configuration: PostgresConfiguration, interrupt: Interrupt) throws(Loss) {
-        let parameters = configuration.connectionParameters
+    init(_ configuration: PostgresConfiguration, firstHost: Int, interrupt: Interrupt) throws(Loss)
+    {
+        let parameters = configuration.connectionParameters(firstHost: firstHost)
         let keywords = parameters.map { strdup($0.keyword) }
         let values = parameters.map { strdup($0.value) }
         defer { (keywords + values).forEach { free($0) } }
@@ -87,6 +88,17 @@ struct ConnectionHandle: ~Copyable {
         }
         guard sent == 1 else { throw broken() }
     }
+
+    /// Executes SQL text without leaving a prepared statement on the server.
+    func execute(sql: String, types: [UInt32], _ parameters: inout ParameterBuffer) throws(Loss) {
+        let sent = parameters.withTables { count, values, lengths, formats in
+            PQsendQueryParams(raw, sql, count, types, values, lengths, formats, 1)
+        }
+        guard sent == 1 else { throw broken() }
+    }
+
+    /// The id of the server's process, as told at the log-in.
+    var toldProcess: Int32 { PQbackendPID(raw) }
 
     func sync() throws(Loss) {
         guard PQpipelineSync(raw) == 1 else { throw broken() }

@@ -120,7 +120,7 @@ package enum Migrator {
         "SELECT pg_advisory_xact_lock(hashtextextended('larder migration of \(schema.rawValue)', 0))"
     }
 
-    private static func createLedger(_ schema: SchemaName) -> String {
+    package static func createLedger(_ schema: SchemaName) -> String {
         """
         CREATE SCHEMA IF NOT EXISTS \(schema.quoted);
         CREATE TABLE IF NOT EXISTS \(schema.quoted).migration (

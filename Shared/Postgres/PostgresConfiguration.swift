@@ -14,11 +14,17 @@ package struct PostgresConfiguration: Sendable {
     package var answerGrace: Duration = .milliseconds(500)
     /// The name that `pg_stat_activity` shows.
     package var applicationName = "larder"
+    /// Further settings on the server. They override those of the address's `options`.
+    package var settings: [(name: String, value: String)] = []
 
-    let url: String
+    private let url: String
+    /// Whether the address says so. Connections also find it out by themselves.
+    let isPooled: Bool
+    let hosts: HostOrder
+    /// Of several hosts, only a primary will do, unless the address asks for another.
+    private let wantsPrimary: Bool
     /// Host, port and database, for messages. It never contains the password.
     package let address: String
-    private let options: String?
     /// What the address says, as variables for Postgres's own programs, such as `PGHOST`. It
     /// contains the password, which must not be among a program's arguments.
     package let environment: [String: String]
@@ -26,6 +32,7 @@ package struct PostgresConfiguration: Sendable {
     /// - Parameter url: `postgres://user:password@host:port/database?…` or libpq's `key=value`
     ///   form.
     package init(url: String) throws(PostgresError) {
+        let (url, isPooled) = PostgresURL.read(url)
         var message: UnsafeMutablePointer<CChar>?
         guard let parsed = PQconninfoParse(url, &message) else {
             defer { PQfreemem(message) }
@@ -48,18 +55,26 @@ package struct PostgresConfiguration: Sendable {
         let host = settings["host"] ?? settings["hostaddr"] ?? "local socket"
         self.url = url
         self.address = "\(host):\(settings["port"] ?? "5432")/\(settings["dbname"] ?? "")"
-        self.options = settings["options"]
+        self.isPooled = isPooled
+        hosts = HostOrder(settings)
+        wantsPrimary = hosts.count > 1 && settings["target_session_attrs"] == nil
+        if wantsPrimary { environment["PGTARGETSESSIONATTRS"] = "read-write" }
         self.environment = environment
     }
 
     /// Keywords and values for `PQconnectStartParams`. Later ones override what the URL says.
-    var connectionParameters: [(keyword: String, value: String)] {
-        let server =
-            "-c statement_timeout=\(statementTimeout.milliseconds) -c client_connection_check_interval=1s"
-        return [
-            ("dbname", url), ("application_name", applicationName), ("client_encoding", "UTF8"),
-            ("options", options.map { "\($0) \(server)" } ?? server),
-        ]
+    func connectionParameters(firstHost: Int) -> [(keyword: String, value: String)] {
+        [("dbname", url), ("application_name", applicationName), ("client_encoding", "UTF8")]
+            + (wantsPrimary ? [("target_session_attrs", "read-write")] : [])
+            + hosts.parameters(from: firstHost)
+    }
+
+    var session: SessionSettings {
+        SessionSettings(
+            [
+                ("statement_timeout", "\(statementTimeout.milliseconds)"),
+                ("client_connection_check_interval", "1s"),
+            ] + settings)
     }
 }
 

@@ -5,6 +5,39 @@ extension PostgresConnection {
         on connection: borrowing ConnectionHandle,
         until deadline: ContinuousClock.Instant
     ) throws(ExchangeFailure) -> [PostgresResult] {
+        guard isPooled, !connection.isInTransaction else {
+            return try run(steps, resultBytesMax, on: connection, until: deadline)
+        }
+        // No query may come before the choice of an isolation level.
+        let place = steps[0].0.sql.hasPrefix("BEGIN") ? 1 : 0
+        var steps = steps
+        steps.insert((session.forTransaction, []), at: place)
+        var results = try run(steps, resultBytesMax, on: connection, until: deadline)
+        results.remove(at: place)
+        return results
+    }
+
+    /// Gives a new connection our settings. Returns whether it leads to a pooler instead.
+    func setUp(_ connection: borrowing ConnectionHandle, until deadline: ContinuousClock.Instant)
+        throws(Loss) -> Bool
+    {
+        var failure: PostgresError?
+        parameters.fill([])
+        try connection.execute(
+            sql: session.forSession(toldProcess: connection.toldProcess), types: [], &parameters)
+        try connection.sync()
+        let answer = try connection.nextOutcome(until: deadline, failure: &failure)
+        try connection.finishSync(until: deadline, failure: &failure)
+        if let failure { throw .broken("\(failure)") }
+        do { return try answer?.rows.first?[0].text() != "false" } catch {
+            throw .broken("\(error)")
+        }
+    }
+
+    private func run(
+        _ steps: [(Statement, [PostgresParameter])], _ resultBytesMax: Int,
+        on connection: borrowing ConnectionHandle, until deadline: ContinuousClock.Instant
+    ) throws(ExchangeFailure) -> [PostgresResult] {
         defer { statements.forgetUnconfirmed() }
         let plan: [PreparedStatements.Resolution]
         do { plan = try resolve(steps) } catch { throw .refused(error) }
@@ -28,7 +61,7 @@ extension PostgresConnection {
         plan.reserveCapacity(steps.count)
         for (statement, values) in steps {
             try ParameterBuffer.check(values)
-            plan.append(try statements.resolve(statement, values))
+            plan.append(isPooled ? .unnamed : try statements.resolve(statement, values))
         }
         return plan
     }
@@ -38,16 +71,15 @@ extension PostgresConnection {
         on connection: borrowing ConnectionHandle
     ) throws(Loss) {
         for (index, (statement, values)) in steps.enumerated() {
-            let serverName: String
-            switch plan[index] {
-            case .prepared(let name):
-                serverName = name
-            case .prepare(let name, let types):
-                serverName = name
-                try connection.prepare(name, statement.sql, types: types)
-            }
             parameters.fill(values)
-            try connection.execute(serverName, &parameters)
+            switch plan[index] {
+            case .prepared(let name): try connection.execute(name, &parameters)
+            case .prepare(let name, let types):
+                try connection.prepare(name, statement.sql, types: types)
+                try connection.execute(name, &parameters)
+            case .unnamed:
+                try connection.execute(sql: statement.sql, types: values.map(\.typeID), &parameters)
+            }
         }
         try connection.sync()
     }
@@ -92,7 +124,8 @@ extension PostgresConnection {
     ) throws(ExchangeFailure) {
         var failure: PostgresError?
         do {
-            try connection.beginSimple(sql)
+            try connection.beginSimple(
+                isPooled && !connection.isInTransaction ? session.local + sql : sql)
             _ = try connection.nextOutcome(until: deadline, failure: &failure)
             try connection.endSimple()
         } catch {

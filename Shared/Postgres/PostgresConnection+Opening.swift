@@ -108,13 +108,27 @@ extension PostgresConnection {
     }
 
     private func open() -> Loss? {
-        do {
-            let opened = try ConnectionHandle(configuration, interrupt: interrupt)
-            try opened.finishConnecting(until: .now + configuration.connectTimeout)
-            handle = consume opened
-            return nil
-        } catch {
-            return error
+        for _ in 0..<configuration.hosts.count {
+            let first = configuration.hosts.first
+            do {
+                try open(firstHost: first)
+                return nil
+            } catch {
+                guard case .timedOut = error else { return error }
+                configuration.hosts.passOver(first)
+            }
         }
+        return .timedOut
+    }
+
+    private func open(firstHost: Int) throws(Loss) {
+        let opened = try ConnectionHandle(configuration, firstHost: firstHost, interrupt: interrupt)
+        try opened.finishConnecting(until: .now + configuration.connectTimeout)
+        opened.watchForInterrupt()
+        isPooled = true
+        if !configuration.isPooled {
+            isPooled = try setUp(opened, until: .now + configuration.connectTimeout)
+        }
+        handle = consume opened
     }
 }

@@ -19,12 +19,16 @@ package actor PostgresConnection {
     let interrupt = Interrupt()
     nonisolated let transactionIsOpen = Atomic(false)
     var handle: ConnectionHandle?
+    /// Whether the connection leads to a pooler, where nothing outlasts a transaction.
+    var isPooled = false
+    let session: SessionSettings
     var statements = PreparedStatements()
     var parameters = ParameterBuffer()
 
     package init(_ configuration: PostgresConfiguration, logger: Logger) {
         self.configuration = configuration
         self.logger = logger
+        session = configuration.session
         executor = ThreadExecutor(name: "postgres")
     }
 

@@ -24,6 +24,8 @@ struct PreparedStatements {
     enum Resolution: Equatable {
         case prepared(String)
         case prepare(String, types: [UInt32])
+        /// Sent as text each time, for a pooler.
+        case unnamed
     }
 
     private struct Prepared {

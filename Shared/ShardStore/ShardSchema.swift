@@ -30,9 +30,9 @@ package struct ShardSchema: Sendable {
     package static func configuration(server url: String, _ more: [(String, String)] = [])
         throws(PostgresError) -> PostgresConfiguration
     {
-        let options = (settings + more).map { "-c\($0)%3D\($1)" }.joined(separator: "%20")
-        return try PostgresConfiguration(
-            url: "\(url)\(url.contains("?") ? "&" : "?")options=\(options)")
+        var configuration = try PostgresConfiguration(url: url)
+        configuration.settings = settings + more
+        return configuration
     }
 
     private static var settings: [(String, String)] {

@@ -21,7 +21,7 @@ package struct ZoneList: Hashable, Sendable, CustomStringConvertible {
     /// …
     package init?(argument: String) {
         var servers: [(zone: Zone, url: String)] = []
-        for (index, item) in argument.split(separator: ",").enumerated() {
+        for (index, item) in Self.items(in: argument).enumerated() {
             let cut = item.firstIndex(of: "=").flatMap { item[..<$0].contains("/") ? nil : $0 }
             let name = cut.map { String(item[..<$0]) } ?? "z\(index + 1)"
             let url = cut.map { item[item.index(after: $0)...] } ?? item
@@ -32,6 +32,12 @@ package struct ZoneList: Hashable, Sendable, CustomStringConvertible {
         }
         guard !servers.isEmpty else { return nil }
         self.servers = Self.filled(servers)
+    }
+
+    /// A URL may have commas itself, between hosts or in its password. So a comma separates servers
+    /// only where another URL begins.
+    private static func items(in list: String) -> [Substring] {
+        list.split(separator: /,+(?:$|(?=[^=\/@?:,]*=?[^=\/@?:,]+:\/\/))/)
     }
 
     /// Adds the zones that are missing, named after the first numbers that are free.

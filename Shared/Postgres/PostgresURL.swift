@@ -1,0 +1,22 @@
+/// Addresses of databases as providers hand them out.
+enum PostgresURL {
+    /// Parameters of Prisma, which libpq refuses. They are about Prisma's own tables and pool. Those
+    /// about TLS are not among them: ignoring one would weaken it.
+    private static let foreign: Set<Substring> = [
+        "schema", "pgbouncer", "connection_limit", "pool_timeout", "socket_timeout",
+        "statement_cache_size",
+    ]
+
+    /// The address for libpq, and whether it says that a pooler stands before the server.
+    static func read(_ url: String) -> (url: String, isPooled: Bool) {
+        guard let scheme = url.firstRange(of: "://") else { return (url, false) }
+        // As for libpq, a password ends at the first @, and may contain a question mark.
+        let rest = url[scheme.upperBound...]
+        let hosts = rest.prefix { $0 != "/" }.firstIndex(of: "@") ?? rest.startIndex
+        guard let mark = url[hosts...].firstIndex(of: "?") else { return (url, false) }
+        let parameters = url[mark...].dropFirst().split(separator: "&")
+        let kept = parameters.filter { !foreign.contains($0.prefix { $0 != "=" }) }
+        let query = kept.isEmpty ? "" : "?\(kept.joined(separator: "&"))"
+        return (url[..<mark] + query, parameters.contains("pgbouncer=true"))
+    }
+}
