@@ -1,7 +1,7 @@
 package import Postgres
 
-/// Replacing a shard's schema by one from a backup. Psql runs `beginReplacement`, then what
-/// pg_restore makes of the backup, then `endReplacement`, all in one transaction.
+/// Replacing a shard's schema by one from a backup. Psql runs `beginReplacement`, then the
+/// backup's SQL, then `endReplacement`, all in one transaction.
 extension ShardSchema {
     /// What psql prints last if the schema was replaced. Its exit status does not tell: psql is
     /// content if its input ends before the transaction does.
@@ -11,6 +11,7 @@ extension ShardSchema {
         let schema = try SchemaName(name)
         return """
             BEGIN;
+            \(Self.unhurried)
             SET LOCAL lock_timeout = '30s';
             SET LOCAL client_min_messages = warning;
             \(Migrator.lock(schema));

@@ -78,15 +78,16 @@ struct BackupMakeCommand: AsyncParsableCommand {
                 Report(), "Nothing to do: there is a backup from the last \(every) hours.")
         }
         let partial = try backups.begin(now: now)
-        let silent: [SilentShard]
+        let (dumped, silent): ([Shard], [SilentShard])
         let made: String
         do {
-            silent = try await fill(partial)
+            (dumped, silent) = try await fill(partial)
             made = try backups.finish(partial)
         } catch {
             try? FileManager.default.removeItem(at: partial)
             throw error
         }
+        await note(dumped, at: now)
         let removed = try keep.map { try backups.removeOld(keeping: $0, made: made) } ?? []
         let lines: [TerminalText] =
             ["made \(backups.url.appending(path: made).path)"]
@@ -96,8 +97,8 @@ struct BackupMakeCommand: AsyncParsableCommand {
         if !silent.isEmpty { throw ExitCode(ExitStatus.refused) }
     }
 
-    /// Returns the shards that could not be read. Throws if the others do not suffice.
-    private func fill(_ folder: URL) async throws -> [SilentShard] {
+    /// Returns the shards that were read, and the others. Throws if the first do not suffice.
+    private func fill(_ folder: URL) async throws -> ([Shard], [SilentShard]) {
         _ = try SigningKey.load(path: servers.signingKey)
         let key = folder.appending(path: BackupManifest.keyName)
         try BackupFolder.write(Data(contentsOf: URL(filePath: servers.signingKey)), to: key)
@@ -121,26 +122,39 @@ struct BackupMakeCommand: AsyncParsableCommand {
             larder: LarderCommand.configuration.version, table: table,
             signingKey: .init(key), dumps: dumps
         ).write(to: folder)
-        return silent
+        return (table.shards.filter { dumps.map(\.shard).contains($0.id.name) }, silent)
     }
 
     private static func dump(_ open: OpenShard, to folder: URL) async throws
         -> BackupManifest.Dump
     {
-        let migration = try await open.connection.query(ShardStatements.lastMigration).rows[0][0]
-            .text()
-        let file = folder.appending(path: "\(open.shard.id).dump")
-        let tool = try PostgresTool(server: open.server)
+        func lastMigration() async throws -> String {
+            try await open.connection.query(ShardStatements.lastMigration).rows[0][0].text()
+        }
+        let migration = try await lastMigration()
+        let file = folder.appending(path: "\(open.shard.id)\(BackupManifest.Dump.ending)")
         do {
-            try await tool.run(
-                "pg_dump", "-wFc", "-n", ShardSchema(open.shard.id).name,
-                "--lock-wait-timeout=10s", "-f", file.path)
-            // Reads all of it, and so shows that it can be restored.
-            try await tool.run("pg_restore", "-f", "/dev/null", file.path)
+            try await PostgresTool(server: open.server).run(
+                script: #"psql -XqtAw -v ON_ERROR_STOP=1 <<<"$1" | gzip -3 >"$2" && sync "$2""#,
+                try ShardSchema(open.shard.id).dump(at: migration), file.path)
+            guard try await lastMigration() == migration else {
+                throw DeviceError.tryAgain("postgres", "It was migrated meanwhile.")
+            }
         } catch {
             try? FileManager.default.removeItem(at: file)
             throw error
         }
         return .init(shard: open.shard.id.name, migration: migration, file: try .init(file))
+    }
+
+    /// Lets `larder doctor` know. The backup is good even if that fails.
+    private func note(_ shards: [Shard], at time: Date) async {
+        let milliseconds = UInt64(time.timeIntervalSince1970 * 1_000)
+        let silent = await OpenShard.ask(shards, servers.postgres.postgresUrls) {
+            try await $0.connection.execute(ShardSchema($0.shard.id).noteBackup(at: milliseconds))
+        }.silent
+        if silent.count == shards.count, let first = silent.first {
+            Terminal.err("larder: The servers will not know of this backup. \(first.reason)")
+        }
     }
 }

@@ -28,6 +28,9 @@ package struct BackupManifest: Codable, Equatable, Sendable {
     }
 
     package struct Dump: Codable, Equatable, Sendable {
+        /// Of a file with the rows. Version 1 had archives of pg_dump instead.
+        static let ending = ".sql.gz"
+
         package var shard: String
         /// The last migration of the shard's schema.
         package var migration: String
@@ -41,7 +44,7 @@ package struct BackupManifest: Codable, Equatable, Sendable {
     private static let name = "manifest.json"
     static let keyName = "signing-key.pem"
     /// Grows when earlier programs can no longer restore a backup.
-    private static let version = 1
+    private static let version = 2
 
     private var version = Self.version
     /// The version of the program that made the backup.
@@ -86,7 +89,7 @@ package struct BackupManifest: Codable, Equatable, Sendable {
             )
         }
         guard let manifest = try? JSONDecoder().decode(Self.self, from: json),
-            manifest.version == version,
+            (1...version).contains(manifest.version),
             manifest.dumps.allSatisfy({ dump in
                 ShardMigrations.all.contains { $0.name == dump.migration }
             })

@@ -25,7 +25,12 @@ struct BackupRestoreCommand: AsyncParsableCommand {
 
     /// Psql commits only if all three parts have arrived.
     private static let script = """
-        { printf '%s\\n' "$1"; pg_restore -O -x -f - "$2" && printf '%s\\n' "$3"; } |
+        rows() {
+            if [[ $1 == *\(BackupManifest.Dump.ending) ]]; then gzip -dc <"$1"; return; fi
+            # Servers before 17 do not know this setting.
+            pg_restore -O -x -f - "$1" | sed '1,30{/^SET transaction_timeout/d}'
+        }
+        { printf '%s\\n' "$1"; rows "$2" && printf '%s\\n' "$3"; } |
             psql -XqtAw -v ON_ERROR_STOP=1
         """
 
@@ -36,7 +41,7 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         try await checkRing(table)
         let dumps = manifest.dumps.compactMap { dump in
             table.shards.first { $0.id.name == dump.shard }.map {
-                (shard: $0, file: folder.appending(path: dump.file.name).path)
+                (shard: $0, dump: dump)
             }
         }
         let zones = servers.postgres.postgresUrls
@@ -49,9 +54,9 @@ struct BackupRestoreCommand: AsyncParsableCommand {
                 "Nothing was changed. \(first.shard) cannot be restored: \(first.reason)")
         }
         try takeKey(from: folder.appending(path: manifest.signingKey.name))
-        for (shard, file) in dumps {
+        for (shard, dump) in dumps {
             let silent = await OpenShard.ask([shard], zones) {
-                try await Self.replace($0, by: file)
+                try await Self.replace($0, by: dump, in: folder)
             }.silent
             if let first = silent.first {
                 throw DeviceError.tryAgain(
@@ -102,10 +107,15 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         }
     }
 
-    private static func replace(_ open: OpenShard, by file: String) async throws {
+    private static func replace(_ open: OpenShard, by dump: BackupManifest.Dump, in folder: URL)
+        async throws
+    {
         let schema = ShardSchema(open.shard.id)
+        let hasRowsOnly = dump.file.name.hasSuffix(BackupManifest.Dump.ending)
+        let tables = hasRowsOnly ? try schema.emptyTables(at: dump.migration) : ""
         let output = try await PostgresTool(server: open.server).run(
-            "sh", "-c", script, "sh", try schema.beginReplacement(), file,
+            script: script, "\(try schema.beginReplacement())\n\(tables)",
+            folder.appending(path: dump.file.name).path,
             try schema.endReplacement())
         guard output.hasSuffix("\(ShardSchema.replaced)\n") else {
             throw DeviceError.refused("postgres", output)

@@ -14,12 +14,12 @@ struct PostgresTool {
     init(server url: String) throws {
         environment = ProcessInfo.processInfo.environment.merging(
             try PostgresConfiguration(url: url).environment
-        ) { $1 }
+        ) { $1 }.merging(["PGCLIENTENCODING": "UTF8"]) { $1 }
     }
 
-    /// Runs a program, and returns what it printed. Throws that if the program did not succeed.
+    /// Runs a Bash script, and returns what it printed. Throws that if a program in it failed.
     @discardableResult
-    func run(_ command: String...) async throws -> String {
+    func run(script: String, _ arguments: String...) async throws -> String {
         let file = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         try Data().write(to: file)
         defer { try? FileManager.default.removeItem(at: file) }
@@ -27,7 +27,8 @@ struct PostgresTool {
         defer { try? output.close() }
         let process = Process()
         process.executableURL = URL(filePath: "/usr/bin/timeout")
-        process.arguments = [Self.limit] + command
+        process.arguments =
+            [Self.limit, "bash", "-o", "pipefail", "-c", script, "larder"] + arguments
         process.environment = environment
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = output
