@@ -89,7 +89,8 @@ package struct BridgeCommand: AsyncParsableCommand {
                 logger: context.logger)
             let changes = changesAddress.isEmpty ? subscriber.endpoint : changesAddress
             let address = Instance.bridgeAddress(
-                live: publicURL.isEmpty ? "ws://\(listen.host):\(server.port)/v1/live" : publicURL,
+                live: publicURL.isEmpty
+                    ? "ws://\(HostPort(host: listen.host, port: server.port))/v1/live" : publicURL,
                 changes: changes)
             let door = door(port: server.port, changes: changes)
             return bus.named(bus.presence(door: door) { address }) + [

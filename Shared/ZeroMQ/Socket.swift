@@ -60,11 +60,19 @@ final class Socket: @unchecked Sendable {  // guard: one thread at a time uses i
     }
 
     func bind(_ endpoint: String) throws(ZeroMQError) {
+        try takeFamily(of: endpoint)
         guard zmq_bind(raw, endpoint) == 0 else { throw failure(to: "bind", endpoint) }
     }
 
     func connect(_ endpoint: String) throws(ZeroMQError) {
+        try takeFamily(of: endpoint)
         guard zmq_connect(raw, endpoint) == 0 else { throw failure(to: "connect to", endpoint) }
+    }
+
+    /// IPv6 is for addresses in brackets only. With it, a name would be resolved to its IPv6 address
+    /// alone, where a bridge need not listen.
+    private func takeFamily(of endpoint: String) throws(ZeroMQError) {
+        try set(ZMQ_IPV6, endpoint.contains("[") ? 1 : 0)
     }
 
     /// The address that the socket is bound to, with the port that was chosen.
