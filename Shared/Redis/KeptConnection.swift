@@ -48,6 +48,7 @@ final class KeptConnection: Sendable {
     private let outbox: Mutex<Outbox>
     private let life: NIOLoopBoundBox<Life>
     private let refusedWriteAt = Mutex<ContinuousClock.Instant?>(nil)
+    private let readOnly = Mutex<@Sendable () -> Void>({})
 
     /// With `dropsWhenCancelled`, cancelling a command that was already sent closes the connection,
     /// so that the server ends the command too.
@@ -79,7 +80,15 @@ final class KeptConnection: Sendable {
     /// When the server last refused a write for lack of room.
     var lastRefusedWrite: ContinuousClock.Instant? { refusedWriteAt.withLock { $0 } }
 
-    func noteRefusedWrite() { refusedWriteAt.withLock { $0 = .now } }
+    func noteRefusedWrite(_ refusal: RedisError) {
+        guard refusal.code != "READONLY" else { return readOnly.withLock { $0 }() }
+        refusedWriteAt.withLock { $0 = .now }
+    }
+
+    func onReadOnly(_ act: @escaping @Sendable () -> Void) { readOnly.withLock { $0 = act } }
+
+    /// Closes the TCP connection. The next command opens another.
+    func drop(_ why: String) { loop.execute { self.handler?.end(.dropped(why)) } }
 
     func start() {
         loop.execute {
@@ -105,7 +114,7 @@ final class KeptConnection: Sendable {
 
     func cancel(_ request: Request) {
         guard request.cancel(), dropsWhenCancelled else { return }
-        loop.execute { self.handler?.end(.dropped("the caller was cancelled")) }
+        drop("the caller was cancelled")
     }
 
     /// From now on new commands fail with `.closed`. Returns when pending commands are answered, or

@@ -151,7 +151,7 @@ final class RedisChannelHandler: ChannelInboundHandler {
 
     private func failure(in reply: RedisValue) -> RedisError? {
         let failure = reply.failure
-        if case .writesRefused = failure { connection.noteRefusedWrite() }
+        if let failure, case .writesRefused = failure { connection.noteRefusedWrite(failure) }
         return failure
     }
 

@@ -19,6 +19,8 @@ package final class RedisClient: Service {
     private let logger: Logger
     private let shared: KeptConnection
     private let dedicated = Mutex(Dedicated())
+    private let reconnectedAt = Mutex<ContinuousClock.Instant?>(nil)
+    let repeatedReads = RepeatedReads()
 
     /// `name` is how `CLIENT LIST` shows the connection. Characters that Redis does not allow there
     /// become `_`.
@@ -37,6 +39,7 @@ package final class RedisClient: Service {
             dedicated.phase = .running
             return Array(dedicated.connections.values)
         }
+        shared.onReadOnly { [weak self] in self?.reconnect() }
         for connection in [shared] + early { connection.start() }
         let graceful = (try? await gracefulShutdown()) != nil
         let all = dedicated.withLock { dedicated in
@@ -46,6 +49,25 @@ package final class RedisClient: Service {
         }
         for connection in all { await connection.stop(drainMax: .zero) }
         await shared.stop(drainMax: graceful ? configuration.limits.drainMax : .zero)
+    }
+
+    /// After a failover, the server's name leads to another one, while open connections stay with the
+    /// one that has become a replica.
+    private func reconnect() {
+        let isDue = reconnectedAt.withLock { last in
+            guard last.map({ .now - $0 >= configuration.limits.pauseMax }) ?? true else {
+                return false
+            }
+            last = .now
+            return true
+        }
+        guard isDue else { return }
+        logger.warning(
+            "Redis is a read-only replica: connecting anew",
+            metadata: ["redis": "\(configuration.address)"])
+        for connection in [shared] + dedicated.withLock({ Array($0.connections.values) }) {
+            connection.drop("Redis has become a replica")
+        }
     }
 
     /// Runs the client for as long as `body` runs. For programs without a service group, such as a

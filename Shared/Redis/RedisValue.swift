@@ -38,5 +38,12 @@ extension RedisValue {
         if case .array(let elements) = self { elements } else { nil }
     }
 
+    /// The reply to `HGETALL`, of a hash of texts.
+    package var fields: [String: String] {
+        let words = (array ?? []).map { $0.string ?? "" }
+        let pairs = stride(from: 0, to: words.count - 1, by: 2).map { (words[$0], words[$0 + 1]) }
+        return Dictionary(pairs) { $1 }
+    }
+
     package var isNull: Bool { self == .null }
 }

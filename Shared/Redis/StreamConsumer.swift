@@ -59,9 +59,10 @@ package final class StreamConsumer: Sendable {
     /// after it has lost its data. Nil means that the task is cancelled, its service shuts down, or
     /// the client is stopped. Throws only server errors that waiting does not cure.
     package func next() async throws(RedisError) -> [StreamEntry]? {
+        let began = ContinuousClock.now
         while !StreamWait.isOver {
             do throws(RedisError) {
-                let entries = handOut(try await read())
+                let entries = handOut(try await read(isIdle: .now - began >= StreamWait.firstBlock))
                 if !entries.isEmpty { return entries }
             } catch  where ["NOGROUP", "UNBLOCKED"].contains(error.code) {
                 guard try await foundGroup() else { return nil }
@@ -100,7 +101,7 @@ package final class StreamConsumer: Sendable {
 }
 
 extension StreamConsumer {
-    private func read() async throws(RedisError) -> StreamReply {
+    private func read(isIdle: Bool) async throws(RedisError) -> StreamReply {
         switch dueRead() {
         case .own(let after):
             let reply = StreamReply(
@@ -112,7 +113,8 @@ extension StreamConsumer {
             return try await claim(from: from)
         case .new:
             let untilClaim = state.withLock { ContinuousClock.now.duration(to: $0.claimDue) }
-            let block = min(StreamWait.blockMax, max(.milliseconds(1), untilClaim))
+            let longest = isIdle ? StreamWait.laterBlock : StreamWait.firstBlock
+            let block = min(longest, max(.milliseconds(1), untilClaim))
             return StreamReply(
                 ofRead: try await connection.blocking(
                     readGroup(block: block, after: ">"), upTo: block))
@@ -187,7 +189,7 @@ extension StreamConsumer {
 private let inHandMax = 65_536
 
 extension Duration {
-    fileprivate var wholeMilliseconds: Int64 {
+    var wholeMilliseconds: Int64 {
         components.seconds * 1000 + components.attoseconds / 1_000_000_000_000_000
     }
 }

@@ -43,9 +43,11 @@ package final class StreamTail: Sendable {
     /// means that the task is cancelled, its service shuts down, or the client is stopped. Throws
     /// only server errors that waiting does not cure.
     package func next() async throws(RedisError) -> [StreamEntry]? {
+        var block = StreamWait.firstBlock
         while !StreamWait.isOver {
             do throws(RedisError) {
-                let reply = StreamReply(ofRead: try await read(after: try await position()))
+                let reply = StreamReply(ofRead: try await read(after: try await position(), block))
+                block = StreamWait.laterBlock
                 guard let last = reply.lastID else { continue }
                 lastID.withLock { $0 = last }
                 return reply.entries
@@ -75,18 +77,18 @@ package final class StreamTail: Sendable {
         return id
     }
 
-    private func read(after id: String) async throws(RedisError) -> RedisValue {
+    private func read(after id: String, _ block: Duration) async throws(RedisError) -> RedisValue {
         let command = RedisCommand(
-            "XREAD", "COUNT", .int(Int64(batchMax)), "BLOCK", .int(StreamWait.blockMilliseconds),
+            "XREAD", "COUNT", .int(Int64(batchMax)), "BLOCK", .int(block.wholeMilliseconds),
             "STREAMS", .string(stream), .string(id))
-        return try await connection.blocking(command, upTo: StreamWait.blockMax)
+        return try await connection.blocking(command, upTo: block)
     }
 }
 
 /// How the readers of streams wait for entries and for Redis.
 enum StreamWait {
-    static let blockMilliseconds: Int64 = 5000
-    static let blockMax = Duration.milliseconds(blockMilliseconds)
+    /// A dead connection is noticed only after a read. That matters less when nothing comes anyway.
+    static let (firstBlock, laterBlock) = (Duration.seconds(5), Duration.seconds(15))
     private static let pauseAfterTrouble = Duration.milliseconds(100)
 
     static var isOver: Bool { Task.isCancelled || Task.isShuttingDownGracefully }

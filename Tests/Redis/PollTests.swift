@@ -1,0 +1,24 @@
+import Redis
+import TestSupport
+import Testing
+
+@Suite("Polling")
+struct PollTests {
+    @Test("It answers as a pipeline would: after changes and restarts, with any bytes, with errors")
+    func likePipeline() async throws {
+        let server = try await RedisServer.started()
+        let key = RedisArgument.bytes(Array("a')\\\n".utf8) + [0, 0x31, 255])
+        let reads = [RedisCommand("MGET", key, "none"), RedisCommand("HGETALL", key)]
+        try await withClient(of: server) { redis in
+            #expect(try await redis.poll(reads) == [.array([.null, .null]), .array([])])
+            for value in ["one", "one", "two"] {
+                _ = try await redis.send(RedisCommand("SET", key, .string(value)))
+                let replies = try await redis.poll(reads)
+                #expect(replies[0] == .array([.bytes(Array(value.utf8)), .null]))
+                #expect(replies[1].failure?.code == "WRONGTYPE")
+                _ = try await redis.send(RedisCommand("SCRIPT", "FLUSH"))
+            }
+        }
+        try await server.stop()
+    }
+}
