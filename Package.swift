@@ -267,7 +267,7 @@ let package = Package(
                     "ListCRDT", "Postgres", "Ring", "ShardStore", "Simulation", "TestSupport",
                     logging,
                 ]),
-            tests("RingRouter", ["ListCRDT", "Ring", "RingRouter"]),
+            tests("RingRouter", ["Bus", "ListCRDT", "Redis", "Ring", "RingRouter"]),
             tests(
                 "StorageReplica",
                 [

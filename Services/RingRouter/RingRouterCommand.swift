@@ -50,7 +50,9 @@ package struct RingRouterCommand: AsyncParsableCommand {
             let watch = RingWatch(redis: bus.redis, readiness: readiness, logger: context.logger)
             return bus.named() + [
                 NamedService("ring", watch),
-                NamedService("redis-memory", RedisWatch(redis: bus.redis)),
+                NamedService(
+                    "redis-memory",
+                    RedisWatch(redis: bus.redis, facts: bus.facts, logger: context.logger)),
                 NamedService("router", router),
             ]
         }

@@ -148,22 +148,25 @@ package final class Router: Service {
     private func watchRing() async {
         var table: PlacementTable?
         var survey = (at: BusClock.now, isRefused: false)
+        var rest = SurveyRest()
         repeat {
-            let isCalm = await look(&table)
-            await takeTurn(&survey)
+            let (isCalm, replies) = await look(&table)
+            await takeTurn(&survey, &rest, isCalm: isCalm, replies)
             refresh.set(atNext: isCalm ? Self.calmInterval : Self.interval)
         } while await refresh.wait()
     }
 
-    /// Reads the placement table and the shards' leases. True if every shard has an owner.
-    private func look(_ known: inout PlacementTable?) async -> Bool {
+    /// Reads the placement table and the shards' leases. It is calm if every shard has an owner.
+    /// Also returns the owners' reports, and what is on the survey board.
+    private func look(_ known: inout PlacementTable?) async -> (isCalm: Bool, [RedisValue]) {
         underWay.record(core.withLock { $0.operationCount })
         do {
-            let (found, holders) = try await view.look(known)
+            let (found, holders, more) = try await view.look(
+                known, and: [ShardReport.question] + SurveyBoard.Sight.questions)
             known = found
             guard let table = found else {
                 isPlaced(core.withLock { $0.epoch } > 0)
-                return false
+                return (false, more)
             }
             if table.epoch > core.withLock({ $0.epoch }) {
                 logger.info(
@@ -174,20 +177,33 @@ package final class Router: Service {
             let absent = Set(table.shards.map(\.id)).subtracting(holders.keys)
             feed(.absent(absent))
             isPlaced(true)
-            return absent.isEmpty
+            return (absent.isEmpty, more)
         } catch {
             logger.debug("The ring could not be looked at", metadata: ["error": "\(error)"])
-            return false
+            return (false, [])
         }
     }
 
     /// Surveys the ring if it is this router's turn, and shows what the latest survey found,
     /// whoever made it. The age of that survey grows even if nobody can tell anything new.
-    private func takeTurn(_ latest: inout (at: UInt64, isRefused: Bool)) async {
+    private func takeTurn(
+        _ latest: inout (at: UInt64, isRefused: Bool), _ rest: inout SurveyRest, isCalm: Bool,
+        _ replies: [RedisValue]
+    ) async {
         let (isFree, isDue) = core.withLock { ($0.epoch > 0 && !$0.isSurveying, $0.isSurveyDue) }
         do {
-            if isFree, try await board.takeTurn(isUrgent: isDue) { feed(.survey) }
-            if let (report, at) = try await board.latest() {
+            var sight = try SurveyBoard.Sight(replies.dropFirst())
+            // The Redis users of 0.2.0 keep routers from reading the reports.
+            let reports = replies.first.flatMap { isCalm && $0.failure == nil ? $0 : nil }
+            switch rest.step(reports: reports, board: sight, now: BusClock.now) {
+            case .rest: try await board.rest(now: BusClock.now)
+            case .wake:
+                try await board.hurry()
+                sight.pause = nil
+            case nil: break
+            }
+            if isFree, isDue || sight.pause == nil, try await board.takeTurn() { feed(.survey) }
+            if let (report, at) = sight.latest {
                 // A survey that has just begun has found nothing yet. That does not mean that no
                 // document is behind.
                 if report.isOver || report.documentsBehind > 0 {

@@ -15,6 +15,7 @@ final class OwnedShard: Sendable {
     struct Surroundings: Sendable {
         let redis: RedisClient
         let sender: BusSender
+        let facts: OwnFacts
         let zones: ZoneList
         let servers: ShardServers
         let keeper: PlacementKeeper

@@ -19,6 +19,7 @@ package final class PlacementKeeper: Sendable {
         let memory: ShardMemory
         /// When the worker began to serve the shard.
         let sinceMilliseconds = wallClockMilliseconds()
+        let commits = CommitWatch()
 
         package init(_ shard: Shard, _ stored: StoredPlacement, _ memory: ShardMemory) {
             (self.shard, self.stored, self.memory) = (shard, stored, memory)
@@ -72,35 +73,35 @@ package final class PlacementKeeper: Sendable {
             "Placement kept", metadata: ["epoch": "\(newest.epoch)", "shard": "\(copy.shard.id)"])
     }
 
-    /// Publishes the newest table if Redis lacks it, or creates the first one. Reports what the
-    /// shards have.
+    /// Publishes the newest table if Redis lacks it, or creates the first one.
     ///
     /// - Parameter published: the table that Redis has.
-    func look(at published: PlacementTable?, _ copies: [Copy]) async throws {
+    func look(at published: PlacementTable?) async throws {
         note(published)
         if let newest = table {
             if newest.epoch > published?.epoch ?? 0 { try await publish(newest) }
         } else {
             try await found()
         }
-        report(copies)
     }
 
     /// Reports the last batch of shards, after all answers that were sent before. It always goes
     /// the same way, so that a later report cannot be overtaken by an earlier one.
-    func report(_ copies: [Copy]) {
-        if copies.isEmpty { return }
+    ///
+    /// - Parameter known: what Redis has. That is not reported again.
+    /// - Returns: whether there was any news.
+    @discardableResult
+    func report(_ copies: [Copy], known: [ShardID: ShardReport] = [:]) -> Bool {
         let epoch = epoch
-        sender.post([
-            ShardReport.command(
-                for: copies.map { copy in
-                    let report = ShardReport(
-                        epoch: epoch, batch: copy.memory.lastBatch,
-                        partitionsBehind: copy.memory.behind.count,
-                        sinceMilliseconds: copy.sinceMilliseconds, owner: sender.instance)
-                    return (copy.shard.id, report)
-                })
-        ])
+        let news = copies.map { copy -> (ShardID, ShardReport) in
+            let report = ShardReport(
+                epoch: epoch, batch: copy.memory.lastBatch,
+                partitionsBehind: copy.memory.behind.count,
+                sinceMilliseconds: copy.sinceMilliseconds, owner: sender.instance)
+            return (copy.shard.id, report)
+        }.filter { known[$0] != $1 }
+        if !news.isEmpty { sender.post([ShardReport.command(for: news)]) }
+        return !news.isEmpty
     }
 
     private func publish(_ table: PlacementTable) async throws {

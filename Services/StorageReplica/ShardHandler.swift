@@ -162,6 +162,7 @@ package struct ShardHandler: Sendable {
                 reply(.applied, result.encoded, to: write.part, write.from)
             }
             keeper.report([copy])
+            copy.commits.committed()
             Timer(label: "larder_shard_commit_seconds").recordNanoseconds(
                 started.duration(to: .now).nanoseconds)
             Recorder(label: "larder_shard_batch_writes").record(batch.count)
@@ -178,6 +179,9 @@ package struct ShardHandler: Sendable {
         logger.log(
             level: isTriedAgain ? .debug : .warning, "A batch was not committed",
             metadata: ["error": "\(failure)", "parts": "\(batch.count)"])
+        if !failure.isOfOneDocument, case .postgres(let error) = failure, error.sqlState != nil {
+            copy.commits.refused("\(error)")
+        }
         guard isTriedAgain else {
             let status: WriteResult.Status = failure.isOfOneDocument ? .refused : .unconfirmed
             for write in batch {

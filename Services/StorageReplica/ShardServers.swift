@@ -1,3 +1,4 @@
+import Bus
 package import Logging
 import Observability
 import Postgres
@@ -16,15 +17,12 @@ package final class ShardServers: Sendable {
     /// Longest wait for the connection, and again for the answer.
     private static let answerMax = Duration.seconds(2)
     private static let pause = Duration.seconds(1)
-    /// This query fails on a read-only standby server, where a shard could not be written. It
-    /// writes nothing itself, so that the disk of an idle server can rest.
-    private static let question = Statement(
-        "serves",
-        "SELECT set_config('transaction_read_only', 'off', true), current_setting('fsync')")
 
     private struct Server: Sendable {
         let zones: Set<Zone>
         let connection: PostgresConnection
+
+        var names: String { zones.map(\.name).sorted().joined(separator: ",") }
     }
 
     /// A shard of this worker's, and what is wrong with its tables.
@@ -40,7 +38,7 @@ package final class ShardServers: Sendable {
         var troubles: [Zone: String] = [:]
         var tables: [ShardID: Tables] = [:]
         var avoidedUntil: [Zone: ContinuousClock.Instant] = [:]
-        var withoutFsync: Set<Zone> = []
+        var facts: [Zone: InstanceFacts.Postgres] = [:]
     }
 
     private let servers: [Server]
@@ -82,6 +80,9 @@ package final class ShardServers: Sendable {
     /// Zones whose servers do not answer, and why.
     package var troubles: [Zone: String] { state.withLock { $0.troubles } }
 
+    /// What each zone's server said when it last answered.
+    var facts: [Zone: InstanceFacts.Postgres] { state.withLock { $0.facts } }
+
     private static func isRecent(_ heardAt: ContinuousClock.Instant) -> Bool {
         heardAt.duration(to: .now) < silenceMax
     }
@@ -121,6 +122,13 @@ package final class ShardServers: Sendable {
                 }
             }
         } catch { trouble = "\(error)" }
+        if let trouble, !Task.isCancelled,
+            !server.zones.contains(where: { troubles[$0] == trouble })
+        {
+            logger.warning(
+                "Postgres cannot be used",
+                metadata: ["zones": "\(server.names)", "reason": "\(trouble)"])
+        }
         state.withLock { state in
             for zone in server.zones {
                 state.troubles[zone] = trouble
@@ -137,28 +145,24 @@ package final class ShardServers: Sendable {
                 "owner_of_\(schema)", "SELECT number, batch FROM \(schema).owner WHERE batch >= $1")
             return (question, [PostgresParameter.int(each.memory.lastBatch)])
         }
-        let answers = try await server.connection.pipeline([(Self.question, [])] + questions)
+        let answers = try await server.connection.pipeline(
+            [(InstanceFacts.Postgres.question, [])] + questions)
         for (each, answer) in zip(owned, answers.dropFirst()) {
             do { try each.memory.owner.check(answer) } catch { note(error, each) }
         }
-        note(fsync: try answers.first?.rows.first?[1].text() != "off", of: server)
+        note(try InstanceFacts.Postgres(answers[0]), of: server)
     }
 
-    /// Warns once each time that `fsync` is turned off. No client can turn it on.
-    private func note(fsync: Bool, of server: Server) {
-        let isNews = state.withLock { state in
-            let wasKnown = state.withoutFsync.isSuperset(of: server.zones)
-            if fsync {
-                state.withoutFsync.subtract(server.zones)
-            } else {
-                state.withoutFsync.formUnion(server.zones)
-            }
-            return !fsync && !wasKnown
+    /// Warns once each time that a setting is turned off. No client can turn it on.
+    private func note(_ facts: InstanceFacts.Postgres, of server: Server) {
+        let known = state.withLock { state in
+            server.zones.compactMap { state.facts.updateValue(facts, forKey: $0) }.first?.unsafe
         }
-        guard isNews else { return }
-        logger.warning(
-            "Postgres runs with fsync=off: a power cut can lose confirmed edits",
-            metadata: ["zones": "\(server.zones.map(\.name).sorted().joined(separator: ","))"])
+        for setting in facts.unsafe where known?.contains(setting) != true {
+            logger.warning(
+                "Postgres runs with \(setting)=off: a power cut can lose confirmed edits",
+                metadata: ["zones": "\(server.names)"])
+        }
     }
 
     private static func isMissingTable(_ error: any Error) -> Bool {

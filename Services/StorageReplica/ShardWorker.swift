@@ -153,15 +153,21 @@ struct ShardWorker: Service {
         let view = RingView(redis: around.redis)
         async let live = Instances(redis: around.redis).live(role: "storage-replica")
         let known = around.keeper.table
-        var (published, holders) = try await view.look(known, founding: founding.map(\.id))
+        var (published, holders, replies) = try await view.look(
+            known, founding: founding.map(\.id), and: [ShardReport.question])
+        let reports = ShardReport.all(in: replies.first ?? .null)
         if published == nil, around.keeper.table == nil {
             around.keeper.note(try await around.servers.storedPlacement(of: founding))
         }
         let valid = state.owned.values.filter(\.lease.isValid)
-        try await around.keeper.look(at: published, valid.compactMap(\.copy))
+        try await around.keeper.look(at: published)
+        let hasNews = around.keeper.report(valid.compactMap(\.copy), known: reports)
         let table = around.keeper.table
         let shards = table?.shards ?? founding
-        async let latest = ShardReport.read(shards.map(\.id), around.redis)
+        let latest =
+            hasNews
+            ? try await ShardReport.read(shards.map(\.id), around.redis)
+            : shards.map { reports[$0.id] }
         let others = try await live.filter { $0.name != name }
         if table?.epoch != published?.epoch {
             holders = try await view.holders(of: shards.map(\.id))
@@ -176,7 +182,7 @@ struct ShardWorker: Service {
         for (shard, holder) in holders where holder == name && state.owned[shard] == nil {
             holders[shard] = nil
         }
-        let ready = zip(shards, try await latest).filter { shard, report in
+        let ready = zip(shards, latest).filter { shard, report in
             report.map { $0.owner == holders[shard.id] && $0.partitionsBehind == 0 } ?? false
         }
         return WorkerCore.Sight(
@@ -204,11 +210,27 @@ struct ShardWorker: Service {
         for zone in around.zones.zones {
             readiness.set("postgres \(zone)", missing: troubles[zone])
         }
+        let failing = state.owned.reduce(into: [String: String]()) {
+            $0[$1.key.name] = $1.value.copy?.commits.failure
+        }
+        let reasons = failing.map { "\($0): \($1)" }.sorted().joined(separator: "; ")
+        readiness.set("commits", missing: failing.isEmpty ? nil : reasons)
+        around.facts.note { facts in
+            facts.failingCommits = failing
+            facts.postgres = around.servers.facts.byName
+            facts.silentZones = troubles.byName
+        }
         let missing =
             state.rests.values.map(\.reason).sorted()
             + duties.planned.filter { state.owned[$0]?.copy == nil && state.rests[$0] == nil }
             .map { "\($0) is yet to be taken over" }
         readiness.set(
             "shards", missing: missing.isEmpty ? nil : missing.joined(separator: "; "))
+    }
+}
+
+extension Dictionary where Key == Zone {
+    fileprivate var byName: [String: Value] {
+        [String: Value](uniqueKeysWithValues: map { ($0.name, $1) })
     }
 }

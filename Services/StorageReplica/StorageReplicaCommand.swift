@@ -70,7 +70,8 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
             let worker = ShardWorker(
                 founding: founding,
                 around: .init(
-                    redis: bus.redis, sender: bus.sender, zones: postgresUrls, servers: servers,
+                    redis: bus.redis, sender: bus.sender, facts: bus.facts, zones: postgresUrls,
+                    servers: servers,
                     keeper: keeper, historyDays: historyDays, logger: context.logger),
                 cacheBytesMax: cacheMegabytes << 20,
                 shards: shards,

@@ -24,6 +24,12 @@ package enum BusClock {
     /// Whether Redis has told its time, or has refused to.
     package static var isSet: Bool { wasAnswered.load(ordering: .acquiring) }
 
+    /// By how much another clock is ahead, given its time now. 0 if that is too little to matter.
+    package static func secondsAhead(_ milliseconds: UInt64) -> Int64 {
+        let ahead = Int64(clamping: milliseconds) - Int64(clamping: now)
+        return abs(ahead) > skewMillisecondsMax ? Int64((Double(ahead) / 1_000).rounded()) : 0
+    }
+
     static var uptime: Int64 {
         var time = timespec()
         clock_gettime(CLOCK_BOOTTIME, &time)

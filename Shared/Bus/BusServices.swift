@@ -7,6 +7,7 @@ internal import ServiceLifecycle
 package struct BusServices: Sendable {
     package let redis: RedisClient
     package let sender: BusSender
+    package let facts = OwnFacts()
     private let context: ServiceContext
 
     package init(_ context: ServiceContext, redisURL: String) throws {
@@ -37,7 +38,7 @@ package struct BusServices: Sendable {
         -> Presence
     {
         Presence(
-            context.identity, address: address, door: door, redis: redis,
+            context.identity, address: address, door: door, facts: facts, redis: redis,
             readiness: context.readiness,
             logger: context.logger)
     }

@@ -1,8 +1,6 @@
-package import Logging
 package import Observability
 package import Redis
 package import Ring
-internal import ServiceLifecycle
 
 /// One running copy of a program.
 package struct Instance: Sendable, Equatable {
@@ -33,10 +31,26 @@ package struct Instance: Sendable, Equatable {
             self.init(address, isUsual: words[1] == "usual")
         }
 
-        fileprivate var text: String { "\(address) \(isUsual ? "usual" : "spare")" }
+        var text: String { "\(address) \(isUsual ? "usual" : "spare")" }
     }
 
-    fileprivate var doorKey: String { Keys.alive("\(name):door") }
+    var doorKey: String { Keys.alive("\(name):door") }
+    var factsKey: String { Keys.alive("\(name):facts") }
+    /// Its value in the hash `larder:instances`.
+    var listing: String { "\(role) \(sinceMilliseconds) \(address)" }
+
+    /// - Parameter row: its name, listing, host and door.
+    fileprivate init?(row: [RedisValue]) {
+        guard row.count == 4, let name = row[0].string, let listing = row[1].string else {
+            return nil
+        }
+        let words = listing.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
+        guard words.count == 3, let since = UInt64(words[1]) else { return nil }
+        self.init(
+            name: name, role: String(words[0]), address: String(words[2]), sinceMilliseconds: since,
+            host: row[2].string ?? "")
+        door = row[3].string.flatMap(Door.init(text:))
+    }
 
     package init(
         name: String, role: String, address: String, sinceMilliseconds: UInt64, host: String = ""
@@ -61,139 +75,40 @@ package struct Instances: Sendable {
 
     /// Returns the running instances sorted by name, and removes dead ones from the list.
     package func live() async throws(RedisError) -> [Instance] {
-        let reply = try await redis.send(RedisCommand("HGETALL", .string(Keys.instances)))
-        let all = Self.parse(reply)
-        guard !all.isEmpty else { return [] }
-        let keys = all.map { Keys.alive($0.name) } + all.map(\.doorKey)
-        let marks = try await redis.send(RedisCommand("MGET", arguments: keys.map { .string($0) }))
-        let hosts = (marks.array ?? []).map(\.string)
-        let gone = zip(all, hosts).filter { $1 == nil }.map(\.0.name)
-        if !gone.isEmpty {
-            _ = try await redis.send(
-                RedisCommand(
-                    "HDEL", arguments: [.string(Keys.instances)] + gone.map { .string($0) }))
-        }
-        return zip(all, zip(hosts, hosts.dropFirst(all.count))).compactMap { instance, marks in
-            guard let host = marks.0 else { return nil }
-            var instance = instance
-            instance.door = marks.1.flatMap(Instance.Door.init(text:))
-            instance.host = host
-            return instance
-        }.sorted { $0.name < $1.name }
+        let rows = try await redis.poll(lua: Self.listing).array ?? []
+        return rows.compactMap { Instance(row: $0.array ?? []) }.sorted { $0.name < $1.name }
     }
 
     package func live(role: String) async throws(RedisError) -> [Instance] {
         try await live().filter { $0.role == role }
     }
 
-    /// Also sets `BusClock`, in the same round trip.
-    fileprivate func announce(_ instance: Instance, logger: Logger) async throws(RedisError) {
-        let value = "\(instance.role) \(instance.sinceMilliseconds) \(instance.address)"
-        let asked = BusClock.uptime
-        // A Redis without free memory refuses `SET`, but not `PEXPIRE`. So an instance that was
-        // listed stays listed.
-        func renew(_ key: String, _ text: String) -> [RedisCommand] {
-            let lifetime = RedisArgument.int(Int64(Self.silenceMillisecondsMax))
-            return [
-                RedisCommand("PEXPIRE", .string(key), lifetime),
-                RedisCommand("SET", .string(key), .string(text), "PX", lifetime),
-            ]
-        }
-        // Whoever finds the instance finds its door.
-        let door = instance.door.map { renew(instance.doorKey, $0.text) } ?? []
-        let replies = try await redis.pipeline(
-            [RedisCommand("TIME")] + door + renew(Keys.alive(instance.name), instance.host) + [
-                RedisCommand(
-                    "HSET", .string(Keys.instances), .string(instance.name), .string(value)),
-                RedisCommand(
-                    "EXPIRE", .string(Keys.reply(instance.name)),
-                    .int(Int64(StreamBounds.replySecondsToLive))),
-            ])
-        if let time = replies.first { BusClock.follow(time, asked: asked, logger: logger) }
-        // Redis may answer and still refuse writes: because its memory or disk is full, or because
-        // it is a replica.
-        if let failure = replies.dropFirst().compactMap(\.failure).first { throw failure }
-    }
-
-    fileprivate func withdraw(_ name: String) async throws(RedisError) {
-        _ = try await redis.pipeline([
-            RedisCommand("HDEL", .string(Keys.instances), .string(name)),
-            RedisCommand("DEL", .string(Keys.alive(name))),
-        ])
-    }
-
-    private static func parse(_ reply: RedisValue) -> [Instance] {
-        let words = (reply.array ?? []).compactMap(\.string)
-        return stride(from: 0, to: words.count - 1, by: 2).compactMap { index in
-            let value = words[index + 1].split(
-                separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-            guard value.count == 3, let since = UInt64(value[1]) else { return nil }
-            return Instance(
-                name: words[index], role: String(value[0]), address: String(value[2]),
-                sinceMilliseconds: since)
-        }
-    }
-}
-
-/// Announces this instance while it runs, and removes it from the list at the end.
-///
-/// Announcing is a write to Redis, like everything that services send one another. So its success
-/// also decides whether this program reports Redis as ready.
-package struct Presence: Service {
-    /// Returns what others need to know of the instance now. If it throws, that is nothing.
-    package typealias Address = @Sendable () async throws -> String
-
-    private static let interval = Duration.milliseconds(Instances.silenceMillisecondsMax / 3)
-
-    private let instances: Instances
-    private let instance: Instance
-    private let address: Address
-    private let readiness: Readiness
-    private let logger: Logger
-
-    package init(
-        _ identity: ServiceIdentity, address: @escaping Address, door: Instance.Door? = nil,
-        redis: RedisClient,
-        readiness: Readiness, logger: Logger
-    ) {
-        var instance = Instance(
-            name: identity.instance, role: identity.role, address: "",
-            sinceMilliseconds: wallClockMilliseconds(), host: ServiceIdentity.host)
-        instance.door = door
-        self.instance = instance
-        self.address = address
-        self.instances = Instances(redis: redis)
-        self.readiness = readiness
-        self.logger = logger
-        readiness.set("redis", missing: "not connected yet")
-    }
-
-    package func run() async {
-        await cancelWhenGracefulShutdown {
-            repeat {
-                do {
-                    try await announce()
-                    readiness.set("redis", missing: nil)
-                } catch {
-                    readiness.set("redis", missing: "\(error)")
-                    logger.debug("Presence not announced", metadata: ["error": "\(error)"])
-                }
-            } while (try? await ServiceThread.shared.sleep(untilNext: Self.interval)) != nil
-        }
-        do { try await instances.withdraw(instance.name) } catch {
-            logger.debug("Presence not withdrawn", metadata: ["error": "\(error)"])
-        }
-    }
-
-    /// Announces the instance now, because its address has changed.
-    package func announce() async throws(RedisError) {
-        var instance = instance
-        instance.address = (try? await address()) ?? ""
-        try await instances.announce(instance, logger: logger)
-    }
+    private static let listing = """
+        local all, rows = redis.call('HGETALL', '\(Keys.instances)'), {}
+        for place = 1, #all, 2 do
+            local alive = '\(Keys.alive(""))' .. all[place]
+            local marks = redis.call('MGET', alive, alive .. ':door')
+            if marks[1] then
+                rows[#rows + 1] = {all[place], all[place + 1], marks[1], marks[2]}
+            else
+                redis.pcall('HDEL', '\(Keys.instances)', all[place])
+            end
+        end
+        return rows
+        """
 }
 
 extension Instance {
+    /// The programs of which at least one must run, and what happens without it.
+    package static let programs: [(role: String, without: String)] = [
+        ("storage-replica", "no list can be read or saved"),
+        ("ring-router", "no list can be read or saved"),
+        ("gateway", "nobody reaches their lists"),
+        ("sync-batcher", "nobody sees changes as they happen"),
+        ("bridge", "nobody sees changes as they happen"),
+    ]
+    package static let programAdvice = "Start one. If it ends again, its log says why."
+
     /// A storage worker announces the zones whose servers it reaches.
     package static func workerAddress(_ zones: Set<Zone>) -> String {
         zones.map(\.name).sorted().joined(separator: ",")

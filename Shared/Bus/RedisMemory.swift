@@ -6,6 +6,19 @@ package struct RedisMemory: Sendable {
     /// 0 if there is no limit.
     package var limitBytes: Int64
 
+    /// What it does when it is full. Only with `noeviction` does it keep all keys.
+    package var policy = RedisMemory.safePolicy
+
+    package static let safePolicy = "noeviction"
+    package static let policyAdvice = "Set maxmemory-policy to \(safePolicy)."
+
+    /// Nil for the safe one.
+    package static func danger(ofPolicy policy: String) -> String? {
+        policy == safePolicy
+            ? nil
+            : "Redis has the eviction policy \(policy): when it is full, it drops leases, jobs and messages."
+    }
+
     package init(usedBytes: Int64, limitBytes: Int64) {
         (self.usedBytes, self.limitBytes) = (usedBytes, limitBytes)
     }
@@ -16,12 +29,22 @@ package struct RedisMemory: Sendable {
     }
 
     package static func read(_ redis: RedisClient) async throws(RedisError) -> RedisMemory {
-        let reply = try await redis.send(RedisCommand("INFO", "memory"))
-        let lines = (reply.string ?? "").split(whereSeparator: \.isNewline)
-        func number(_ name: String) -> Int64 {
-            let line = lines.first { $0.hasPrefix("\(name):") }
-            return line.flatMap { Int64($0.dropFirst(name.count + 1)) } ?? 0
+        let info = try await redis.info("memory")
+        var memory = RedisMemory(
+            usedBytes: info["used_memory"].flatMap { Int64($0) } ?? 0,
+            limitBytes: info["maxmemory"].flatMap { Int64($0) } ?? 0)
+        memory.policy = info["maxmemory_policy"] ?? safePolicy
+        return memory
+    }
+}
+
+extension RedisClient {
+    /// A section of `INFO`.
+    package func info(_ section: String) async throws(RedisError) -> [String: String] {
+        let text = try await send(RedisCommand("INFO", .string(section))).string ?? ""
+        return text.split(whereSeparator: \.isNewline).reduce(into: [:]) { info, line in
+            let parts = line.split(separator: ":", maxSplits: 1)
+            if parts.count == 2 { info[String(parts[0])] = String(parts[1]) }
         }
-        return RedisMemory(usedBytes: number("used_memory"), limitBytes: number("maxmemory"))
     }
 }

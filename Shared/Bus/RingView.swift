@@ -8,22 +8,28 @@ package struct RingView: Sendable {
     package init(redis: RedisClient) { self.redis = redis }
 
     /// Returns the placement table and the owners of its shards. This takes a single round trip if
-    /// the table is still the one that is `known`.
+    /// the table is still the one that is `known`, and hardly any traffic if nothing has changed.
     ///
     /// - Parameter founding: whose owners are wanted while there is no table.
-    package func look(_ known: PlacementTable?, founding: [ShardID] = []) async throws(RedisError)
-        -> (table: PlacementTable?, holders: [ShardID: String])
+    /// - Parameter more: other reads to poll. Their replies are returned, errors too.
+    package func look(
+        _ known: PlacementTable?, founding: [ShardID] = [], and more: [RedisCommand] = []
+    ) async throws(RedisError)
+        -> (table: PlacementTable?, holders: [ShardID: String], more: [RedisValue])
     {
         let shards = known?.shards.map(\.id) ?? founding
         let epoch = RedisCommand("HGET", .string(Keys.placement), "epoch")
-        let replies = try await redis.pipeline(
-            [epoch] + (shards.isEmpty ? [] : [leases(of: shards)]))
-        if let failure = replies.lazy.compactMap(\.failure).first { throw failure }
+        let own = [epoch] + (shards.isEmpty ? [] : [leases(of: shards)])
+        let replies = try await redis.poll(own + more)
+        if let failure = replies.prefix(own.count).lazy.compactMap(\.failure).first {
+            throw failure
+        }
+        let others = Array(replies.dropFirst(own.count))
         if let known, replies.first?.string == String(known.epoch) {
-            return (known, holders(of: shards, in: replies[1]))
+            return (known, holders(of: shards, in: replies[1]), others)
         }
         let table = try await placement()
-        return (table, try await holders(of: table?.shards.map(\.id) ?? shards))
+        return (table, try await holders(of: table?.shards.map(\.id) ?? shards), others)
     }
 
     /// The current placement table. Nil before the ring is founded, and after Redis has lost its

@@ -8,7 +8,7 @@ internal import ServiceLifecycle
 /// Reports shards without an owner in `/readyz` and in the metrics, for programs that need the
 /// ring.
 package struct RingWatch: Service {
-    private static let interval = Duration.seconds(2)
+    private static let interval = Duration.seconds(4)
 
     private let view: RingView
     private let readiness: Readiness
@@ -38,7 +38,7 @@ package struct RingWatch: Service {
     }
 
     private func look(_ known: inout PlacementTable?) async throws(RedisError) {
-        let (found, holders) = try await view.look(known)
+        let (found, holders, _) = try await view.look(known)
         known = found
         guard let table = found else {
             // How many shards there are is not known. One is enough for alarms to go off.

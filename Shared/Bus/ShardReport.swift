@@ -3,7 +3,7 @@ package import Ring
 
 /// What a shard's owner reports in the hash `larder:shards`, for example
 /// `3 5127 0 1766083000000 storage-replica-3f5b`.
-package struct ShardReport: Sendable {
+package struct ShardReport: Equatable, Sendable {
     /// The epoch of the newest placement table that the owner knows; 0 if it knows none.
     package var epoch: UInt64
     /// The last batch whose writes were answered. If the schema has a lower number later, its
@@ -45,6 +45,15 @@ package struct ShardReport: Sendable {
         let reply = try await redis.send(
             RedisCommand("HMGET", arguments: [.string(Keys.shards)] + names))
         return (reply.array ?? []).map { $0.string.flatMap(ShardReport.init) }
+    }
+
+    /// Asks for all reports. `all(in:)` reads the reply.
+    package static let question = RedisCommand("HGETALL", .string(Keys.shards))
+
+    package static func all(in reply: RedisValue) -> [ShardID: ShardReport] {
+        reply.fields.reduce(into: [:]) { all, field in
+            if let shard = ShardID(field.key) { all[shard] = ShardReport(field.value) }
+        }
     }
 
     package static func command(for reports: [(ShardID, ShardReport)]) -> RedisCommand {

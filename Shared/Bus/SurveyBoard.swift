@@ -3,6 +3,30 @@ package import Ring
 
 /// Where routers agree on whose turn it is to survey the ring, and publish what was found.
 package struct SurveyBoard: Sendable {
+    /// What is on the board.
+    package struct Sight: Sendable {
+        package enum Pause: Sendable { case short, rest }
+
+        package static let questions = [RedisCommand("MGET", .string(Keys.surveyPause)), findings]
+
+        package var pause: Pause?
+        package var latest: (report: SurveyReport, at: UInt64)?
+
+        package init(pause: Pause?, latest: (report: SurveyReport, at: UInt64)?) {
+            (self.pause, self.latest) = (pause, latest)
+        }
+
+        /// - Parameter replies: to `questions`.
+        package init(_ replies: ArraySlice<RedisValue>) throws(RedisError) {
+            if let failure = replies.lazy.compactMap(\.failure).first { throw failure }
+            pause = replies.first?.array?.first?.string.map { $0 == "rest" ? .rest : .short }
+            latest = replies.last.flatMap(SurveyBoard.latest(in:))
+        }
+    }
+
+    /// How long a rest lasts unless it is renewed.
+    package static let restMilliseconds: UInt64 = 40_000
+    private static let findings = RedisCommand("HGETALL", .string(Keys.survey))
     /// How long nobody begins a survey after one has ended.
     private static let pause = 4_000
     /// A router that says nothing for so long has lost its turn.
@@ -17,14 +41,24 @@ package struct SurveyBoard: Sendable {
         self.instance = instance
     }
 
-    /// Takes the turn if nobody has it.
-    ///
-    /// - Parameter isUrgent: whether the last survey may have ended just now.
-    package func takeTurn(isUrgent: Bool = false) async throws(RedisError) -> Bool {
-        if !isUrgent {
-            let paused = try await redis.send(RedisCommand("EXISTS", .string(Keys.surveyPause)))
-            guard paused == .integer(0) else { return false }
-        }
+    /// Lengthens the pause between surveys, and says that the latest findings still hold. It does
+    /// nothing if somebody has ended the pause.
+    package func rest(now: UInt64) async throws(RedisError) {
+        _ = try await redis.run(
+            Self.resting, keys: [Keys.surveyPause, Keys.survey],
+            arguments: [.int(Int64(Self.restMilliseconds)), .string(String(now))])
+    }
+
+    private static let resting = RedisScript(
+        "rest-surveys",
+        source: """
+            if redis.call('SET', KEYS[1], 'rest', 'XX', 'PX', ARGV[1]) then
+                redis.call('HSET', KEYS[2], 'at', ARGV[2])
+            end
+            """)
+
+    /// Takes the turn if nobody has it. Only what cannot wait may do so during a pause.
+    package func takeTurn() async throws(RedisError) -> Bool {
         let reply = try await redis.send(
             RedisCommand(
                 "SET", .string(Keys.surveyTurn), .string(instance), "NX", "PX",
@@ -76,10 +110,11 @@ package struct SurveyBoard: Sendable {
     /// The latest report, and when it was published in milliseconds since 1970. Nil before the
     /// first survey.
     package func latest() async throws(RedisError) -> (report: SurveyReport, at: UInt64)? {
-        let reply = try await redis.send(RedisCommand("HGETALL", .string(Keys.survey)))
-        let words = (reply.array ?? []).map { $0.string ?? "" }
-        let pairs = stride(from: 0, to: words.count - 1, by: 2).map { (words[$0], words[$0 + 1]) }
-        let fields = Dictionary(pairs) { $1 }
+        Self.latest(in: try await redis.send(Self.findings))
+    }
+
+    private static func latest(in reply: RedisValue) -> (report: SurveyReport, at: UInt64)? {
+        let fields = reply.fields
         guard let at = fields["at"].flatMap({ UInt64($0) }) else { return nil }
         func number(_ name: String) -> Int { fields[name].flatMap { Int($0) } ?? 0 }
         func shards(_ name: String) -> [ShardID] {

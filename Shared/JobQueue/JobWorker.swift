@@ -17,7 +17,7 @@ package final class JobWorker: Service {
     package typealias Handler = @Sendable ([TakenJob]) async -> Void
 
     /// How often the waiting jobs are counted for the metrics.
-    private static let countInterval = Duration.seconds(5)
+    private static let countInterval = Duration.seconds(10)
 
     private let queue: JobQueue
     private let options: WorkerOptions
@@ -98,9 +98,14 @@ package final class JobWorker: Service {
 
     /// Shows in the metrics how many jobs wait, until cancelled.
     private func countWaiting() async {
+        let lengths = [
+            RedisCommand("LLEN", .string(queue.keys.wait)),
+            RedisCommand("LLEN", .string(queue.keys.paused)),
+            RedisCommand("ZCARD", .string(queue.keys.prioritized)),
+        ]
         repeat {
-            guard let found = try? await queue.counts() else { continue }
-            counts.waiting.record(found.waiting + found.prioritized + found.paused)
+            guard let found = try? await queue.redis.poll(lengths) else { continue }
+            counts.waiting.record(found.compactMap(\.int).reduce(0, +))
         } while (try? await ServiceThread.shared.sleep(untilNext: Self.countInterval)) != nil
     }
 

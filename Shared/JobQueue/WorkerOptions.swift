@@ -17,7 +17,7 @@ package struct WorkerOptions: Sendable {
     /// How long a graceful stop waits for jobs to be finished. The rest are returned to the queue.
     package var closeDuration = Duration.seconds(10)
     /// How long an idle worker waits to be woken before it checks the queue by itself.
-    package var idleDuration = Duration.seconds(5)
+    package var idleDuration = Duration.seconds(15)
 
     package init(name: String, batchMax: Int = 64, inFlightMax: Int = 256) {
         self.name = name

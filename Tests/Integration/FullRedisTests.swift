@@ -107,7 +107,7 @@ extension Integration {
             let leases = try await stack.askRedis("KEYS", "larder:lease:*").split(separator: "\n")
                 .map(String.init)
             let signs = try await stack.askRedis("KEYS", "larder:alive:*").split(separator: "\n")
-                .map(String.init)
+                .map(String.init).filter { !$0.hasSuffix(":facts") }
             // The bridge has a second key, for its door.
             #expect(leases.count == 6 && signs.count == stack.layout.services.count + 1)
             for key in leases + signs { _ = try await stack.askRedis("PEXPIRE", key, "3000") }

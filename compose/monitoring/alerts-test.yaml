@@ -101,7 +101,18 @@ tests:
         values: "0x9"
       - series: larder_parts_missing{job="storage-replica", instance="a", part="shards"}
         values: 1x9
+      - series: larder_parts_missing{job="storage-replica", instance="a", part="commits"}
+        values: 0 1x2 0x5
     alert_rule_test:
+      - {alertname: LarderCommitsFail, eval_time: 1m, exp_alerts: []}
+      - alertname: LarderCommitsFail
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Storage-replicas whose commits Postgres refuses: 1"
+              runbook_url: compose/monitoring/README.md#lardercommitsfail
+      - {alertname: LarderCommitsFail, eval_time: 4m, exp_alerts: []}
       - {alertname: LarderRedisUnusable, eval_time: 1m, exp_alerts: []}
       - alertname: LarderRedisUnusable
         eval_time: 2m

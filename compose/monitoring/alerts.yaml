@@ -60,6 +60,14 @@ groups:
           summary: "Storage-replicas that do not reach {{ $labels.part }}: {{ $value }}"
           runbook_url: compose/monitoring/README.md#larderpostgresoutofreach
 
+      - alert: LarderCommitsFail
+        expr: count(larder_parts_missing{part="commits"} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Storage-replicas whose commits Postgres refuses: {{ $value }}"
+          runbook_url: compose/monitoring/README.md#lardercommitsfail
+
       - alert: LarderCopiesBehind
         expr: max(larder_ring_documents_behind) > 0 or max(larder_ring_shards_behind) > 0
         for: 15m

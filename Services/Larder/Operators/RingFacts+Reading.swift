@@ -20,6 +20,9 @@ extension RingFacts {
         }
         facts.requestsWaiting = waiting[0]
         facts.instances = try await Instances(redis: redis).live()
+        for told in try await InstanceFacts.read(of: facts.instances, redis).values {
+            facts.failingCommits.merge(told.failingCommits) { $1 }
+        }
         facts.survey = try await SurveyBoard(redis: redis).latest()
         facts.redis = try await RedisMemory.read(redis)
         let changes = try JobQueue(redis: redis, name: SyncJob.queue)

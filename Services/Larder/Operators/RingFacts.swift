@@ -22,6 +22,8 @@ package struct RingFacts: Sendable {
     package let table: PlacementTable
     package var shards: [ServedShard]
     package var instances: [Instance] = []
+    /// Shard → why Postgres has refused its last commit.
+    package var failingCommits: [String: String] = [:]
     package var survey: (report: SurveyReport, at: UInt64)?
     package var redis = RedisMemory(usedBytes: 0, limitBytes: 0)
     /// Reads and writes that no ring-router has dealt with.
@@ -49,16 +51,4 @@ package struct RingFacts: Sendable {
 
     var zones: Set<Zone> { Set(table.shards.map(\.zone)) }
     var unserved: [Shard] { shards.filter { $0.owner == nil }.map(\.shard) }
-}
-
-extension [String] {
-    /// `a`, `a and b`, or `a, b and c`. Of a long list only the beginning.
-    var listed: String {
-        let countMax = 12
-        if count > countMax {
-            return "\(prefix(countMax).joined(separator: ", ")) and \(count - countMax) more"
-        }
-        guard count > 1, let last else { return first ?? "" }
-        return "\(dropLast().joined(separator: ", ")) and \(last)"
-    }
 }

@@ -8,20 +8,13 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
 
     /// Fuller than this, Redis may soon refuse writes.
     private static let fullnessMax = 0.9
-    /// The programs of which at least one must run, and what happens without it.
-    private static let programs = [
-        ("storage-replica", "no list can be read or saved"),
-        ("ring-router", "no list can be read or saved"),
-        ("gateway", "nobody reaches their lists"),
-        ("sync-batcher", "nobody sees changes as they happen"),
-        ("bridge", "nobody sees changes as they happen"),
-    ]
 
     /// All that is wrong, the most important first.
     package static func all(in facts: RingFacts) -> [RingTrouble] {
         missingPrograms(facts)
             + [
-                pausedQueue(facts), unservedShards(facts), fullRedis(facts), staleCopies(facts),
+                pausedQueue(facts), unservedShards(facts), failingCommits(facts), fullRedis(facts),
+                eviction(facts), staleCopies(facts),
                 noSurvey(facts),
             ].compactMap(\.self)
     }
@@ -34,10 +27,8 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
     }
 
     private static func missingPrograms(_ facts: RingFacts) -> [RingTrouble] {
-        programs.filter { facts.instances(of: $0.0).isEmpty }.map { program, consequence in
-            RingTrouble(
-                what: "No \(program) runs: \(consequence).",
-                todo: "Start one. If it ends again, its log says why.")
+        Instance.programs.filter { facts.instances(of: $0.role).isEmpty }.map {
+            RingTrouble(what: "No \($0.role) runs: \($0.without).", todo: Instance.programAdvice)
         }
     }
 
@@ -69,6 +60,18 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
         if unusable == 0 { return "every list can be used, but some have only two copies" }
         let percent = max(1, unusable * 100 / Partition.count)
         return "\(percent)% of all lists can be neither read nor saved"
+    }
+
+    private static func failingCommits(_ facts: RingFacts) -> RingTrouble? {
+        InstanceFacts.trouble(ofCommits: facts.failingCommits).map {
+            RingTrouble(what: $0, todo: InstanceFacts.commitAdvice)
+        }
+    }
+
+    private static func eviction(_ facts: RingFacts) -> RingTrouble? {
+        RedisMemory.danger(ofPolicy: facts.redis.policy).map {
+            RingTrouble(what: $0, todo: RedisMemory.policyAdvice)
+        }
     }
 
     private static func fullRedis(_ facts: RingFacts) -> RingTrouble? {

@@ -1,0 +1,87 @@
+internal import Foundation
+internal import Observability
+package import Redis
+internal import Synchronization
+
+/// What an instance tells of itself and of the servers that it uses, for `larder doctor` and
+/// `ring status`. It is JSON in the key `larder:alive:<instance>:facts`.
+package struct InstanceFacts: Codable, Equatable, Sendable {
+    package struct Postgres: Codable, Equatable, Sendable {
+        package var version: String
+        /// Settings that are off although a crash needs them, such as `fsync`.
+        package var unsafe: [String]
+        /// By how much its clock is ahead of Redis'.
+        package var secondsAhead: Int64
+        /// When a shard on it was last backed up, in milliseconds since 1970.
+        package var backedUp: UInt64?
+
+        package init(version: String, unsafe: [String], secondsAhead: Int64, backedUp: UInt64?) {
+            (self.version, self.unsafe) = (version, unsafe)
+            (self.secondsAhead, self.backedUp) = (secondsAhead, backedUp)
+        }
+    }
+
+    package var version = Release.description
+    /// By how much its machine's clock is ahead of Redis'.
+    package var secondsAhead: Int64 = 0
+    /// By zone. Storage-replicas tell this and the next two.
+    package var postgres: [String: Postgres] = [:]
+    /// Zone → why its server does not answer.
+    package var silentZones: [String: String] = [:]
+    /// Shard → why Postgres has refused its last commit.
+    package var failingCommits: [String: String] = [:]
+    /// Ring-routers tell these two.
+    package var redisVersion: String?
+    package var evictionPolicy: String?
+
+    package init() {}
+
+    package static let commitAdvice =
+        "See to the disks of these Postgres servers, and read their logs. Devices keep their edits meanwhile."
+
+    /// - Parameter failing: as in `failingCommits`. Nil if it is empty.
+    package static func trouble(ofCommits failing: [String: String]) -> String? {
+        failing.min { $0.key < $1.key }.map {
+            "Commits fail on \(failing.keys.sorted().joined(separator: ", ")). \($0.value)"
+        }
+    }
+
+    /// By the instances' names. Those of 0.2.0 tell nothing.
+    package static func read(of instances: [Instance], _ redis: RedisClient)
+        async throws(RedisError) -> [String: InstanceFacts]
+    {
+        if instances.isEmpty { return [:] }
+        let reply = try await redis.send(
+            RedisCommand("MGET", arguments: instances.map { .string($0.factsKey) }))
+        var all: [String: InstanceFacts] = [:]
+        for (instance, told) in zip(instances, reply.array ?? []) {
+            guard let json = told.bytes else { continue }
+            do { all[instance.name] = try JSONDecoder().decode(Self.self, from: Data(json)) } catch
+            {
+                throw .server("ERR \(instance.factsKey) holds no facts: \(error)")
+            }
+        }
+        return all
+    }
+
+    func encoded() throws(RedisError) -> [UInt8] {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        do { return Array(try encoder.encode(self)) } catch { throw .notSent("\(error)") }
+    }
+}
+
+/// The facts of this instance. Its parts note them here, and its next heartbeat tells them.
+package final class OwnFacts: Sendable {
+    private let facts = Mutex(InstanceFacts())
+
+    package init() {}
+
+    package func note(_ change: (inout InstanceFacts) -> Void) { facts.withLock { change(&$0) } }
+
+    var present: InstanceFacts {
+        var facts = facts.withLock { $0 }
+        facts.secondsAhead = BusClock.secondsAhead(wallClockMilliseconds())
+        return facts
+    }
+}
