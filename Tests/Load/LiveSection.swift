@@ -21,6 +21,12 @@ struct LiveSection: Section {
         try await Stack.loaded { stack, fleet in
             let calm = try await measure(stack, fleet, bench)
             add("\(Int(editsPerSecond)) edits/s", calm, &copy)
+            let relayed = try await measure(
+                stack, fleet, bench, at: "ws://127.0.0.1:\(stack.gatewayPort)/v1/live")
+            add("\(Int(editsPerSecond)) edits/s through the gateway", relayed, &copy)
+            copy.add(
+                section: title, label: "through the gateway ÷ from the bridge, p50",
+                value: relayed.quantile(0.5) / calm.quantile(0.5), unit: "×")
             let measured = copy.value(
                 section: ThroughputSection.title, label: ThroughputSection.label(64))
             let half = try await full(measured, fleet, bench) / 2
@@ -55,7 +61,9 @@ struct LiveSection: Section {
         }
     }
 
-    private static func measure(_ stack: Stack, _ fleet: Fleet, _ bench: Bench) async throws
+    private static func measure(
+        _ stack: Stack, _ fleet: Fleet, _ bench: Bench, at address: String? = nil
+    ) async throws
         -> Distribution
     {
         let journal = Journal()
@@ -64,7 +72,8 @@ struct LiveSection: Section {
         return try await withThrowingTaskGroup(of: Void.self) { group in
             for (person, device) in followed {
                 group.addTask {
-                    let live = LiveConnection(address: stack.liveAddress, token: person.token)
+                    let live = LiveConnection(
+                        address: address ?? stack.liveAddress, token: person.token)
                     try await live.run(following: device.list, since: device.document.context) {
                         message in
                         if case .following = message { following.add() }
