@@ -128,6 +128,8 @@ package final class AccessTokenVerifier: Sendable {
     /// Notes it if the session has ended. Returns false if too few shards answer.
     @discardableResult
     private func askRing(about claims: AccessClaims, now: UInt64) async -> Bool {
+        // Operators have no sessions, and need the gateway most when the ring is silent.
+        if claims.user == .operators { return true }
         guard let document = await sessions.read(.sessionsDocument(of: claims.user), claims.family)
         else { return false }
         if SessionBook(document, now: now).refuses(claims) { ended.note(claims.family, at: now) }

@@ -84,6 +84,8 @@ package struct RateRule: Hashable, Sendable {
     /// Requests for the accounts of the server, each of which reads a hundred documents.
     package static let directoryReads = RateRule(
         name: "directory", burst: 60, interval: .seconds(1))
+    /// Checks of the servers, each of which writes.
+    package static let checks = RateRule(name: "checks", burst: 60, interval: .seconds(1))
     /// Requests that ask what a person may administrate.
     package static let administrationReads = RateRule(
         name: "administration-read", burst: 60, interval: .seconds(1))

@@ -49,6 +49,13 @@ package struct Administration: Sendable {
         asker = .operators(GatewayClient(server: server), token: token)
     }
 
+    func client() async throws -> GatewayClient {
+        switch asker {
+        case .person(let store): try await store.gateway()
+        case .operators(let client, _): client
+        }
+    }
+
     package func settings() async throws -> SettingsAnswer { try await ask(.GET, Self.path) }
 
     package func set(registration: String) async throws -> SettingsAnswer {

@@ -47,6 +47,9 @@ package struct LiveConnection: Sendable {
         throw DeviceError.tryAgain("live_ended", "The live connection ended.")
     }
 
+    /// Opens the WebSocket, and closes it again.
+    func knock() async throws { try await connect().executeThenClose { _, _ in } }
+
     private static func ended(_ frame: WebSocketFrame) -> DeviceError {
         var data = frame.unmaskedData
         _ = data.readWebSocketErrorCode()
@@ -94,8 +97,10 @@ package struct LiveConnection: Sendable {
         _ channel: any Channel, _ tls: NIOSSLContext?, host: String, port: Int, _ path: String
     ) throws -> EventLoopFuture<Frames?> {
         if let tls {
+            // TLS takes no IP address as a server's name. The certificate is checked against it anyway.
+            let isName = (try? SocketAddress(ipAddress: host, port: port)) == nil
             try channel.pipeline.syncOperations.addHandler(
-                NIOSSLClientHandler(context: tls, serverHostname: host))
+                NIOSSLClientHandler(context: tls, serverHostname: isName ? host : nil))
         }
         let upgrader = NIOTypedWebSocketClientUpgrader<Frames?>(maxFrameSize: frameBytesMax) {
             channel, _ in

@@ -77,6 +77,8 @@ final class MonitoredStack: Sendable {
         #expect(try await prometheus.values(of: "max(larder_shards_without_owner)") == [0])
         let programs = try await prometheus.values(of: "count(larder_instance_info)")
         #expect(programs == [Double(stack.layout.services.count)])
+        let doctor = try await stack.larder("doctor", "--as-operator")
+        #expect(doctor.status == 0, "\(doctor.output)\(doctor.errors)")
     }
 
     func slowSyncs() async throws {
@@ -126,6 +128,29 @@ final class MonitoredStack: Sendable {
             _ = try await stack.askRedis("HSET", "larder:survey", "at", "1000")
         }
         _ = try await stack.askRedis("DEL", "larder:survey:pause")
+    }
+
+    /// Postgres answers as it does with a full disk.
+    func failingCommits() async throws {
+        func onEachServer(_ sql: String) async throws {
+            for zone in stack.zones {
+                let done = try await CommandResult.of(
+                    "/usr/bin/psql", [zone.url, "-Xc", sql], environment: [:])
+                try #require(done.status == 0, "\(done.errors)")
+            }
+        }
+        try await onEachServer(
+            """
+            CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE disk_full; END $$;
+            DO $$ DECLARE log regclass; BEGIN
+                FOR log IN SELECT oid FROM pg_class WHERE relname = 'operation' LOOP
+                    EXECUTE format('CREATE TRIGGER refuse BEFORE INSERT ON %s EXECUTE FUNCTION refuse()', log);
+                END LOOP;
+            END $$
+            """)
+        try await expect("LarderCommitsFail") { _ = try await ana.add("meanwhile", to: list) }
+        try await onEachServer("DROP FUNCTION refuse CASCADE")
+        #expect(try await ana.add("afterwards", to: list).status == 201)
     }
 
     func fullRedis() async throws {

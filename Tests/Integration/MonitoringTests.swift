@@ -48,6 +48,7 @@ extension Integration {
                 try await watch.restarts()
                 try await watch.noSurvey()
                 try await watch.fullRedis()
+                try await watch.failingCommits()
                 try await watch.lostServers()
                 #expect(try await watch.unseen() == [], "no step has caused these alerts")
                 try await watch.prometheus.stop()

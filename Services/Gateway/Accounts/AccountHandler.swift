@@ -15,7 +15,7 @@ package struct AccountHandler: Sendable {
     let hasher: PasswordHasher
     /// The time of sessions, tokens and limits, on which all gateways have to agree.
     let now: @Sendable () -> UInt64
-    private let issuer: AccessTokenIssuer
+    let issuer: AccessTokenIssuer
     private let devices: KnownDevices
 
     package init(

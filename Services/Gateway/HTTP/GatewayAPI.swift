@@ -127,6 +127,10 @@ package struct GatewayAPI: Sendable {
         let signOn = SignOnRoutes(
             provider: parts.provider, tokens: await SignOnTokens(parts.key),
             accounts: accountRoutes, log: log)
+        let checks = CheckRoutes(
+            administration: administration,
+            probe: Probe(library: library, issuer: accounts.issuer, now: parts.sharedNow),
+            redis: parts.redis, address: address)
         let routes =
             MetaRoutes(bridges: parts.bridges, address: parts.address).routes + accountRoutes.routes
             + signOn.routes
@@ -139,7 +143,7 @@ package struct GatewayAPI: Sendable {
             + HistoryRoutes(handler: lists).routes
             + MemberRoutes(handler: lists, accounts: accounts).routes
             + InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes
-            + [.sync]
+            + checks.routes + [.sync]
         table = RouteTable(routes.map(log.noting))
     }
 

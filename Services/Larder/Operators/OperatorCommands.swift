@@ -3,7 +3,8 @@ import ArgumentParser
 /// The commands for those who run the servers.
 enum OperatorCommands {
     static let group: [any ParsableCommand.Type] = [
-        RingCommand.self, ShardsCommand.self, JobsCommand.self, TailCommand.self,
+        DoctorCommand.self, RingCommand.self, ShardsCommand.self, JobsCommand.self,
+        TailCommand.self,
         BackupCommand.self,
     ]
 }
