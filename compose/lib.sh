@@ -79,6 +79,23 @@ keep_only() { # NUMBER SERVICE
   [ ${#extra[@]} -eq 0 ] || remove "${extra[@]}"
 }
 
+# The variable with the number of a program's containers: LARDER_GATEWAYS for gateway.
+variable() { # PROGRAM
+  local name="${1//-/_}"
+  echo "LARDER_${name^^}S"
+}
+
+# Removes the containers beyond the numbers in .env, which docker compose does and podman-compose
+# does not. Earlier versions had a container named operator.
+remove_extra() {
+  local service name number
+  for service in "${PROGRAMS[@]}" operator; do
+    name="$(variable "$service")"
+    number="$(setting "$name" "$(sed -n "s/.*{$name:-\([0-9]*\)}.*/\1/p" compose.yaml)")"
+    keep_only "${number:-0}" "$service"
+  done
+}
+
 # Runs a command until it succeeds, and ends the script if that takes too long.
 await() { # SECONDS WHAT COMMAND...
   local seconds="$1" what="$2" start=$SECONDS; shift 2

@@ -47,7 +47,7 @@ clean() {
     echo "== $container"; "$ENGINE" logs --tail 3 "$container" 2>&1
   done >&2
   "$ENGINE" ps -aq --filter "label=larder.test=$PROJECT" | xargs -r "$ENGINE" rm -f >/dev/null
-  ./down -v || result=1
+  [ -z "$(containers '' -a)" ] || ./down -v || result=1
   rm -rf "$WORK"
   exit $result
 }
