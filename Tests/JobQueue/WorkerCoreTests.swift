@@ -10,7 +10,7 @@ struct WorkerCoreTests {
         script.reply(jobs: "a", "b", more: true)
         script.expect(["hand a b", "exchange w:2 take 2 []"])
         script.reply()
-        script.expect(["wait 5000 for w:3 take 2"])
+        script.expect(["wait 15000 for w:3 take 2"])
     }
 
     @Test(
@@ -28,7 +28,7 @@ struct WorkerCoreTests {
         script.waited(jobs: "d")
         script.expect(["hand d"])
         script.reply(recorded: [true, true])
-        script.expect(["wait 5000 for w:5 take 7"])
+        script.expect(["wait 15000 for w:5 take 7"])
     }
 
     @Test("With both hands full it neither takes nor waits")
@@ -36,7 +36,7 @@ struct WorkerCoreTests {
         var script = Script(batchMax: 2, inFlightMax: 2)
         script.expect(["exchange w:1 take 2 []", "recover"])
         script.reply(jobs: "a")
-        script.expect(["hand a", "wait 5000 for w:2 take 1"])
+        script.expect(["hand a", "wait 15000 for w:2 take 1"])
         script.waited(jobs: "b", more: true)
         script.expect(["hand b"])
         script.finish("a", .completed)
@@ -62,9 +62,9 @@ struct WorkerCoreTests {
         script.tell(.waitFailed)
         script.expect(["exchange w:2 take 8 [] again"])
         script.reply(jobs: "a")
-        script.expect(["hand a", "wait 5000 for w:3 take 7 after 50"])
+        script.expect(["hand a", "wait 15000 for w:3 take 7 after 50"])
         script.waited(jobs: "b")
-        script.expect(["hand b", "wait 5000 for w:4 take 6"])
+        script.expect(["hand b", "wait 15000 for w:4 take 6"])
     }
 
     @Test("If neither the wait nor an exchange beside it is answered, both are repeated")
@@ -78,7 +78,7 @@ struct WorkerCoreTests {
         script.reply(recorded: [true], jobs: "b")
         script.expect(["hand b", "exchange w:3 take 7 [] again"])
         script.reply()
-        script.expect(["wait 5000 for w:4 take 7 after 50"])
+        script.expect(["wait 15000 for w:4 take 7 after 50"])
     }
 
     @Test(

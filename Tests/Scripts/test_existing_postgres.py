@@ -84,11 +84,13 @@ def test_a_refused_connection_is_logged_with_its_reason(servers):
 @contextmanager
 def as_postgres(servers):
     """A folder for programs that refuse to run as root, and a way to start them."""
+
+    def start(*words):
+        servers.shell('cd /; start "$1" "${AS_POSTGRES[@]}" "${@:2}"', *words)
+
     with tempfile.TemporaryDirectory(prefix="larder-existing-") as name:
         Path(name).chmod(0o777)
-        yield Path(name), lambda *words: servers.shell(
-            'cd /; start "$1" "${AS_POSTGRES[@]}" "${@:2}"', *words
-        )
+        yield Path(name), start
 
 
 @pytest.mark.parametrize(

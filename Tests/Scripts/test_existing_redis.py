@@ -73,7 +73,9 @@ def test_changes_reach_a_bridge_over_ipv6(servers):
 def test_idle_traffic_is_below_five_gigabytes_a_month(servers):
     def ask(*words):
         password = 'REDISCLI_AUTH="$(secret redis-operator)"'
-        return servers.shell(f'{password} redis-cli -p "$(port redis)" --user operator "$@"', *words)
+        return servers.shell(
+            f'{password} redis-cli -p "$(port redis)" --user operator "$@"', *words
+        )
 
     def traffic():
         stats = dict(line.split(":", 1) for line in ask("info", "stats").split() if ":" in line)

@@ -116,12 +116,18 @@ package struct GatewayAPI: Sendable {
                 redis: parts.redis,
                 receipts: KeyedReceipts(documents: documents, now: parts.sharedNow)),
             address: parts.address)
-        let log = SecurityLog(proxies: parts.proxies)
-        let administration = AdministrationHandler(
-            accounts: accounts, resets: PasswordResets(parts.key))
         self.accounts = AccountKeeper(
             accounts: accounts, shelves: shelves, trash: trash, add: parts.addShelfJob,
             historyDays: parts.historyDays)
+        table = await Self.table(parts, accounts, self.accounts, lists)
+    }
+
+    private static func table(
+        _ parts: Parts, _ accounts: AccountHandler, _ keeper: AccountKeeper, _ lists: ListHandler
+    ) async -> RouteTable {
+        let log = SecurityLog(proxies: parts.proxies)
+        let administration = AdministrationHandler(
+            accounts: accounts, resets: PasswordResets(parts.key))
         let accountRoutes = AccountRoutes(
             handler: accounts, proxies: parts.proxies, address: parts.address)
         let signOn = SignOnRoutes(
@@ -129,22 +135,20 @@ package struct GatewayAPI: Sendable {
             accounts: accountRoutes, log: log)
         let checks = CheckRoutes(
             administration: administration,
-            probe: Probe(library: library, issuer: accounts.issuer, now: parts.sharedNow),
-            redis: parts.redis, address: address)
-        let routes =
-            MetaRoutes(bridges: parts.bridges, address: parts.address).routes + accountRoutes.routes
-            + signOn.routes
-            + AdministrationRoutes(
-                handler: administration, log: log, address: parts.address
-            ).routes
-            + OwnAccountRoutes(keeper: self.accounts, administration: administration, log: log)
-            .routes
-            + ListRoutes(handler: lists).routes + ItemRoutes(handler: lists).routes
-            + HistoryRoutes(handler: lists).routes
-            + MemberRoutes(handler: lists, accounts: accounts).routes
-            + InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes
-            + checks.routes + [.sync]
-        table = RouteTable(routes.map(log.noting))
+            probe: Probe(library: accounts.library, issuer: accounts.issuer, now: parts.sharedNow),
+            redis: parts.redis, address: parts.address)
+        let routes: [[Route]] = [
+            MetaRoutes(bridges: parts.bridges, address: parts.address).routes,
+            accountRoutes.routes, signOn.routes,
+            AdministrationRoutes(handler: administration, log: log, address: parts.address).routes,
+            OwnAccountRoutes(keeper: keeper, administration: administration, log: log).routes,
+            ListRoutes(handler: lists).routes, ItemRoutes(handler: lists).routes,
+            HistoryRoutes(handler: lists).routes,
+            MemberRoutes(handler: lists, accounts: accounts).routes,
+            InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes,
+            checks.routes, [.sync],
+        ]
+        return RouteTable(routes.joined().map(log.noting))
     }
 
     /// Carries out a job from the queue `membership`.
