@@ -140,6 +140,12 @@ class Tour:
         page.locator(".people button").click()
         yield "one of the people"
         self.close()
+        checks = [{"name": "write", "state": "ok", "finding": "A write took 12 ms."},
+                  {"name": "eviction", "state": "fault", "finding": "Redis evicts keys.", "advice": "Set maxmemory-policy to noeviction."}]
+        page.route("**/v1/admin/checks", lambda route: route.fulfill(json={"address": "https://lists.example.org", "nowMilliseconds": 0, "checks": checks}))
+        self.button("checks.run").click()
+        expect(page.locator(".checks")).to_be_visible()
+        yield "checks of the server"
 
     def list(self) -> Iterator[str]:
         page = self.page

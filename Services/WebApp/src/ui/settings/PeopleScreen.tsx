@@ -1,4 +1,5 @@
-// The page for administrators: who has an account on this server, and who may make one.
+// The page for administrators: who has an account on this server, who may make one, and whether
+// the server works.
 import { useEffect, useState } from "react";
 import { addressOf } from "../../base";
 import { formatDate, t } from "../../i18n/i18n";
@@ -7,6 +8,7 @@ import { Avatar, Button, Checkbox, Dialog, Icon, Segmented, confirmDialog, useSt
 import { MadeLink } from "../list/MadeLink";
 import { run } from "../run";
 import { tellDeleted } from "./OwnAccount";
+import { ServerChecks } from "./ServerChecks";
 
 const registrations = ["open", "invitation", "closed"] as const;
 
@@ -82,6 +84,7 @@ export function PeopleScreen({ model }: { model: Model }) {
                     ))}
                 </ul>
             </section>
+            {registration && <ServerChecks model={model} />}
             {person && (
                 <PersonDialog model={model} person={person} onClose={() => setChosen(null)}
                     onDeleted={() => setPeople(people.filter((other) => other !== person))}
