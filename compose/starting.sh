@@ -108,7 +108,7 @@ print_address() {
   else
     address="http://$(published gateway 8080)"
     # Not every hostname knows -I.
-    if [[ "$address" == http://0.0.0.0:* ]]; then
+    if [[ "$address" == http://0.0.0.0:* || "$address" == http://:* ]]; then
       own="$(hostname -I 2>/dev/null | cut -d' ' -f1)" || own="$HOSTNAME"
       address="http://${own:-localhost}:${address##*:}"
     fi
