@@ -61,13 +61,14 @@ extension Stack {
         for folder in [backups, tools] {
             try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         }
-        // It is a child of `timeout`, and that is one of larder.
+        // Its ancestors are bash, `timeout` and larder.
         let lethal = """
             #!/bin/sh
-            read -r _ _ _ larder _ </proc/$PPID/stat
+            read -r _ _ _ timeout _ </proc/$PPID/stat
+            read -r _ _ _ larder _ </proc/$timeout/stat
             kill -KILL "$larder"
             """
-        let file = tools.appending(path: "pg_dump")
+        let file = tools.appending(path: "psql")
         try Data(lethal.utf8).write(to: file)
         try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: file.path)
         let killed = try await larder(
@@ -92,13 +93,13 @@ extension Stack {
             for file in ["signing-key", "signing-key.pub"] {
                 try FileManager.default.removeItem(at: directory.file(file))
             }
-            let dump = URL(filePath: backup).appending(path: "s6.dump")
+            let dump = URL(filePath: backup).appending(path: "s6.sql.gz")
             let whole = try Data(contentsOf: dump)
             var damaged = whole
             damaged[damaged.count / 2] ^= 1
             try damaged.write(to: dump)
             let refused = try await larder("backup", "restore", backup)
-            #expect(refused.status == 1 && refused.errors.contains("s6.dump"), "\(refused)")
+            #expect(refused.status == 1 && refused.errors.contains("s6.sql.gz"), "\(refused)")
             let schemas = try await CommandResult.of(
                 "/usr/bin/psql", ["-XAtc", "SELECT to_regnamespace('shard_s1')", postgres.url],
                 environment: [:])
