@@ -101,8 +101,8 @@ tests:
         values: "0x9"
       - series: larder_parts_missing{job="storage-replica", instance="a", part="shards"}
         values: 1x9
-      - series: larder_parts_missing{job="storage-replica", instance="a", part="commits"}
-        values: 0 1x2 0x5
+      - series: larder_shard_commits_refused_total{job="storage-replica", instance="a"}
+        values: 0 3x9
     alert_rule_test:
       - {alertname: LarderCommitsFail, eval_time: 1m, exp_alerts: []}
       - alertname: LarderCommitsFail
@@ -112,7 +112,7 @@ tests:
             exp_annotations:
               summary: "Storage-replicas whose commits Postgres refuses: 1"
               runbook_url: compose/monitoring/README.md#lardercommitsfail
-      - {alertname: LarderCommitsFail, eval_time: 4m, exp_alerts: []}
+      - {alertname: LarderCommitsFail, eval_time: 7m, exp_alerts: []}
       - {alertname: LarderRedisUnusable, eval_time: 1m, exp_alerts: []}
       - alertname: LarderRedisUnusable
         eval_time: 2m

@@ -61,7 +61,7 @@ groups:
           runbook_url: compose/monitoring/README.md#larderpostgresoutofreach
 
       - alert: LarderCommitsFail
-        expr: count(larder_parts_missing{part="commits"} == 1)
+        expr: count(increase(larder_shard_commits_refused_total[5m]) > 0)
         for: 1m
         labels: {severity: critical}
         annotations:
