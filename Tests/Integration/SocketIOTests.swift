@@ -125,9 +125,9 @@ extension Integration {
                 for client in clients {
                     switch client {
                     case .socket(let socket):
-                        #expect(await socket.changes { !$0.isEmpty }.map(\.by) == ["ana"])
+                        try #require(await socket.changes { !$0.isEmpty }.map(\.by) == ["ana"])
                     case .polling(let polling):
-                        #expect(try await polling.change().contains(#""by":"ana""#))
+                        try #require(try await polling.change().contains(#""by":"ana""#))
                     }
                 }
                 let peak = try #require(stack.vitals()["bridge"]?.peakBytes)
