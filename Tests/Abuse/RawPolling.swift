@@ -58,6 +58,7 @@ package final class RawPolling: Sendable {
     }
 
     private func goOn(after told: String) async throws {
+        guard !told.hasPrefix("{") else { throw TestSupportError("disconnected: \(told)") }
         if told.split(separator: "\u{1e}").contains("2") {
             _ = try await Self.ask(port, "POST", path, "3")
         }

@@ -122,7 +122,7 @@ extension Integration {
                     return .socket(socket)
                 }
                 _ = try await ana.add("milk", to: list)
-                for client in clients {
+                try await Self.forEach(clients) { client in
                     switch client {
                     case .socket(let socket):
                         try #require(await socket.changes { !$0.isEmpty }.map(\.by) == ["ana"])
@@ -132,6 +132,19 @@ extension Integration {
                 }
                 let peak = try #require(stack.vitals()["bridge"]?.peakBytes)
                 #expect(peak < Vitals.residentBytesMax, "\(peak >> 20) MiB")
+            }
+        }
+
+        /// One after the other would take longer than the bridge waits for a pong.
+        private static func forEach(
+            _ clients: [Client], _ body: @escaping @Sendable (Client) async throws -> Void
+        ) async throws {
+            try await withThrowingTaskGroup(of: Void.self) { group in
+                for (place, client) in clients.enumerated() {
+                    if place >= 64 { try await group.next() }
+                    group.addTask { try await body(client) }
+                }
+                try await group.waitForAll()
             }
         }
 
@@ -147,7 +160,7 @@ extension Integration {
                     clients.append(client)
                     if clients.count <= count - 32 { group.addTask(operation: connect) }
                     guard clients.count % 200 == 0 else { continue }
-                    for client in clients {
+                    try await forEach(clients) { client in
                         switch client {
                         case .socket(let socket): _ = socket.socket.offer(pong[...])
                         case .polling(let polling): try await polling.stay()
