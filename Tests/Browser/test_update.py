@@ -5,13 +5,31 @@ import shutil
 
 import pytest
 from playwright.sync_api import expect
+from proxies import FRONTS
 from stack import WEB_ROOT
+
+# Keeps several requests to the API under way for as long as the page lives. Resolves at the first
+# answer.
+KEEP_ASKING = """() => new Promise((resolve) => {
+    const ask = () => fetch("v1/endpoints", { cache: "no-store" }).then((answer) => answer.json()).then(() => { resolve(); ask(); });
+    for (let count = 0; count < 4; count++) ask();
+})"""
 
 
 @pytest.fixture
 def stack(own_stack):
     yield own_stack
     own_stack.serve(WEB_ROOT)
+
+
+@pytest.fixture
+def address(request, stack, tmp_path):
+    """The gateway's own, unless the test names a proxy."""
+    if proxy := getattr(request, "param", None):
+        with FRONTS[proxy](stack.url, tmp_path) as front:
+            yield front.url
+    else:
+        yield stack.url
 
 
 @pytest.fixture
@@ -111,3 +129,24 @@ def test_a_tab_left_in_the_old_version_goes_on_beside_a_tab_in_the_new_one(devic
     old.reload()
     expect_version(old, "new")
     device.wait_names("milk", "bread", "apples", "coffee", "tea", page=old)
+
+
+@pytest.mark.parametrize("address", [None, "nginx-subpath"], ids=["root", "subpath"], indirect=True)
+def test_reload_leads_to_the_new_version_while_another_tab_keeps_asking_the_server(device, stack, new_version, person, groceries):
+    """Chromium stops the old service worker before it activates the new one. A request that
+    reached the old one meanwhile would start it again, and the new one would go on waiting."""
+    device.expects_no_server()
+    device.expects("status of 502")  # from the proxy, while the gateway restarts
+    device.open_list(groceries)
+    device.wait_installed()
+    busy, page = device.page, device.new_tab(f"/list/{groceries}")
+    device.wait_names("milk", "bread", "apples", page=page)
+    stack.serve(new_version)
+    offer = offer_of(page)
+    busy.evaluate(KEEP_ASKING)
+    device.add("tea", page=page)
+    offer.click()
+    expect(page.locator("html[data-version=new]")).to_be_attached(timeout=8_000)
+    device.wait_names("milk", "bread", "apples", "tea", page=page)
+    device.wait_saved(page, within=40)
+    assert "tea" in person.names(groceries)

@@ -7,9 +7,11 @@ declare const ASSETS: string[];
 declare const VERSION: string;
 
 interface Waiting extends Event { waitUntil(work: Promise<unknown>): void }
+interface Installing extends Waiting { addRoutes?(route: { condition: { urlPattern: string }; source: "network" }): Promise<void> }
 interface Fetching extends Event { request: Request; respondWith(answer: Promise<Response>): void }
 interface Worker {
-    addEventListener(type: "install" | "activate", listener: (event: Waiting) => void): void;
+    addEventListener(type: "install", listener: (event: Installing) => void): void;
+    addEventListener(type: "activate", listener: (event: Waiting) => void): void;
     addEventListener(type: "fetch", listener: (event: Fetching) => void): void;
     addEventListener(type: "message", listener: (event: MessageEvent) => void): void;
     skipWaiting(): Promise<void>;
@@ -24,7 +26,16 @@ const assets = new Set(ASSETS);
 const kept = /^\/(assets\/.+\.json|icon-.+\.png)$/;
 const pages = /^\/($|list\/|join\/|settings$|people$|reset$|login$|enter$)/;
 
-worker.addEventListener("install", (event) => event.waitUntil(install()));
+worker.addEventListener("install", (event) => event.waitUntil(Promise.all([bypassForApi(event), install()])));
+
+/**
+ * Chromium stops this worker before it activates the next version. A request at that moment starts
+ * it again, even one that it does not answer, and the next version waits for up to five minutes.
+ * The pattern is relative to this script, so it holds under a path too.
+ */
+async function bypassForApi(event: Installing): Promise<void> {
+    await event.addRoutes?.({ condition: { urlPattern: "v1/*" }, source: "network" });
+}
 
 async function install(): Promise<void> {
     const cache = await caches.open(name);
