@@ -206,9 +206,10 @@ struct ShardWorker: Service {
     }
 
     private func tell(_ duties: WorkerCore.Duties, _ state: State) {
-        let troubles = around.servers.troubles
+        let (troubles, answered) = (around.servers.troubles, around.servers.facts)
         for zone in around.zones.zones {
-            readiness.set("postgres \(zone)", missing: troubles[zone])
+            let unasked = answered[zone] == nil ? "it has not answered yet" : nil
+            readiness.set("postgres \(zone)", missing: troubles[zone] ?? unasked)
         }
         let failing = state.owned.reduce(into: [String: String]()) {
             $0[$1.key.name] = $1.value.copy?.commits.failure
@@ -217,7 +218,7 @@ struct ShardWorker: Service {
         readiness.set("commits", missing: failing.isEmpty ? nil : reasons)
         around.facts.note { facts in
             facts.failingCommits = failing
-            facts.postgres = around.servers.facts.byName
+            facts.postgres = answered.byName
             facts.silentZones = troubles.byName
         }
         let missing =
