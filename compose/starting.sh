@@ -52,7 +52,7 @@ restarts() { "$ENGINE" inspect -f '{{.RestartCount}}' "$1"; } # CONTAINER
 # Waits until all containers of the services can work. Ends the script, with the reason, if one keeps
 # ending or takes too long.
 await_ready() { # SERVICE...
-  local service container said deadline=$((SECONDS + WAIT_SECONDS)) waiting=() still
+  local service container said deadline=$((SECONDS + WAIT_SECONDS)) waiting=() still began
   local -A service_of=() restarts_before=()
   for service in "$@"; do
     for container in $(containers "$service" -a); do
@@ -61,14 +61,15 @@ await_ready() { # SERVICE...
     done
   done
   while [ ${#waiting[@]} -gt 0 ]; do
-    still=()
+    # One time for the whole round, so that the first service is blamed and not one that waits for it.
+    still=() began=$SECONDS
     for container in "${waiting[@]}"; do
       if said="$(probe "${service_of[$container]}" "$container")"; then continue; fi
       still+=("$container")
       : "${restarts_before[$container]:=$(restarts "$container")}"
       [ "$(restarts "$container")" -lt $((${restarts_before[$container]} + 2)) ] ||
         die_with_log "$container" "${service_of[$container]} ends as soon as it starts"
-      [ $SECONDS -lt $deadline ] ||
+      [ $began -lt $deadline ] ||
         die_with_log "$container" "${service_of[$container]} is not ready after $WAIT_SECONDS s: $said"
     done
     waiting=("${still[@]}")
@@ -76,7 +77,7 @@ await_ready() { # SERVICE...
   done
 }
 
-# A storage-replica is ready before it has tried its shards, and with them Postgres.
+# A storage-replica is ready before it has tried its shards.
 await_shards() {
   local container deadline=$((SECONDS + WAIT_SECONDS))
   container="$(containers storage-replica | sed -n 1p)"
