@@ -13,7 +13,7 @@ extension RouterCore {
         guard let placement, surveyID == nil else { return }
         isSurveyDue = false
         let id = takeID()
-        let survey = Survey(placement, absent: absent, now: now)
+        let survey = Survey(placement, absent: absent, unsettled: unsettled, now: now)
         let part = MessagePart(
             id: id, document: .zero, trace: 0, deadlineMilliseconds: 0, payload: [])
         surveyID = id
@@ -81,6 +81,7 @@ extension RouterCore {
                 guard report.isOver else { continue }
                 forget(id)
                 surveyID = nil
+                unsettled = survey.unsettled
             }
         }
     }

@@ -76,6 +76,8 @@ package struct RouterCore: ~Copyable {
     var latencies = LatencyWindow()
     /// The survey under way, as a number of `operations`.
     var surveyID: UInt64?
+    /// What the last survey left as `Survey.unsettled`.
+    var unsettled: Set<ShardID> = []
     /// Whether the next survey should begin as soon as none is under way.
     package internal(set) var isSurveyDue = false
     /// Documents that are joined because somebody has read them.

@@ -88,13 +88,17 @@ final class Survey {
     /// Shards that this survey has made whole, and the shards that have said they take no returns.
     private var refilled: [(shard: ShardID, owner: Int64)] = []
     private var unharmed: Set<ShardID> = []
+    /// Shards that were refilled and may still take returns: one may have got another owner before it
+    /// was told, or another home was away. The next survey goes on with them.
+    private(set) var unsettled: Set<ShardID>
     private var report = SurveyReport()
     /// When the next alarm is wanted. The core keeps it, so that earlier alarms can be told apart.
     var wakesAt: UInt64 = 0
     let beganAt: UInt64
     private var now: UInt64
 
-    init(_ table: PlacementTable, absent: Set<ShardID>, now: UInt64) {
+    init(_ table: PlacementTable, absent: Set<ShardID>, unsettled: Set<ShardID>, now: UInt64) {
+        self.unsettled = unsettled
         self.table = table
         beganAt = now
         self.now = now
@@ -262,6 +266,11 @@ final class Survey {
     // MARK: - Ending
 
     private func close() -> [Effect] {
+        for shard in unsettled.subtracting(refilled.map(\.shard)).sorted() {
+            guard let told = sums[shard], told.behind.isDisjoint(with: table.partitions(of: shard))
+            else { continue }
+            refilled.append((shard, told.owner))
+        }
         if refilled.isEmpty { return end() }
         phase = .closing(Set(present))
         return present.map { .ask($0, .takesReturns) }
@@ -269,10 +278,12 @@ final class Survey {
     }
 
     private func end() -> [Effect] {
+        unsettled = unsettled.union(refilled.map(\.shard)).subtracting(unharmed)
         let safe = refilled.filter { shard, _ in
-            table.partitions(of: shard).allSatisfy { partition in
-                table.home(of: partition).allSatisfy { $0 == shard || unharmed.contains($0) }
-            }
+            unsettled.contains(shard)
+                && table.partitions(of: shard).allSatisfy { partition in
+                    table.home(of: partition).allSatisfy { $0 == shard || unharmed.contains($0) }
+                }
         }
         return safe.map { .tell($0, .refilled(owner: $1)) } + [.report(current(isOver: true))]
     }

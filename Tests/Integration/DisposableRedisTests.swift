@@ -153,7 +153,7 @@ extension Integration {
                     for name in layout.services { try await stack.awaitReady(name) }
                     #expect(try await stack.larder("shards", "repair", "--wait", "60").status == 0)
                 }
-                try await eventually(within: .seconds(10), "no shard is marked as restored") {
+                try await eventually(within: .seconds(30), "no shard is marked as restored") {
                     try await stack.eachShard("SELECT restored FROM $.owner").allSatisfy { $0 == 0 }
                 }
                 #expect(try await ana.items(of: list) == ["milk"])

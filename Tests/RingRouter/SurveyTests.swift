@@ -71,6 +71,23 @@ struct SurveyTests {
             try said(to: returned).contains(.refilled(owner: 7)) == (otherTakesReturns == false))
     }
 
+    @Test("A refilled shard is told in each survey, until it says that it takes no returns")
+    func toldAgain() throws {
+        let returned = bench.home[1]
+        for (round, takesReturns) in [true, true, false].enumerated() {
+            let now = UInt64(round) * 10
+            bench.feed(.survey, now: now)
+            try tell(everybody, now: now + 1) {
+                sums(of: $0, has: dots, isBehind: round == 0 && $0 == returned)
+            }
+            try tell(everybody, now: now + 2) { .takesReturns(takesReturns && $0 == returned) }
+        }
+        bench.feed(.survey, now: 30)
+        try tell(everybody, now: 31) { sums(of: $0, has: dots) }
+        #expect(bench.reports.map(\.isWhole) == [true, true, true, true])
+        #expect(try said(to: returned).count { $0 == .refilled(owner: 7) } == 2)
+    }
+
     @Test("It is due when a shard has an owner again, also if that happens during another one")
     func returned() throws {
         bench.feed(.absent([bench.home[0], bench.home[1]]), now: 0)
