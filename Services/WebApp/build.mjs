@@ -2,7 +2,7 @@
 // in their names, except those that are found by a fixed name, and compressed copies beside them.
 // Fails if a first visit would download more than one of the budgets.
 //
-// Usage: node build.mjs listcrdt.wasm folder
+// Usage: node build.mjs folder-of-the-wasm-modules folder
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -17,8 +17,10 @@ import { readCatalogues } from "./catalogue/read.mjs";
 const pageBytesMax = 10 * 1460;
 /** What has to come before the log-in form can be used: 0.6 s with slow 4G (1.6 Mbit/s). */
 const logInBytesMax = 120 * 1024;
-/** Everything, which comes while somebody types: 1.5 s with slow 4G. */
+/** Everything else that the app starts with, which comes while somebody types: 1.5 s with slow 4G. */
 const gzippedBytesMax = 300 * 1024;
+/** The module for import and export. Only the service worker fetches it before it is needed. */
+const fileFormatsBytesMax = 200 * 1024;
 const [wasm, folder] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
 
@@ -100,7 +102,7 @@ function shakeReact() {
 function prepare() {
     for (const name of ["src", "react.mjs"]) cpSync(join(app, name), join(work, name), { recursive: true });
     cpSync(join(app, "public"), out, { recursive: true });
-    cpSync(wasm, join(work, "src/core/listcrdt.wasm"));
+    for (const path of ["core/listcrdt.wasm", "core/rules.wasm", "io/files.wasm"]) cpSync(join(wasm, basename(path)), join(work, "src", path));
     shakeReact();
     esbuild("react.mjs", "--outfile=react.js");
     const paths = Object.fromEntries(["react", "react-dom", "react-dom/client", "react/jsx-runtime"].map((name) => [name, ["./react.js"]]));
@@ -170,8 +172,11 @@ try {
     }
     for (const [part, size] of [...sizes].sort(([, a], [, b]) => b - a)) console.log(`  ${String(size).padStart(7)}  ${part}`);
     const logIn = ["index.html", main.path, ...main.needs, styles.path, "assets/*.json"];
+    const fileFormats = [...sizes.keys()].filter((part) => /^assets\/files-\w+\.wasm$/.test(part));
     const budgets = [
-        ["the page", ["index.html"], pageBytesMax], ["the log-in", logIn, logInBytesMax], ["all of the app", [...sizes.keys()], gzippedBytesMax],
+        ["the page", ["index.html"], pageBytesMax], ["the log-in", logIn, logInBytesMax],
+        ["the app", [...sizes.keys()].filter((part) => !fileFormats.includes(part)), gzippedBytesMax],
+        ["the module for files", fileFormats, fileFormatsBytesMax],
     ];
     for (const [what, parts, most] of budgets) {
         const total = parts.reduce((sum, part) => sum + sizes.get(part), 0);
