@@ -106,7 +106,11 @@ class Tour:
         self.close()
         self.choose(self.account, "import.title")
         page.get_by_role("textbox").first.fill("2 kg apples\n[x] bread\n" + "\n".join(f"thing {number}" for number in range(9)))
+        expect(page.locator(".import-preview")).to_be_visible()
         yield "import"
+        page.get_by_role("textbox").first.fill("name,amount,due,shelf\napples,2 kg,03/04/2037,A\n,1,,B")
+        expect(page.locator(".import-table")).to_be_visible()
+        yield "import of a table"
         self.close()
         self.choose(self.account, "storage.export")
         yield "export"

@@ -209,7 +209,7 @@ def test_an_import_into_a_new_list_that_the_disk_has_no_room_for_makes_no_list(o
 
 
 def test_an_import_beyond_the_browsers_own_quota_is_refused_whole_and_its_text_is_not_lost(open_device, person, groceries):
-    """This uses the browser's real quota instead of a simulation. Nothing is imported, the text
+    """This uses the browser's real quota instead of a simulation. Nothing is imported, the file
     stays in the dialog, and small edits still work."""
     device = open_device(None)
     device.context.new_cdp_session(device.page).send("Storage.overrideQuotaForOrigin", {"origin": device.url, "quotaSize": 2_000_000})
@@ -224,7 +224,7 @@ def test_an_import_beyond_the_browsers_own_quota_is_refused_whole_and_its_text_i
     dialog.get_by_label("Choose or drop a file").set_input_files({"name": "items.txt", "mimeType": "text/plain", "buffer": text.encode()})
     dialog.get_by_role("button", name="Import", exact=True).click()
     expect(page.get_by_text("The storage of this device is full: the change was not kept.")).to_be_visible()
-    expect(dialog.get_by_label("Or paste text")).to_have_value(text)
+    expect(dialog.get_by_role("heading", name="1,000 items")).to_be_visible()
     dialog.get_by_role("button", name="Cancel").click()
     device.wait_names("milk", "bread", "apples")
     device.add("coffee")

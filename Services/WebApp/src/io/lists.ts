@@ -1,56 +1,29 @@
-// The content of a file, whatever its format.
-import { isDate, parseRepeat } from "../core/dates";
-import type { ItemDraft, ListContent, Plan, Shop } from "../model/types";
-import { spoken } from "../ui/list/units";
+// What lies between the lists of the app and those of a file: their shapes and their names.
+import type { ListContent, ListDraft, ListSummary } from "../model/types";
+import type { FileList, Format } from "./files";
 
-export interface FileList {
-    /** Empty if the file does not say. */
-    name: string;
-    template?: boolean;
-    archived?: boolean;
-    pinned?: boolean;
-    trashed?: boolean;
-    /** Who shares the list, for people to read. An import makes lists that nobody else has. */
-    members?: readonly { name: string; role: string }[];
-    /** Its shops, with the order of their aisles. */
-    shops?: readonly Shop[];
-    items: ItemDraft[];
-}
-
-/** Where the person keeps the list, as the fields of a `FileList`. */
-export const places = ["template", "archived", "pinned", "trashed"] as const;
-
-export const formats = ["json", "csv", "text", "markdown"] as const;
-export type Format = typeof formats[number];
-
-export const extensions: Record<Format, string> = { json: "json", csv: "csv", text: "txt", markdown: "md" };
+const extensions: Record<Format, string> = { json: "json", csv: "csv", text: "txt", markdown: "md" };
 export const mediaTypes: Record<Format, string> = {
     json: "application/json", csv: "text/csv;charset=utf-8", text: "text/plain;charset=utf-8", markdown: "text/markdown;charset=utf-8",
 };
 
-export function fileList(list: ListContent, summary: Pick<FileList, typeof places[number]>): FileList {
+export function fileList(list: ListContent, { template, archived, pinned, trashed }: ListSummary): FileList {
     return {
-        name: list.name, ...Object.fromEntries(places.map((place) => [place, summary[place]])),
+        name: list.name, template, archived, pinned, trashed,
         members: list.members.map(({ name, role }) => ({ name, role })), shops: list.shops.filter(({ aisles }) => aisles.length > 0),
-        items: list.items.map(({ name, checked, quantity, unit, note, category, assignee, due, repeat }) => ({
-            name, checked, unit, note, category, assignee, due, repeat, target: quantity?.target ?? null, acquired: quantity?.acquired ?? 0,
-        })),
+        items: list.wishes,
     };
 }
 
-/** Who does something, when, and how often. What is not understood is left out. */
-export function readPlan({ assignee, due, repeat }: Record<keyof Plan, string | null>): Plan {
-    return {
-        ...(assignee && /^[0-9a-f]{32}$/.test(assignee) && { assignee }), ...(due && isDate(due) && { due }),
-        ...(parseRepeat(repeat) && { repeat }),
-    };
-}
-
-/** An item as a person would type it, such as "1.5 kg apples". */
-export function itemWords({ name, target, unit = null }: ItemDraft, formatNumber: (value: number) => string = String): string {
-    if (!target) return name;
-    const said = spoken(target, unit);
-    return [formatNumber(said.amount), said.unit, name].filter(Boolean).join(" ");
+/** A list that the file does not name is called after the file, or `unnamed` if the text was pasted. */
+export function listDrafts(lists: readonly FileList[], file: string, unnamed: string): ListDraft[] {
+    const title = file.replace(/\.[^.]*$/, "").replace(/^\.+/, "").trim() || unnamed;
+    return lists.map(({ name, line, template, archived, pinned, trashed, shops, items }) => ({
+        name: name || (line === undefined ? title : `${title} ${line}`), template, archived, pinned, trashed,
+        shops: shops?.map((shop) => ({ ...shop, name: shop.name ?? null })),
+        // An item without the key would get a category that the preview did not show.
+        items: items.map((item) => ({ category: null, ...item })),
+    }));
 }
 
 /** A file name without characters that some file systems refuse. */

@@ -3,9 +3,11 @@
 import { followLanguage } from "../groceries/fetch";
 import { addWords } from "../i18n/i18n";
 import words from "../i18n/laterWords";
+import { keepFilesWithoutWorker } from "../io/fetch";
 
 addWords(words);
 followLanguage();
+keepFilesWithoutWorker();
 
 export { EnterScreen } from "./login/EnterScreen";
 export { ResetScreen } from "./settings/ResetScreen";

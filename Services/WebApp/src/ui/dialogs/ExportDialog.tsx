@@ -1,28 +1,34 @@
 // Exports one list, or all of them, to a file or the clipboard.
 import { useState } from "react";
+import { today } from "../../core/dates";
 import { t } from "../../i18n/i18n";
-import { fileList, fileName, formats, mediaTypes, writeLists } from "../../io";
-import type { Format } from "../../io";
+import { formats } from "../../io/files";
+import type { Format } from "../../io/files";
+import { fileList, fileName, mediaTypes } from "../../io/lists";
 import type { ID, Model } from "../../model/types";
 import { copyText } from "../clipboard";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
 import { toast } from "../kit/Toasts";
 import { closeOverlay } from "../overlay";
-import { done } from "../run";
+import { done, run } from "../run";
+import { useFiles } from "./useFiles";
 
 const names: Partial<Record<Format, string>> = { json: "JSON", csv: "CSV", markdown: "Markdown" };
 
 export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
     const [format, setFormat] = useState<Format>(list ? "text" : "json");
+    // The buttons wait for the module, because a browser copies only while a press is handled.
+    const { files, failure } = useFiles();
     const summaries = model.lists.get().filter(({ id, role }) => role !== null && (list === undefined || id === list));
     const name = list === undefined ? "Larder" : summaries[0]?.name ?? "";
     const write = async (carryOut: (text: string) => Promise<boolean>) => {
+        if (!files) return;
         const lists = summaries.flatMap((summary) => {
             const content = model.peek(summary.id);
             return content ? [fileList(content, summary)] : [];
         });
-        if (await carryOut(writeLists(lists, format))) closeOverlay();
+        if (await carryOut(files.write(lists, format, today()))) closeOverlay();
     };
     const copy = async (text: string) => {
         const isCopied = await done(copyText(text));
@@ -38,10 +44,11 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
     const [other, main] = list === undefined ? [ways[1], ways[0]] : ways;
     return (
         <Dialog title={list === undefined ? t("storage.export") : t("export.title")} onClose={closeOverlay}
-            onSubmit={() => void write(main.carryOut)} footer={<>
-                <Button icon={other.icon} label={other.label} onClick={() => void write(other.carryOut)} />
-                <Button kind="primary" type="submit" icon={main.icon} label={main.label} />
+            onSubmit={() => void run(write(main.carryOut))} footer={<>
+                <Button icon={other.icon} label={other.label} disabled={!files} onClick={() => void run(write(other.carryOut))} />
+                <Button kind="primary" type="submit" icon={main.icon} label={main.label} disabled={!files} />
             </>}>
+            {failure}
             <fieldset className="options">
                 <legend>{t("export.format")}</legend>
                 {formats.map((choice) => (

@@ -2,80 +2,89 @@
 // the items to an existing one.
 import { useMemo, useState } from "react";
 import type { DragEvent } from "react";
-import { plural, t } from "../../i18n/i18n";
-import { itemWords, readLists } from "../../io";
-import type { FileList } from "../../io";
-import type { ID, Model } from "../../model/types";
+import { t } from "../../i18n/i18n";
+import type { Options } from "../../io/files";
+import { listDrafts } from "../../io/lists";
+import type { ID, ListDraft, Model } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
 import { Field, Select } from "../kit/Field";
 import { Icon } from "../kit/Icon";
+import { Notice } from "../kit/Show";
 import { useStore } from "../kit/store";
 import { closeOverlay } from "../overlay";
 import { navigate } from "../router";
 import { run } from "../run";
-import { importInto, importNew } from "./importLists";
+import { ImportChoices } from "./ImportChoices";
+import { ImportColumns } from "./ImportColumns";
+import { ImportPreview } from "./ImportPreview";
+import { ImportRemarks } from "./ImportRemarks";
+import { useFiles } from "./useFiles";
+import { nameOf, useReading } from "./useReading";
+import type { Source } from "./useReading";
 
-const shownItems = 6;
-const fileBytesMax = 20_000_000;
+const accepted = ".json,.csv,.tsv,.txt,.md,.markdown,.xlsx,.zip,.ics,text/*,application/json";
 
 export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
-    const [text, setText] = useState("");
-    const [file, setFile] = useState("");
+    const [source, setSource] = useState<Source>({ content: "", options: {} });
     const [name, setName] = useState("");
     const [into, setInto] = useState<string>(list ?? "");
-    const [error, setError] = useState<string | null>(null);
     const [busy, setBusy] = useState(false);
-    const found = useMemo(() => text.trim() ? readLists(text, file) : null, [text, file]);
-    const single = found?.length === 1 ? found[0] : null;
-    const count = found?.reduce((sum, { items }) => sum + items.length, 0) ?? 0;
+    const { files, failure } = useFiles();
+    const outcome = useReading(files, source);
+    const reading = outcome?.reading;
+    const found = useMemo(() => outcome?.reading ? listDrafts(outcome.reading.lists, nameOf(outcome.source), t("import.unnamed")) : [], [outcome]);
+    const single = found.length === 1 ? found[0] : null;
+    const isReady = found.length > 0 && outcome?.source === source;
+    const text = typeof source.content === "string" ? source.content : "";
     const choices = useStore(model.lists).filter((other) => !other.trashed && (other.role === "owner" || other.role === "editor"));
 
-    const take = async (chosen: File | undefined) => {
-        if (!chosen) return;
-        if (chosen.size > fileBytesMax) return setError(t("import.tooLarge"));
-        const content = await chosen.text();
-        setFile(chosen.name);
-        setText(content);
-        setError(readLists(content, chosen.name) ? null : t("import.nothing"));
-    };
+    const choose = (options: Options) => setSource({ ...source, options: { ...source.options, ...options } });
     const submit = async () => {
-        if (!found) return setError(t("import.nothing"));
+        if (!isReady) return;
         setBusy(true);
-        const named = single ? [{ ...single, name: name.trim() || single.name || t("import.unnamed") }] : found;
-        const target = await run(into ? importInto(model, into, found) : importNew(model, named));
+        const target = await run(store(model, single ? [{ ...single, name: name.trim() || single.name }] : found, into));
         setBusy(false);
         if (!target) return;
         closeOverlay();
         navigate(!into && found.length > 1 ? "/" : `/list/${target}`);
     };
     return (
-        <Dialog title={t("import.title")} onClose={closeOverlay} onSubmit={() => void submit()} footer={<>
+        <Dialog title={t("import.title")} wide={Boolean(reading?.table)} onClose={closeOverlay} onSubmit={() => void submit()} footer={<>
             <Button label={t("common.cancel")} onClick={closeOverlay} />
-            <Button kind="primary" type="submit" busy={busy} disabled={!found} label={t("import.title")} />
+            <Button kind="primary" type="submit" busy={busy} disabled={!isReady} label={t("import.title")} />
         </>}>
             <div className="stack">
-                <FileDrop file={file} onFile={(chosen) => void take(chosen)} />
+                {failure}
+                <FileDrop file={nameOf(source)} onFile={(content) => content && setSource({ content, options: {} })} />
                 <label className="field">
                     <span>{t("import.paste")}</span>
-                    <textarea className="input" rows={4} dir={text ? "auto" : undefined} value={text} placeholder={t("import.example")}
-                        onChange={(event) => { setText(event.target.value); setFile(""); setError(null); }} />
+                    <textarea className="input" rows={nameOf(source) ? 1 : 4} dir={text ? "auto" : undefined} value={text}
+                        placeholder={nameOf(source) ? undefined : t("import.example")}
+                        onChange={(event) => setSource({ content: event.target.value, options: {} })} />
                 </label>
-                {error && <p className="field-error" role="alert">{error}</p>}
-                {found && <Preview lists={found} count={count} />}
-                {found && (
+                {outcome?.error && <Notice icon="alert" kind="danger">{outcome.error}</Notice>}
+                {reading && <ImportRemarks reading={reading} />}
+                {reading && <ImportChoices reading={reading} options={source.options} onChoose={choose} />}
+                {reading?.table && <ImportColumns table={reading.table} options={source.options} onChoose={choose} />}
+                {found.length > 0 && <>
+                    <ImportPreview lists={found} />
                     <Select label={t("import.where")} value={into} onChange={setInto} options={[
                         { value: "", label: single ? t("import.new") : t("import.newSeveral", { count: found.length }) },
                         ...choices.map((other) => ({ value: other.id, label: other.name })),
                     ]} />
-                )}
-                {single && !into && (
-                    <Field label={t("create.name")} value={name} placeholder={single.name || t("import.unnamed")}
-                        onChange={(event) => setName(event.target.value)} />
-                )}
+                </>}
+                {single && !into && <Field label={t("create.name")} value={name} placeholder={single.name} onChange={(event) => setName(event.target.value)} />}
             </div>
         </Dialog>
     );
+}
+
+/** Stores all or nothing. Returns the list that was added to, or the last new one. */
+async function store(model: Model, lists: readonly ListDraft[], into: ID): Promise<ID | undefined> {
+    if (!into) return (await model.createLists(lists)).at(-1);
+    await model.addItems(into, lists.flatMap(({ items }) => items));
+    return into;
 }
 
 function FileDrop({ file, onFile }: { file: string; onFile: (file: File | undefined) => void }) {
@@ -86,24 +95,9 @@ function FileDrop({ file, onFile }: { file: string; onFile: (file: File | undefi
     return (
         <label className="file-drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
             <Icon name="upload" />
-            <span><strong>{file || t("import.choose")}</strong><small>{t("import.formats")}</small></span>
-            <input type="file" className="sr-only" accept=".json,.csv,.tsv,.txt,.md,.markdown,text/*,application/json"
+            <span><strong>{file ? <bdi>{file}</bdi> : t("import.choose")}</strong><small>{t("import.formats")}</small></span>
+            <input type="file" className="sr-only" accept={accepted}
                 onChange={(event) => { onFile(event.target.files?.[0]); event.target.value = ""; }} />
         </label>
-    );
-}
-
-function Preview({ lists, count }: { lists: readonly FileList[]; count: number }) {
-    const items = lists.flatMap((list) => list.items).slice(0, shownItems);
-    return (
-        <section className="preview" aria-live="polite">
-            <h3>{plural("items", count)}</h3>
-            <ul>
-                {items.map((item, index) => (
-                    <li key={index} dir="auto"><Icon name={item.checked ? "select" : "square"} size={16} />{itemWords(item)}</li>
-                ))}
-            </ul>
-            {count > items.length && <p className="field-hint">{t("import.more", { count: count - items.length })}</p>}
-        </section>
     );
 }

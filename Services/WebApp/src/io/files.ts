@@ -1,0 +1,133 @@
+// Reads and writes files with the code of the command line (Shared/ListFiles), as WebAssembly.
+import type { JSONModule } from "../core/jsonModule";
+import type { Draft } from "../core/rules";
+
+export const formats = ["json", "csv", "text", "markdown"] as const;
+export type Format = typeof formats[number];
+
+export const columns = ["list", "name", "checked", "target", "acquired", "unit", "category", "note", "assignee", "due", "repeat"] as const;
+export type Column = typeof columns[number];
+
+/** Answers leave out what is empty or false, but always have `items`. */
+export interface FileList {
+    name?: string;
+    /** In a file with a list on each line. */
+    line?: number;
+    template?: boolean;
+    archived?: boolean;
+    pinned?: boolean;
+    trashed?: boolean;
+    /** Who shares the list, for people to read. An import makes lists that nobody else has. */
+    members?: readonly { name: string; role: string }[];
+    shops?: readonly { id: string; name?: string | null; aisles: readonly string[] }[];
+    /** Wishes, not rows. Those that are to be written have their `id`. */
+    items: readonly (Draft & { id?: string })[];
+}
+
+/** What the person says about a file. What is missing is found out. */
+export interface Options {
+    /** One item a line, a table, or a list a line. */
+    layout?: "lines" | "table" | "lists";
+    /** What each column of a table holds. Null leaves it out. */
+    columns?: readonly (Column | null)[];
+    headings?: boolean;
+    dates?: "dmy" | "mdy";
+    decimal?: "comma" | "point";
+    encoding?: "utf-8" | "windows-1252" | "windows-1256" | "macintosh";
+}
+
+/** What a remark is about: the first such place, and how many there are. See Shared/ListFiles/Remark.swift. */
+export interface Remark<Code> {
+    code: Code;
+    row?: number;
+    value?: string;
+    count?: number;
+}
+
+/** Why nothing is imported. */
+export type Problem = Remark<
+    | "no_items"
+    | "too_large" // value: the limit in MiB
+    | "too_complex" // nested too deeply, or too many cells or values
+    | "not_text" // a picture, a PDF, …
+    | "other_spreadsheet" // .xls, .ods, .numbers, or protected by a password
+    | "bad_encoding" // row; `encoding` helps
+    | "damaged" // an archive or workbook
+    | "bad_json" // row
+    | "cut_off" // JSON or a calendar that ends too early
+    | "unknown_json"
+    | "open_quote" // row
+    | "extra_cells" // row: more cells than headings
+    | "no_name_column" // `columns` helps
+    | "ambiguous_date" // row, value; `dates` helps
+    | "ambiguous_number" // row, value; `decimal` helps
+>;
+
+/** What was guessed or left out. */
+export type Notice = Remark<
+    | "encoding" // value: the one that was assumed
+    | "list_a_line"
+    | "columns_guessed"
+    | "day_first" // row, value: a date that could be either
+    | "column_left_out" // value: its heading or number; one notice for each column
+    | "row_left_out" // row, value, count: a title, a row without a name, an event, …
+    | "kept_in_note" // row, value, count: a date, amount, tick or repetition that was not understood
+    | "part_left_out" // value: a file of an archive or a sheet; count
+    | "assignee_left_out" // row, value, count
+>;
+
+export interface Reading {
+    /** Empty if there is a problem. Lists that the file does not name have no name. */
+    lists: FileList[];
+    notices: Notice[];
+    problem?: Problem;
+    /** How a text file was read, if another layout is possible. */
+    layout?: Options["layout"];
+    /** Of a single table, also with a problem: its first rows from the headings on, and how they were taken. */
+    table?: { rows: string[][]; columns: (Column | null)[]; headings: boolean };
+}
+
+/** A file within an archive: `count` bytes from `start` on, which are `size` bytes once they are inflated. */
+interface Packed {
+    start: number;
+    count: number;
+    size: number;
+}
+
+export class Files {
+    constructor(private readonly module: JSONModule) {}
+
+    /** The most bytes that a file may have. */
+    get bytesMax(): number {
+        return this.module.call("bytesMax", {});
+    }
+
+    write(lists: readonly FileList[], format: Format, today: string): string {
+        return this.module.call("write", { lists, format, today });
+    }
+
+    /** `name` is empty for pasted text. */
+    async read(bytes: Uint8Array, name: string, today: string, options: Options = {}): Promise<Reading> {
+        const parts: Uint8Array[] = [];
+        for (const part of this.module.call<Packed[]>("packed", {}, bytes)) parts.push(await inflated(bytes, part));
+        const all = new Uint8Array(await new Blob([bytes, ...parts]).arrayBuffer());
+        const clocksAheadSeconds = -60 * new Date().getTimezoneOffset();
+        return this.module.call("read", { ...options, name, today, clocksAheadSeconds, inflated: parts.map(({ length }) => length) }, all);
+    }
+}
+
+/** Nothing if the part is damaged or larger than it says, which the reader then reports. */
+async function inflated(bytes: Uint8Array, { start, count, size }: Packed): Promise<Uint8Array> {
+    const reader = new Blob([bytes.subarray(start, start + count)]).stream().pipeThrough<Uint8Array>(new DecompressionStream("deflate-raw")).getReader();
+    const whole = new Uint8Array(size);
+    let length = 0;
+    try {
+        for (let next = await reader.read(); !next.done; next = await reader.read()) {
+            whole.set(next.value, length);
+            length += next.value.length;
+        }
+    } catch {
+        return new Uint8Array();
+    }
+    return whole.subarray(0, length);
+}
