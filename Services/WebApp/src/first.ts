@@ -3,7 +3,7 @@
 // was here before may be logged in, so they see nothing until that is known.
 import { addressOf, assetAddress, pathOf, prefix, throughProxy } from "./base";
 import { files, markLanguage, preferredLanguage } from "./i18n/languages";
-import { remembered } from "./ui/kit/remember";
+import { remembered } from "./remember";
 
 const path = pathOf(location);
 // The gateway serves the page also at /larder, and without the prefix. Both are outside the service

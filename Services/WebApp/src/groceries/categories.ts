@@ -5,7 +5,7 @@
 //    language. So a shared list has one heading for each aisle.
 // 3. None in lists that are not for shopping, and in lists that have categories of their own and
 //    none of the catalogue's.
-import { createStore } from "../ui/kit/store";
+import { createStore } from "../store";
 import type { Catalogue } from "./catalogue";
 
 /** The catalogue in the person's language; null until it has been fetched. */

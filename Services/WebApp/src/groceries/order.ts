@@ -1,7 +1,7 @@
 // The usual order of aisles in a shop, by which categories are sorted. It is remembered, so that no
 // heading moves when the catalogue arrives.
-import { remember, remembered } from "../ui/kit/remember";
-import { createStore } from "../ui/kit/store";
+import { remember, remembered } from "../remember";
+import { createStore } from "../store";
 
 type Places = Readonly<Record<string, number>>;
 

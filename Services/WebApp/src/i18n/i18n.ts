@@ -2,8 +2,8 @@
 import { assetAddress } from "../base";
 import { ModelError } from "../model/types";
 import type { Store } from "../model/types";
-import { remember, remembered } from "../ui/kit/remember";
-import { createStore } from "../ui/kit/store";
+import { remember, remembered } from "../remember";
+import { createStore } from "../store";
 import { files, markLanguage, preferredLanguage } from "./languages";
 import type { Lang } from "./languages";
 

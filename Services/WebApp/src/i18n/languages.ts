@@ -1,5 +1,5 @@
 // The languages of the app, and which one it begins with. The page needs this before React comes.
-import { remembered } from "../ui/kit/remember";
+import { remembered } from "../remember";
 import ar from "./words/ar.json";
 import de from "./words/de.json";
 import en from "./words/en.json";

@@ -6,7 +6,7 @@ import { throughProxy } from "../base";
 import { t } from "../i18n/i18n";
 import { Button } from "./kit/Button";
 import { isTyping } from "./kit/hooks";
-import { remember, remembered } from "./kit/remember";
+import { remember, remembered } from "../remember";
 import { Notice } from "./kit/Show";
 
 /** The app leads there by itself at most this often, whatever the proxy does. */

@@ -1,5 +1,5 @@
 // The light or dark theme. It follows the system unless the person chose one on this device.
-import { remember, remembered } from "./kit/remember";
+import { remember, remembered } from "../remember";
 import { createStore } from "./kit/store";
 
 export const themes = ["system", "light", "dark"] as const;

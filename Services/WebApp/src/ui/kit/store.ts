@@ -1,27 +1,8 @@
-// Values that tell their subscribers when they change, and the hook by which components read them.
+// The hook by which components read values that change.
 import { useCallback, useSyncExternalStore } from "react";
 import type { Store } from "../../model/types";
 
-export interface WritableStore<Value> extends Store<Value> {
-    set(value: Value): void;
-}
-
-export function createStore<Value>(initial: Value): WritableStore<Value> {
-    let value = initial;
-    const listeners = new Set<() => void>();
-    return {
-        get: () => value,
-        set(next) {
-            if (Object.is(next, value)) return;
-            value = next;
-            [...listeners].forEach((listener) => listener());
-        },
-        subscribe(listener) {
-            listeners.add(listener);
-            return () => listeners.delete(listener);
-        },
-    };
-}
+export { createStore } from "../../store";
 
 export function useStore<Value>(store: Store<Value>): Value {
     const subscribe = useCallback((onChange: () => void) => store.subscribe(onChange), [store]);

@@ -1,6 +1,6 @@
 // Settings of how a list is shown, stored on this device.
 import { useState } from "react";
-import { remember, remembered } from "../kit/remember";
+import { remember, remembered } from "../../remember";
 
 /** One of `values`. It is the first one until another is chosen. */
 export function usePreference<Value extends string>(name: string, values: readonly [Value, ...Value[]]): [Value, (value: Value) => void] {

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect } from "react";
 import { pathOf } from "../../base";
 import type { Model } from "../../model/types";
 import { sectionOf } from "../dashboard/Dashboard";
-import { remember, remembered } from "../kit/remember";
+import { remember, remembered } from "../../remember";
 import { navigate } from "../router";
 import type { Route } from "../router";
 

@@ -1,6 +1,6 @@
 // Small settings that are stored in this browser by name. If it keeps no data, reading gives null
 // and writing does nothing.
-import { ownName } from "../../base";
+import { ownName } from "./base";
 
 const key = (name: string) => ownName(`larder.${name}`);
 
