@@ -6,12 +6,14 @@ import { addressOf } from "./base";
 import { loadLanguage } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/accounts";
 import { App } from "./ui/App";
+import { leaveKeysToComposition } from "./ui/composition";
 import { Failure } from "./ui/Failure";
 import { HeldUp } from "./ui/HeldUp";
 import { fetchParts } from "./ui/later";
 import { applyTheme } from "./ui/theme";
 
 applyTheme();
+leaveKeysToComposition();
 const page = document.getElementById("app")!;
 
 async function start(): Promise<void> {

@@ -41,7 +41,6 @@ export function Combobox({ label, value, options, onChange, onPick, inputRef, op
     };
     const press = (event: KeyboardEvent<HTMLInputElement>) => {
         const by = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
-        if (event.nativeEvent.isComposing) return;
         if (by !== 0 && options.length > 0 && !event.altKey) {
             setActive(shown ? (active + by + options.length + (active < 0 && by < 0 ? 1 : 0)) % options.length : by > 0 ? 0 : options.length - 1);
             setOpen(true);

@@ -20,7 +20,6 @@ export function RenameField({ model, content, onDone }: { model: Model; content:
                 onFocus={(event) => event.target.select()}
                 onChange={(event) => setName(event.target.value)} onBlur={() => void finish(true)}
                 onKeyDown={(event) => {
-                    if (event.nativeEvent.isComposing) return;
                     if (event.key === "Enter") void finish(true);
                     if (event.key === "Escape") void finish(false);
                 }} />
