@@ -1,18 +1,7 @@
-// Dates without a time zone, and when something that repeats is due again.
+// Dates without a time zone.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import test from "node:test";
-import { isDate, nextDue, today } from "../../Services/WebApp/src/core/dates";
-
-/** The tests of the servers read the same cases, because all must move an item to the same date. */
-const cases = JSON.parse(readFileSync(join(process.env.LARDER_ROOT, "Tests/WebApp/dates.json"), "utf8"));
-
-for (const [claim, all] of Object.entries(cases)) {
-    test(claim, () => {
-        for (const { due, repeat, today, next } of all) assert.equal(nextDue(due, repeat, today), next, `${due} ${repeat}, done on ${today}`);
-    });
-}
+import { isDate, today } from "../../Services/WebApp/src/core/dates";
 
 test("only days that the calendar has are dates", () => {
     for (const date of ["2026-03-01", "2028-02-29"]) assert.ok(isDate(date), date);

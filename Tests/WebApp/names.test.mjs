@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { keyText, replicasOf } from "../../Services/WebApp/src/core/forms";
 import { Library } from "../../Services/WebApp/src/model/library";
+import "./withRules.mjs";
 
 const [ada, bob] = ["f234567".padEnd(32, "0"), "0234567".padEnd(32, "1")];
 const [list, item] = ["a".repeat(32), "b".repeat(32)];

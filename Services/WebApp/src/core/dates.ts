@@ -1,5 +1,4 @@
-// Dates without a time zone, as text such as "2026-03-01", and the next date of what repeats.
-// Tests/WebApp/dates.json has the cases that the servers and the command line agree on.
+// Dates without a time zone, as text such as "2026-03-01", and the form of repetitions.
 
 const dayMilliseconds = 86_400_000;
 /** An ISO 8601 duration of one unit: "P3D", "P2W", "P1M" or "P1Y". */
@@ -31,31 +30,7 @@ export const addDays = (date: string, count: number): string => fromDays(days(da
 /** 0 is Sunday. */
 export const weekday = (date: string): number => new Date(days(date) * dayMilliseconds).getUTCDay();
 
-/** A day that the month does not have becomes its last one. */
-function addMonths(date: string, count: number): string {
-    const [year, month, day] = date.split("-").map(Number) as [number, number, number];
-    const last = new Date(Date.UTC(year, month + count, 0));
-    return fromDays(last.getTime() / dayMilliseconds - last.getUTCDate() + Math.min(day, last.getUTCDate()));
-}
-
 export function parseRepeat(text: string | null | undefined): Repeat | null {
     const [, count, unit] = duration.exec(text ?? "") ?? [];
     return unit ? { count: Number(count), unit: unit as RepeatUnit } : null;
-}
-
-/**
- * When something is due again that is done today: at the first date after today that is one or more
- * whole steps after `due`, so that two people who do the same thing agree. Without `due` the steps
- * begin today. Null if `repeat` is not understood.
- */
-export function nextDue(due: string | null, repeat: string | null, today: string): string | null {
-    const step = parseRepeat(repeat);
-    if (!step) return null;
-    const start = due && isDate(due) ? due : today;
-    const isInDays = step.unit === "D" || step.unit === "W";
-    const size = step.count * (step.unit === "W" ? 7 : step.unit === "Y" ? 12 : 1);
-    const after = (steps: number): string => (isInDays ? addDays : addMonths)(start, steps * size);
-    let steps = Math.max(1, Math.floor(daysBetween(start, today) / (isInDays ? size : size * 31)));
-    while (after(steps) <= today) steps += 1;
-    return after(steps);
 }

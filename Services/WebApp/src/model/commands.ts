@@ -1,9 +1,10 @@
 // What the screens can do: the accounts of this browser, and the commands of a replica.
+import type { Counted } from "../core/rules";
 import type { History } from "./history";
 import type { StorageStatus, SyncPolicy, SyncStatus } from "./status";
 import type {
-    Account, Conflict, ID, InvitationLink, ItemAmount, ItemDraft, ItemPatch, LinkOptions, ListContent,
-    ListDraft, ListSummary, RemoteChange, Role, Store, Suggestion, UndoStep,
+    Account, Conflict, ID, InvitationLink, ItemDraft, ItemPatch, LinkOptions, ListContent,
+    ListDraft, ListSummary, RemoteChange, Role, RowPatch, Store, Suggestion, UndoStep,
 } from "./types";
 
 /** The accounts that were used in this browser. Their data is kept apart. */
@@ -80,9 +81,9 @@ export interface Model {
     duplicateList(list: ID, name: string, options?: { keepProgress?: boolean; template?: boolean }): Promise<ID>;
 
     /**
-     * Adds items at the end, as one undo step. An item that is on the list already is not added
-     * twice: it is unchecked, and gets the new amount if there is one. If `category` is left out,
-     * the item gets the one that `categoryOf` tells; null means none.
+     * Adds wishes at the end, as one undo step, and returns the row of each. A wish for something
+     * that is on the list joins its row, or takes the place of a ticked one. If `category` is left
+     * out, it is that of the row, or the one that `categoryOf` tells; null means none.
      */
     addItems(list: ID, drafts: readonly ItemDraft[]): Promise<readonly ID[]>;
     /**
@@ -90,30 +91,34 @@ export interface Model {
      * as they are.
      */
     addItemsOf(source: ID, list: ID): Promise<void>;
-    editItem(list: ID, item: ID, patch: ItemPatch): Promise<void>;
+    editItem(list: ID, item: ID, patch: RowPatch): Promise<void>;
     /** Makes the same change to several items, as one undo step. */
-    editItems(list: ID, items: readonly ID[], patch: ItemPatch): Promise<void>;
-    /** Ticks items or unticks them. One that repeats is not ticked, but moves to its next date. */
+    editItems(list: ID, items: readonly ID[], patch: RowPatch): Promise<void>;
+    /** Sets fields of one wish as they are stored, and leaves the others of its row alone. */
+    editWish(list: ID, wish: ID, patch: ItemPatch): Promise<void>;
+    /** Ticks items or unticks them. One that repeats rests until its next date. */
     setChecked(list: ID, items: readonly ID[], checked: boolean): Promise<void>;
     /**
      * Changes the amount to buy. `change` gets the amount as the changes before have left it, so that
      * quick taps add up.
      */
-    changeAmount(list: ID, item: ID, change: (now: ItemAmount) => ItemAmount): Promise<void>;
+    changeAmount(list: ID, item: ID, change: (now: Counted) => Counted): Promise<void>;
     /**
      * Adds `amount` to what is acquired, within 0 and the target. It may be negative. An item of which
      * everything is acquired is ticked in the same step.
      */
     take(list: ID, item: ID, amount: number): Promise<void>;
     removeItems(list: ID, items: readonly ID[]): Promise<void>;
+    removeWish(list: ID, wish: ID): Promise<void>;
     /**
      * Moves items behind `after`, in the given order; null moves them to the top. With `category`
      * they get that category in the same step.
      */
     moveItems(list: ID, items: readonly ID[], after: ID | null, category?: string | null): Promise<void>;
+    /** Resting items stay. */
     clearCompleted(list: ID): Promise<void>;
     /** Ends a conflict by setting the value that shall hold. */
-    resolveConflict(list: ID, item: ID, field: Conflict["field"], value: string | boolean | number | null): Promise<void>;
+    resolveConflict(list: ID, conflict: Conflict, value: string | boolean | number | null): Promise<void>;
 
     /** Sets the order of the categories in the chosen shop. */
     arrangeAisles(list: ID, aisles: readonly string[]): Promise<void>;
@@ -173,6 +178,6 @@ export interface Model {
     removeMember(list: ID, user: ID): Promise<void>;
     leave(list: ID): Promise<void>;
     join(token: string): Promise<ID>;
-    /** The changes of the whole list or of one item. */
+    /** The changes of the whole list or of one wish. */
     history(list: ID, options?: { item?: ID; limit?: number }): Promise<History>;
 }

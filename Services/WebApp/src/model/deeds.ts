@@ -1,16 +1,18 @@
 // Turns commands such as "add these items" into operations on entries, and determines
 // what undoes them.
 import { fromHex } from "../core/bytes";
-import { isDate, parseRepeat } from "../core/dates";
+import { isDate, parseRepeat, today } from "../core/dates";
 import { asChanges, collections, fields, idOfDot, replicasOf, type Change, type Fields, type Intent, type Key, type Kind } from "../core/forms";
 import { randomHex } from "../core/random";
+import { rules, type Edit } from "../core/rules";
 import type { Transaction } from "./database";
 import { headKey, type ReplicaWriter } from "./replicaWriter";
-import { text, type DocumentRow, type EntryRow, type HabitRow } from "./rows";
+import type { DocumentRow, EntryRow, HabitRow } from "./rows";
 import {
-    ModelError, type Conflict, type ID, type InvitationLink, type Item, type ItemAmount, type ItemDraft, type ItemPatch, type ListDraft,
+    ModelError, type Conflict, type ID, type InvitationLink, type ItemDraft, type ItemPatch, type ListDraft, type Wish,
 } from "./types";
 import type { Deed } from "./undo";
+import { changeOf, wishOf } from "./wishes";
 
 const ownerRole = 1;
 export const limits = { name: 500, note: 10_000, category: 100, unit: 40, items: 20_000 } as const;
@@ -56,11 +58,15 @@ export class DeedWriter {
         return this.do(list, 0, key, intent);
     }
 
-    /** The amount of an item as the commands before this one have left it. */
-    async amount(list: ID, id: ID): Promise<ItemAmount> {
-        const view = (await this.transaction.get<EntryRow>("entry", [list, collections.items, id]))?.view;
-        const { target, acquired } = view?.fields.counters.get(fields.quantity) ?? { target: 0, acquired: 0 };
-        return { target, acquired, unit: text(view, fields.unit) || null };
+    /** Carries out what the rules have said. */
+    async apply(list: ID, edits: readonly Edit[]): Promise<void> {
+        for (const { id, changes } of edits) if (changes?.length !== 0) await this.edit(list, item(id), changes && changes.map(changeOf));
+    }
+
+    /** Those of these wishes that are still there, as the commands before this one have left them. */
+    async wishes(list: ID, ids: readonly ID[]): Promise<Wish[]> {
+        const entries = await Promise.all(ids.map((id) => this.transaction.get<EntryRow>("entry", [list, collections.items, id])));
+        return entries.flatMap((entry) => entry?.view ? [wishOf(entry.id, entry.view)] : []);
     }
 
     /** A position between two others, for the next operation on the list. */
@@ -68,18 +74,13 @@ export class DeedWriter {
         return this.writer.position(list, left, right);
     }
 
-    /**
-     * Adds items one after another, between two positions. An empty `left` means the start of the
-     * list, an empty `right` its end.
-     */
-    async addAll(list: ID, items: readonly (readonly Change[])[], left = new Uint8Array(), right = new Uint8Array()): Promise<ID[]> {
-        const ids: ID[] = [];
-        let last = left;
+    /** Fills a new list. */
+    async addAll(list: ID, items: readonly (readonly Change[])[]): Promise<void> {
+        let last = new Uint8Array();
         for (const changes of items) {
-            last = await this.position(list, last, right);
-            ids.push(await this.add(list, [...changes, { field: fields.position, set: last }]));
+            last = await this.position(list, last, new Uint8Array());
+            await this.add(list, [...changes, { field: fields.position, set: last }]);
         }
-        return ids;
     }
 
     /** Adds an item or a shop. Its id is made of the dot of the operation that adds it. */
@@ -174,18 +175,18 @@ export function changesOf(patch: ItemPatch & { checked?: boolean; acquired?: num
 
 /** The changes for a new item. Empty fields are left out instead of being set to nothing. */
 export function changesOfNew(draft: ItemDraft): Change[] {
-    return changesOf(Object.fromEntries(Object.entries(draft).filter(([what, value]) => what === "name" || value)));
+    const opaque = (["series", "origin"] as const).flatMap((what) => draft[what] ? [{ field: fields[what], set: draft[what]! }] : []);
+    return [...changesOf(Object.fromEntries(Object.entries(draft).filter(([what, value]) => what === "name" || value))), ...opaque];
 }
 
 /**
  * Drafts of the same items. They are open and nothing of them is acquired, unless `keepProgress` is
  * set. Those for a template have no dates, because it is for later.
  */
-export const draftsOf = (items: readonly Item[], { keepProgress = false, template = false } = {}): ItemDraft[] =>
-    items.map(({ name, note, category, unit, quantity, checked, assignee, due, repeat }) => ({
-        name, note, category, unit, target: quantity?.target ?? null, assignee, repeat, due: template ? null : due,
-        ...(keepProgress && { checked, acquired: quantity?.acquired ?? 0 }),
-    }));
+export const draftsOf = (wishes: readonly Wish[], { keepProgress = false, template = false } = {}): ItemDraft[] =>
+    rules.summed(wishes.map((wish) => ({
+        ...wish, ...(template && { due: null }), ...(!keepProgress && { checked: false, acquired: 0, series: null }),
+    })), today());
 
 export const counted = (count: number, name: string | undefined): { count: number; name: string } => ({ count, name: name ?? "" });
 

@@ -1,13 +1,12 @@
 // What the screens show of the replica, kept in memory: the entries of every document, and the
 // lists, items and members made of them.
 import { toHex } from "../core/bytes";
-import { isDate } from "../core/dates";
+import { today } from "../core/dates";
 import { collections, fields, keyText, replicasOf } from "../core/forms";
-import {
-    bytes, integer, text, troubles, truth, type ClashSide, type DeviceRow, type DocumentRow, type EntryView,
-} from "./rows";
+import { ListRows } from "./listRows";
+import { bytes, integer, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./rows";
 import { Cell } from "./stores";
-import type { Conflict, ConflictSide, Invitation, Item, ListContent, ListSummary, Member, Role, Shop, Store } from "./types";
+import type { Invitation, Item, ListContent, ListSummary, Member, Role, Shop, Store, Wish } from "./types";
 
 const headText = keyText({ collection: collections.head, id: "0".repeat(32) });
 export const usualShop = "0".repeat(32);
@@ -24,6 +23,9 @@ export interface Reading {
     pendingSince: number | null;
 }
 
+type Place = readonly [position: string, id: string];
+const compare = ([left, a]: Place, [right, b]: Place): number => left < right || left === right && a < b ? -1 : 1;
+
 class Shown {
     readonly views = new Map<string, EntryView>();
     /** The same by collection and id: few members are found quickly beside thousands of items. */
@@ -32,13 +34,8 @@ class Shown {
     readonly waiting = new Map<string, number>();
     pending = 0;
     pendingSince: number | null = null;
-    /**
-     * Items are made when they are first shown, and stay the same objects until something changes.
-     */
-    readonly items = new Map<string, Item>();
+    readonly rows = new ListRows(this, (left, right) => compare(this.placeOf(left), this.placeOf(right)));
     private order: string[] | null = null;
-    /** All items in their order, as long as none has changed. */
-    private list: readonly Item[] | null = null;
     /** Usernames of the members, by the digits with which the ids of their replicas begin. */
     private names: ReadonlyMap<string, string | null> | null = null;
 
@@ -46,24 +43,28 @@ class Shown {
 
     take(reading: Reading): void {
         this.row = reading.row;
-        this.list = null;
         for (const [key, view] of reading.entries) {
             const before = this.views.get(key);
             if (!view || !before || positionOf(view) !== positionOf(before)) this.order = null;
             this.put(key, view);
-            this.items.delete(key.slice(1));
-            if (!key.startsWith(String(collections.members))) continue;
+            this.touch(key);
+        }
+        if (reading.entries.some(([key]) => key.startsWith(String(collections.members)))) {
             this.names = null;
-            this.items.clear();
+            for (const [id] of this.in(collections.items)) this.rows.touch(id);
         }
         for (const [key, more] of reading.waiting) {
             const count = (this.waiting.get(key) ?? 0) + more;
             if (count > 0) this.waiting.set(key, count);
             else this.waiting.delete(key);
-            this.items.delete(key.slice(1));
+            this.touch(key);
             this.pending += more;
         }
         this.pendingSince = reading.pendingSince;
+    }
+
+    private touch(key: string): void {
+        if (key.startsWith(String(collections.items))) this.rows.touch(key.slice(-32));
     }
 
     private put(key: string, view: EntryView | null): void {
@@ -79,16 +80,23 @@ class Shown {
         }
     }
 
-    /** All items in their order. `item` gives one by its id. */
-    all(item: (id: string) => Item): readonly Item[] {
-        return this.list ??= this.ordered.map(item);
+    entry(id: string): EntryView | undefined {
+        return this.collections.get(collections.items)?.get(id);
+    }
+
+    isWaiting(id: string): boolean {
+        return this.waiting.has(keyText({ collection: collections.items, id }));
+    }
+
+    private placeOf(id: string): Place {
+        return [positionOf(this.entry(id)!), id];
     }
 
     /** Ids of the items in the order that people arranged: by position, then by id. */
     get ordered(): readonly string[] {
         if (!this.order) {
             const keyed = [...this.in(collections.items)].map(([id, view]) => [positionOf(view), id] as const);
-            keyed.sort(([left, a], [right, b]) => left < right || left === right && a < b ? -1 : 1);
+            keyed.sort(compare);
             this.order = keyed.map(([, id]) => id);
         }
         return this.order;
@@ -115,8 +123,6 @@ class Shown {
 }
 
 const troubleOf = (shown: Shown | undefined): ListSummary["trouble"] => troubles[shown?.row.trouble ?? 0] ?? null;
-/** What nobody in the list has taken on is for everybody. */
-const isFor = (user: string, assignee: string, shown: Shown): boolean => assignee === user || shown.member(assignee) === null;
 const positionOf = (view: EntryView): string => toHex(bytes(view, fields.position));
 
 export class Library {
@@ -128,6 +134,7 @@ export class Library {
     private readonly summaries = new Map<string, ListSummary>();
     private readonly present = new Map<string, readonly string[]>();
     private isLoaded = false;
+    private day = today();
 
     constructor(public device: DeviceRow, private readonly onOpen: () => void) {}
 
@@ -164,8 +171,24 @@ export class Library {
     }
 
     items(list: string): readonly Item[] {
-        const shown = this.documents.get(list);
-        return shown?.all((id) => this.item(shown, id)) ?? [];
+        return this.rows(list)?.all.items ?? [];
+    }
+
+    /** The row that has a wish. */
+    item(list: string, wish: string): Item | undefined {
+        return this.rows(list)?.of(wish);
+    }
+
+    wishes(list: string): readonly Wish[] {
+        return this.rows(list)?.all.wishes ?? [];
+    }
+
+    wishesFor(list: string, thing: string): readonly Wish[] {
+        return this.rows(list)?.for(thing) ?? [];
+    }
+
+    private rows(list: string): ListRows | undefined {
+        return this.documents.get(list)?.rows.update(this.day, this.device.username);
     }
 
     position(list: string, item: string): Uint8Array {
@@ -217,9 +240,19 @@ export class Library {
             this.documents.set(reading.row.id, shown);
             shown.take(reading);
         }
-        const changed = new Set(readings.map(({ row }) => row.id));
-        for (const [id, cell] of this.contents) if (changed.has(id) || changed.has(device.shelf)) cell.set(this.makeContent(id));
-        this.summarise(changed.has(device.shelf) ? this.ids : [...changed]);
+        this.show(new Set(readings.map(({ row }) => row.id)));
+    }
+
+    /** Wakes the resting items that are due, if another day has begun. */
+    checkDay(): void {
+        if (this.day !== today()) this.show(new Set());
+    }
+
+    private show(changed: ReadonlySet<string>): void {
+        const isAll = changed.has(this.device.shelf) || this.day !== today();
+        this.day = today();
+        for (const [id, cell] of this.contents) if (isAll || changed.has(id)) cell.set(this.makeContent(id));
+        this.summarise(isAll ? this.ids : [...changed]);
     }
 
     /** Lists that other people have open, with their names. */
@@ -259,15 +292,14 @@ export class Library {
         const head = shown.views.get(headText);
         let [itemCount, openCount, updated] = [0, 0, head?.updated ?? 0];
         const due: ListSummary["due"][number][] = [];
-        for (const [, view] of shown.in(collections.items)) {
+        this.rows(id)!.forEach((item) => {
             itemCount += 1;
-            if (!truth(view, fields.checked)) {
-                openCount += 1;
-                const date = dueOf(view);
-                if (date) due.push({ date, isForMe: isFor(this.device.user, toHex(bytes(view, fields.assignee)), shown) });
-            }
-            updated = Math.max(updated, view.updated);
-        }
+            if (!item.checked) openCount += 1;
+            // What nobody in the list has taken on is for everybody.
+            const isForMe = item.assignee === this.device.user || item.assigneeName === null;
+            if (item.due && (!item.checked || item.resting)) due.push({ date: item.due, isForMe });
+            updated = Math.max(updated, item.updatedMilliseconds);
+        });
         const members = [...shown.in(collections.members)].filter(([, view]) => integer(view, fields.role) !== null);
         const others = members.filter(([user]) => user !== this.device.user).map(([, view]) => text(view, fields.memberName) ?? "");
         return {
@@ -310,44 +342,8 @@ export class Library {
         members.sort((left, right) => left.name.localeCompare(right.name));
         return {
             id, name: this.name(id), role: this.role(id), trashed: truth(shown?.views.get(headText), fields.trashed),
-            trouble: troubleOf(shown), items: this.items(id), members, invitations, shops,
+            trouble: troubleOf(shown), items: this.items(id), wishes: this.wishes(id), members, invitations, shops,
             shop: this.shop(id, shops), trip: shown?.row.trip ?? [], present: this.present.get(id) ?? [],
         };
     }
-
-    private item(shown: Shown, id: string): Item {
-        let item = shown.items.get(id);
-        if (!item) {
-            item = this.makeItem(id, shown.views.get(keyText({ collection: collections.items, id }))!, shown);
-            shown.items.set(id, item);
-        }
-        return item;
-    }
-
-    private makeItem(id: string, view: EntryView, shown: Shown): Item {
-        const counter = view.fields.counters.get(fields.quantity);
-        const quantity = counter && counter.target > 0
-            ? { target: counter.target, acquired: counter.acquired, remaining: Math.max(0, counter.target - counter.acquired) } : null;
-        const side = (field: Conflict["field"], { value, by, at }: ClashSide): ConflictSide => ({
-            value, by: shown.username(by), byMe: shown.username(by) === this.device.username, atMilliseconds: at,
-            ...(field === "assignee" && { member: shown.member(String(value)) }),
-        });
-        const conflicts = view.clashes.map(({ field, standing, other }): Conflict =>
-            ({ field, standing: side(field, standing), other: side(field, other) }));
-        const updatedBy = shown.username(view.updatedBy);
-        const assignee = toHex(bytes(view, fields.assignee)) || null;
-        return {
-            id, name: text(view, fields.name) ?? "", note: text(view, fields.note) || null, category: text(view, fields.category) || null,
-            checked: truth(view, fields.checked), quantity, unit: text(view, fields.unit) || null,
-            assignee, assigneeName: assignee && shown.member(assignee), due: dueOf(view), repeat: text(view, fields.repeat) || null,
-            updatedMilliseconds: view.updated, updatedBy,
-            updatedByMe: updatedBy === this.device.username, conflicts, pending: shown.waiting.has(keyText({ collection: collections.items, id })),
-        };
-    }
-}
-
-/** A text that is no date counts as none, as on the server. */
-function dueOf(view: EntryView): string | null {
-    const due = text(view, fields.due);
-    return due && isDate(due) ? due : null;
 }

@@ -66,7 +66,7 @@ export class ListCommands {
 
     async duplicateList(list: ID, name: string, options: { keepProgress?: boolean; template?: boolean } = {}): Promise<ID> {
         const shops = this.steps.library.shops(list).filter(({ aisles }) => aisles.length > 0);
-        const items = draftsOf(this.steps.library.items(list), options);
+        const items = draftsOf(this.steps.library.wishes(list), options);
         const [id] = await this.createLists([{ name, template: options.template, items, shops }]);
         return id!;
     }

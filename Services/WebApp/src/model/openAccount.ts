@@ -4,6 +4,8 @@ import { assetAddress, ownName } from "../base";
 import { fromHex } from "../core/bytes";
 import wasmFile from "../core/listcrdt.wasm";
 import { ListModule } from "../core/listModule";
+import { loadRules } from "../core/rules";
+import rulesFile from "../core/rules.wasm";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "./database";
 import { Gateway, type Session, type SessionAnswer } from "./gateway";
 import { removeSent } from "./leaving";
@@ -22,11 +24,15 @@ interface Listeners {
     onOutdated(): void;
 }
 
-/** It is fetched while the person still types. If that fails, the next log-in tries again. */
+/** A timer for midnight would miss it after the device has slept or changed its time zone. */
+const dayCheckMilliseconds = 30_000;
+
+/** It is fetched with the rules while the person still types. If that fails, the next log-in tries again. */
 let fetched: Promise<ListModule> | null = null;
 
 export function fetchModule(): Promise<ListModule> {
-    fetched ??= fetch(assetAddress(wasmFile)).then(ListModule.load);
+    fetched ??= Promise.all([fetch(assetAddress(wasmFile)).then(ListModule.load), fetch(assetAddress(rulesFile)).then(loadRules)])
+        .then(([module]) => module);
     return fetched.catch((error: unknown) => {
         fetched = null;
         throw error instanceof TypeError ? new ModelError("offline", String(error)) : error;
@@ -37,6 +43,8 @@ export class OpenAccount {
     readonly gateway: Gateway;
     readonly model: PersonalModel;
     private readonly syncer: Syncer;
+    private readonly checkDay = (): void => this.replica.library.checkDay();
+    private dayTimer: ReturnType<typeof setInterval> | undefined;
 
     private constructor(private readonly replica: Replica, listeners: Listeners) {
         const { refreshToken } = replica.library.device;
@@ -76,6 +84,8 @@ export class OpenAccount {
 
     start(isNewSession: boolean): void {
         this.syncer.start();
+        this.dayTimer ??= setInterval(this.checkDay, dayCheckMilliseconds);
+        document.addEventListener("visibilitychange", this.checkDay);
         if (isNewSession) this.syncer.signedIn(); // other tabs may have this account open, but signed out
     }
 
@@ -112,6 +122,8 @@ export class OpenAccount {
     }
 
     close(): void {
+        clearInterval(this.dayTimer);
+        document.removeEventListener("visibilitychange", this.checkDay);
         this.syncer.close();
         this.replica.close(this.gateway.settled());
     }

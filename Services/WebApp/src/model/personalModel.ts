@@ -1,5 +1,6 @@
 // The data and the commands of one person, as the screens use them. When a command's promise
 // resolves, its changes are on disk.
+import { AddCommands } from "./addCommands";
 import type { Gateway } from "./gateway";
 import * as habits from "./habits";
 import { ItemCommands } from "./itemCommands";
@@ -21,6 +22,7 @@ export class PersonalModel implements Model {
     readonly redoable: Store<UndoStep | null>;
     private readonly steps: Steps;
     private readonly listCommands: ListCommands;
+    private readonly addCommands: AddCommands;
     private readonly itemCommands: ItemCommands;
     private readonly memberCommands: MemberCommands;
     private readonly shopCommands: ShopCommands;
@@ -30,6 +32,7 @@ export class PersonalModel implements Model {
     constructor(private readonly replica: Replica, private readonly syncer: Syncer, private readonly gateway: Gateway) {
         this.steps = new Steps(replica, () => this.askToPersist());
         this.listCommands = new ListCommands(this.steps);
+        this.addCommands = new AddCommands(this.steps);
         this.itemCommands = new ItemCommands(this.steps);
         this.memberCommands = new MemberCommands(this.steps, syncer, gateway);
         this.shopCommands = new ShopCommands(this.steps);
@@ -72,15 +75,17 @@ export class PersonalModel implements Model {
 
     readonly addItems: Model["addItems"] = (...given) => {
         this.learn();
-        return this.itemCommands.addItems(...given);
+        return this.addCommands.addItems(...given);
     };
-    readonly addItemsOf: Model["addItemsOf"] = (...given) => this.itemCommands.addItemsOf(...given);
+    readonly addItemsOf: Model["addItemsOf"] = (...given) => this.addCommands.addItemsOf(...given);
     readonly editItem: Model["editItem"] = (...given) => this.itemCommands.editItem(...given);
     readonly editItems: Model["editItems"] = (...given) => this.itemCommands.editItems(...given);
+    readonly editWish: Model["editWish"] = (...given) => this.itemCommands.editWish(...given);
     readonly setChecked: Model["setChecked"] = (...given) => this.itemCommands.setChecked(...given);
     readonly changeAmount: Model["changeAmount"] = (...given) => this.itemCommands.changeAmount(...given);
     readonly take: Model["take"] = (...given) => this.itemCommands.take(...given);
     readonly removeItems: Model["removeItems"] = (...given) => this.itemCommands.removeItems(...given);
+    readonly removeWish: Model["removeWish"] = (...given) => this.itemCommands.removeWish(...given);
     readonly clearCompleted: Model["clearCompleted"] = (...given) => this.itemCommands.clearCompleted(...given);
     readonly moveItems: Model["moveItems"] = (...given) => this.itemCommands.moveItems(...given);
     readonly resolveConflict: Model["resolveConflict"] = (...given) => this.itemCommands.resolveConflict(...given);

@@ -1,4 +1,5 @@
 // Performs the commands of this page. Each is one transaction, and one step that can be undone.
+import { learnThings, shownName } from "../core/things";
 import { DeedWriter } from "./deeds";
 import * as habits from "./habits";
 import type { Library } from "./library";
@@ -53,7 +54,9 @@ export class Steps {
     noteHabits(writer: DeedWriter, list: ID, drafts: readonly ItemDraft[], uses?: number): void {
         const noted = new Map(writer.habits.map((row) => [row.name, row]));
         const known = (name: string): HabitRow | undefined => noted.get(name) ?? this.replica.habits.get(name);
-        writer.habits.push(...habits.note(writer.transaction, known, list, drafts, uses));
+        learnThings(drafts);
+        const named = drafts.map((draft) => ({ ...draft, name: shownName(draft) }));
+        writer.habits.push(...habits.note(writer.transaction, known, list, named, uses));
     }
 
     /** Remembers the category that the person gave to items, so that it stays so for their names. */

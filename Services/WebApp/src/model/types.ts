@@ -1,5 +1,8 @@
 // The interface between the screens and the replica: the data that the screens show, and the
 // commands. The screens import nothing else of the model.
+import type { Draft, Said, Wish } from "../core/rules";
+
+export type { Said, Wish };
 export type { Accounts, Model } from "./commands";
 export type { History, HistoryChange } from "./history";
 export type { SetAside, StorageStatus, SyncPolicy, SyncStatus } from "./status";
@@ -34,20 +37,15 @@ export interface Quantity {
     remaining: number;
 }
 
-/** How much of an item to buy, how much of that was taken so far, and the unit of both. */
-export interface ItemAmount {
-    /** 0 is no amount. */
-    target: number;
-    acquired: number;
-    unit: string | null;
-}
-
 /**
  * Two people set a field without having seen each other's value. The conflict ends when the item
  * is edited again.
  */
 export interface Conflict {
     field: "name" | "note" | "category" | "checked" | "quantity" | "unit" | "assignee" | "due" | "repeat";
+    /** The wishes that are disputed, and the unit of the first. */
+    wishes: readonly ID[];
+    unit: string | null;
     /**
      * The value that holds, and the one that does not. They are text, a boolean for `checked`, or
      * the wanted number for `quantity`.
@@ -66,14 +64,25 @@ export interface ConflictSide {
     atMilliseconds: number;
 }
 
+/** A row of a list: the wishes for one thing, seen as one. */
 export interface Item {
+    /** That of its first wish. */
     id: ID;
     name: string;
+    /** What the name means: the same for "banana" and "Bananas". */
+    thing: string;
+    /** With the name of the member who added each; null if that is not known here. */
+    wishes: readonly { wish: Wish; by: string | null }[];
     note: string | null;
     category: string | null;
+    /** Whether it is done, for good or because it is `resting`. */
     checked: boolean;
+    /** It repeats, was ticked, and is not due again yet. */
+    resting: boolean;
     quantity: Quantity | null;
     unit: string | null;
+    /** In the place of `quantity`, if that is no whole number of one unit: "1½ cups", or "1 kg" and "2 tbsp". */
+    amounts: readonly Said[];
     /** The member who shall do it. The name is null if they have left the list. */
     assignee: ID | null;
     assigneeName: string | null;
@@ -89,6 +98,9 @@ export interface Item {
     /** Whether an edit of the item waits for the server. */
     pending: boolean;
 }
+
+/** "Clear completed" keeps what will be due again. */
+export const isClearable = ({ checked, resting }: Item): boolean => checked && !resting;
 
 /** A shop, with the categories in the order in which one walks past them. */
 export interface Shop {
@@ -144,7 +156,7 @@ export interface ListSummary {
     role: Role | null;
     itemCount: number;
     openCount: number;
-    /** The open items that have a date. */
+    /** The open and the resting items that have a date. */
     due: readonly { date: string; isForMe: boolean }[];
     pinned: boolean;
     archived: boolean;
@@ -173,6 +185,8 @@ export interface ListContent {
     trouble: ListSummary["trouble"];
     /** In the order that people arranged. An item that did not change stays the same object. */
     items: readonly Item[];
+    /** The entries of which the items are made, in their order. */
+    wishes: readonly Wish[];
     members: readonly Member[];
     invitations: readonly Invitation[];
     /** The usual shop, which every list has, and the others by name. */
@@ -202,16 +216,7 @@ export interface Plan {
     repeat?: string | null;
 }
 
-export interface ItemDraft extends Plan {
-    name: string;
-    target?: number | null;
-    unit?: string | null;
-    note?: string | null;
-    category?: string | null;
-    checked?: boolean;
-    /** How much of `target` has been acquired. */
-    acquired?: number;
-}
+export type ItemDraft = Draft;
 
 /** Fields that are absent stay as they are. A `target` of null or 0 removes the quantity. */
 export interface ItemPatch extends Plan {
@@ -222,10 +227,20 @@ export interface ItemPatch extends Plan {
     category?: string | null;
 }
 
+/** An edit of a row. */
+export interface RowPatch extends Omit<ItemPatch, "target" | "unit"> {
+    /**
+     * The text of an amount, "" for none, and the unit that applies if it names none. It replaces the
+     * amounts of `wishes`, or of all. So what others add while somebody types is not lost.
+     */
+    amount?: { text: string; unit: string | null; wishes?: readonly ID[] };
+}
+
 /** A change that somebody else made, told when it arrives. */
 export interface RemoteChange {
     list: ID;
     by: string | null;
+    /** Ids of wishes. */
     items: readonly ID[];
     removed: readonly ID[];
 }

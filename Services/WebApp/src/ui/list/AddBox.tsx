@@ -3,6 +3,8 @@
 // down opens what people buy again.
 import { useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
 import type { ClipboardEvent, FormEvent, KeyboardEvent, Ref } from "react";
+import { today } from "../../core/dates";
+import { rules } from "../../core/rules";
 import { groceries } from "../../groceries/categories";
 import { plural, t } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, Model } from "../../model/types";
@@ -11,10 +13,9 @@ import { run } from "../run";
 import { BuyAgain } from "./BuyAgain";
 import { Category } from "./Category";
 import { Combobox } from "./Combobox";
-import { formatTarget } from "./format";
-import { parsePlanned } from "../plan/typed";
+import { formatTyped } from "./format";
 import { planWords } from "../plan/words";
-import { parseLines } from "./parse";
+import { withName } from "./itemDraft";
 
 const suggestionsMax = 6;
 const pastedWithoutAsking = 20;
@@ -36,8 +37,9 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);
     const catalogue = useStore(groceries);
     const form = useRef<HTMLFormElement>(null);
-    const draft: ItemDraft = useMemo(() => (literal ? { name: text.trim() } : parsePlanned(text, items)), [text, literal, items]);
-    const sought = useDeferredValue(draft.name);
+    const draft: ItemDraft = useMemo(() => (literal || text.trim() === "" ? { name: text.trim() } : rules.line(text, today())), [text, literal]);
+    const said = useMemo(() => rules.said(draft), [draft]);
+    const sought = useDeferredValue(said.name ?? "");
     const suggestions = useMemo(() => (sought === "" ? [] : model.suggest(list, sought, suggestionsMax)), [model, list, sought, catalogue]);
     const category = useMemo(() => (sought === "" ? null : model.categoryOf(list, sought)), [model, list, sought, catalogue]);
 
@@ -58,10 +60,12 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     };
     const paste = async (event: ClipboardEvent<HTMLInputElement>) => {
         const pasted = event.clipboardData.getData("text");
-        if (!/\S[^\S\n]*\r?\n\s*\S/u.test(pasted)) return;
+        if (!/\S[^\S\r\n]*[\r\n]\s*\S/u.test(pasted)) return;
         event.preventDefault();
         const { selectionStart, selectionEnd } = event.currentTarget;
-        const drafts = parseLines(text.slice(0, selectionStart ?? 0) + pasted + text.slice(selectionEnd ?? text.length));
+        const whole = text.slice(0, selectionStart ?? 0) + pasted + text.slice(selectionEnd ?? text.length);
+        const drafts = rules.lines(whole, today());
+        if (drafts.length === 0) return change(whole.replace(/\s+/gu, " ").trim());
         const question = { title: plural("list.pasteTitle", drafts.length), text: t("list.pasteText"), confirm: t("list.add") };
         if (drafts.length <= pastedWithoutAsking || await confirmDialog(question)) await add(drafts);
     };
@@ -83,7 +87,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
         else onLeave();
     };
     const plan = planWords(draft);
-    const understood = [draft.target && formatTarget(draft.target, draft.unit), plan].filter(Boolean).join(" · ");
+    const understood = [said.amount && formatTyped(said.amount), plan].filter(Boolean).join(" · ");
     return (
         <form ref={form} className="add" onSubmit={submit} onKeyDown={press}>
             {again && <BuyAgain model={model} list={list} items={items} focused={again === "keyboard"} onAdded={onAdded} onClose={close} />}
@@ -102,8 +106,9 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
                 }}
                 options={suggestions.map(({ name, category }) =>
                     ({ key: name, text: name, hint: category, picture: shops ? catalogue?.find(name)?.picture ?? "" : undefined }))}
-                onPick={(option) => void add([{ ...draft, name: option.text }])} />
-            {understood && (
+                onPick={(option) => void add([withName(draft, option.text)])} />
+            {understood && draft.name === text.trim() && <span className="chip chip-quantity"><bdi>{understood}</bdi></span>}
+            {understood && draft.name !== text.trim() && (
                 <button type="button" className={`chip chip-quantity${plan ? " chip-plan" : ""}`}
                     aria-label={t("list.takeLiterally", { quantity: understood })}
                     title={t("list.takeLiterally", { quantity: understood })} onClick={() => setLiteral(true)}>

@@ -3,6 +3,7 @@
 // open; what is on the list is marked.
 import { useEffect, useId, useMemo, useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
+import { thingOf } from "../../core/things";
 import { groceries } from "../../groceries/categories";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, Model, Suggestion } from "../../model/types";
@@ -10,7 +11,6 @@ import { Icon, IconButton, useStore } from "../kit";
 import { run } from "../run";
 import { Category } from "./Category";
 import { Picture } from "./Picture";
-import { fold } from "./rows";
 import { usualOrder } from "./usualOrder";
 
 /** How many of a person's own things come first. */
@@ -29,7 +29,7 @@ interface BuyAgainProps {
 export function BuyAgain({ model, list, items, focused, onAdded, onClose }: BuyAgainProps) {
     const catalogue = useStore(groceries);
     const groups = useMemo(() => grouped(model.usual(list)), [model, list, catalogue]);
-    const open = useMemo(() => new Set(items.flatMap((item) => (item.checked ? [] : fold(item.name)))), [items]);
+    const open = useMemo(() => new Set(items.flatMap((item) => (item.checked ? [] : item.thing))), [items]);
     const press = useWishes(model, list, onAdded);
     const [current, setCurrent] = useState(groups[0]?.things[0]);
     const grid = useRef<HTMLDivElement>(null);
@@ -50,7 +50,7 @@ export function BuyAgain({ model, list, items, focused, onAdded, onClose }: BuyA
                     <div key={key} role="group" aria-labelledby={`${heading}-${key}`} className="again-aisle">
                         <h3 id={`${heading}-${key}`}>{title}</h3>
                         {things.map((thing) => (
-                            <button key={thing.name} type="button" className="again-thing" aria-pressed={open.has(fold(thing.name))}
+                            <button key={thing.name} type="button" className="again-thing" aria-pressed={open.has(thingOf(thing.name))}
                                 tabIndex={thing === reached ? 0 : -1} onFocus={() => setCurrent(thing)} onClick={() => press(thing.name)}>
                                 <Picture name={thing.name} />
                                 <bdi className="again-name">{thing.name}</bdi>
@@ -91,11 +91,11 @@ function useWishes(model: Model, list: ID, onAdded: (items: readonly ID[]) => vo
     const unticked = useRef(new Set<ID>());
     const last = useRef(Promise.resolve());
     const toggle = async (name: string) => {
-        const same = model.peek(list)?.items.filter((item) => fold(item.name) === fold(name)) ?? [];
+        const same = model.peek(list)?.items.filter((item) => item.thing === thingOf(name)) ?? [];
         const open = same.filter(({ checked }) => !checked).at(-1);
         if (!open) {
             const added = await run(model.addItems(list, [{ name }]));
-            for (const { id } of same) if (added?.includes(id)) unticked.current.add(id);
+            if (added && same.length > 0) unticked.current.add(added[0]);
             if (added) onAdded(added);
         } else if (unticked.current.has(open.id)) await run(model.setChecked(list, [open.id], true));
         else await run(model.removeItems(list, [open.id]));

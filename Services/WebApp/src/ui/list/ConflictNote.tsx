@@ -11,13 +11,12 @@ type Value = Conflict["standing"]["value"];
 
 interface ConflictNoteProps {
     conflict: Conflict;
-    unit: string | null;
     readOnly: boolean;
     onResolve: (value: Value) => void;
 }
 
-export function ConflictNote({ conflict, unit, readOnly, onResolve }: ConflictNoteProps) {
-    const { field, standing, other } = conflict;
+export function ConflictNote({ conflict, readOnly, onResolve }: ConflictNoteProps) {
+    const { field, unit, standing, other } = conflict;
     const words = ({ value, member }: Conflict["standing"]) => {
         if (field === "checked") return t(value ? "list.conflict.checked" : "list.conflict.open");
         if (value === null || value === "") return t("list.conflict.nothing");

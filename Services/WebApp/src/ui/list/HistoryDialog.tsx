@@ -2,7 +2,7 @@
 // was there before.
 import { useEffect, useState } from "react";
 import { formatDate, t } from "../../i18n/i18n";
-import type { HistoryChange, Item, ListContent, Member, Model } from "../../model/types";
+import type { History, HistoryChange, ID, Item, ListContent, Member, Model } from "../../model/types";
 import { ModelError } from "../../model/types";
 import { Avatar, Button, Dialog, Empty, IconButton } from "../kit";
 import { done, errorText } from "../run";
@@ -29,10 +29,10 @@ export function HistoryDialog({ model, content, item, onClose }: HistoryDialogPr
     const load = () => {
         let current = true;
         setFailure(null);
-        model.history(content.id, { item: item?.id, limit })
+        historyOf(model, content.id, item, limit)
             .then((loaded) => {
                 if (!current) return;
-                setChanges(withUnits(worthTelling(loaded.changes), content.items));
+                setChanges(withUnits(worthTelling(loaded.changes), content.wishes));
                 setKnownSince(loaded.knownSince);
             }, (error) => current && setFailure(error));
         return () => { current = false; };
@@ -69,6 +69,15 @@ export function HistoryDialog({ model, content, item, onClose }: HistoryDialogPr
     );
 }
 
+/** The history of an item is that of all its wishes. */
+async function historyOf(model: Model, list: ID, item: Item | undefined, limit: number): Promise<History> {
+    if (!item) return model.history(list, { limit });
+    const all = await Promise.all(item.wishes.map(({ wish }) => model.history(list, { item: wish.id, limit })));
+    const changes = all.flatMap(({ changes }) => changes);
+    if (all.length > 1) changes.sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+    return { changes, knownSince: all[0].knownSince };
+}
+
 function Change({ change, members, onRestore }: {
     change: ToldChange; members: readonly Member[]; onRestore: ((change: ToldChange) => void) | null;
 }) {
@@ -100,7 +109,7 @@ function days(changes: readonly ToldChange[]): { day: string; changes: ToldChang
  * the item is still there.
  */
 function canGoBack(content: ListContent, change: HistoryChange): boolean {
-    const exists = change.item === null || content.items.some((item) => item.id === change.item);
+    const exists = change.item === null || content.wishes.some(({ id }) => id === change.item);
     return isRestorable(change) && exists === (change.field !== "removed");
 }
 
@@ -111,5 +120,5 @@ async function goBack(model: Model, { id: list }: ListContent, { item, field, fr
         return void await model.addItems(list, [draftBefore(changes, at, String(from))]);
     }
     if (field === "checked") return model.setChecked(list, [item], from === true);
-    return model.editItem(list, item, { [field]: from ?? null, ...units && { unit: units[0] } });
+    return model.editWish(list, item, { [field]: from ?? null, ...units && { unit: units[0] } });
 }

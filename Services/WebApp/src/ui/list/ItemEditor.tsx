@@ -3,14 +3,15 @@
 import { useEffect, useId, useRef, useState } from "react";
 import type { KeyboardEvent } from "react";
 import { formatNumber, t } from "../../i18n/i18n";
-import type { Item, ItemPatch, Member } from "../../model/types";
+import type { ID, Item, ItemDraft, Member, RowPatch } from "../../model/types";
 import { Button, Dialog, Field, IconButton, toast, useMedia } from "../kit";
 import { PlanFields } from "../plan/PlanFields";
 import { CategoryChips } from "./CategoryChips";
 import { Combobox } from "./Combobox";
-import { draftOf, patchOf, shownValue, typedAmount, typedStep } from "./itemDraft";
+import { draftsOf, isUnderstood, patchOf, shownValue, typedStep, typedWhole } from "./itemDraft";
 import type { Typed, TypedField } from "./itemDraft";
 import { fold } from "./rows";
+import { Wishes } from "./Wishes";
 import { cut } from "./words";
 
 /** What the editor uses of the list around it. */
@@ -19,12 +20,13 @@ export interface EditorContext {
     categories(): readonly string[];
     members(): readonly Member[];
     /** Saves the edit. If that fails, the editor opens again with what was typed. */
-    save(item: Item, patch: ItemPatch, typed: Typed): Promise<void>;
+    save(item: Item, patch: RowPatch, typed: Typed): Promise<void>;
     /** What was typed before the editor opened again. */
     typed(): Typed;
     /** Adds the item as a new one, because somebody removed it during the edit. */
-    addAgain(draft: ReturnType<typeof draftOf>): void;
+    addAgain(drafts: readonly ItemDraft[]): void;
     remove(item: Item): void;
+    removeWish(wish: ID): void;
     showHistory(item: Item): void;
 }
 
@@ -53,7 +55,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
         value: shownValue(item, typed, name), onChange: (event: { target: { value: string } }) => set({ [name]: event.target.value }),
     });
     const hasName = shownValue(item, typed, "name").trim() !== "";
-    const hasAmount = typedAmount(item, typed) !== null;
+    const hasAmount = isUnderstood(item, typed);
     const press = (event: KeyboardEvent) => {
         if (event.key !== "Escape" || event.defaultPrevented) return;
         event.preventDefault();
@@ -76,13 +78,15 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
                 <Field label={t("list.field.name")} data-autofocus={typesAtOnce || undefined} maxLength={500} enterKeyHint="done"
                     error={hasName ? null : t("error.empty_name")} {...field("name")} />
                 {changedMeanwhile && <p className="editor-say" role="status">{t("list.changedMeanwhile", { name: cut(item.name) })}</p>}
-                <AmountFields item={item} typed={typed} units={context.units()} isUnderstood={hasAmount} onType={set} />
+                <AmountFields item={item} typed={typed} units={context.units()} isUnderstood={hasAmount}
+                    onType={(change) => set({ ...change, seen: typed.seen ?? item.wishes.map(({ wish }) => wish.id) })} />
+                {!gone && <Wishes item={item} onRemove={context.removeWish} />}
                 <CategoryChips categories={context.categories()} value={shownValue(item, typed, "category")} onChange={(category) => set({ category })} />
                 <label className="field">
                     <span>{t("list.field.note")}</span>
                     <textarea className="input" rows={2} maxLength={5000} dir={shownValue(item, typed, "note") ? "auto" : undefined} {...field("note")}
                         onKeyDown={(event) => {
-                            if (event.key !== "Enter" || event.shiftKey || event.nativeEvent.isComposing) return;
+                            if (event.key !== "Enter" || event.shiftKey) return;
                             event.preventDefault();
                             event.currentTarget.form?.requestSubmit();
                         }} />
@@ -110,14 +114,15 @@ function AmountFields({ item, typed, units, isUnderstood, onType }: AmountFields
     const sought = fold(typed.unit ?? "");
     const options = units.filter((text) => fold(text).includes(sought) && text !== unit).slice(0, offeredMax).map((text) => ({ key: text, text }));
     const amount = shownValue(item, typed, "quantity");
+    const steps = typedWhole(item, typed) !== null;
     const step = (by: 1 | -1) => onType(typedStep(item, typed, by));
     return (
         <div className="editor-amount">
-            <IconButton icon="minus" label={t("list.less")} disabled={!isUnderstood || amount === ""} onClick={() => step(-1)} />
-            <Field label={t("list.field.quantity")} inputMode="decimal" maxLength={40} enterKeyHint="done"
+            <IconButton icon="minus" label={t("list.less")} disabled={!steps || amount === ""} onClick={() => step(-1)} />
+            <Field label={t("list.field.quantity")} inputMode={item.amounts.length > 0 ? "text" : "decimal"} maxLength={40} enterKeyHint="done"
                 value={formatNumber(0.5).includes(",") ? amount.replace(".", ",") : amount} onChange={(event) => onType({ quantity: event.target.value })}
                 {...(!isUnderstood && { "aria-invalid": true, "aria-describedby": say })} />
-            <IconButton icon="plus" label={t("list.more")} disabled={!isUnderstood} onClick={() => step(1)} />
+            <IconButton icon="plus" label={t("list.more")} disabled={!steps} onClick={() => step(1)} />
             <label className="field">
                 <span>{t("list.field.unit")}</span>
                 <Combobox label={t("list.field.unit")} className="input" maxLength={40} opensOnFocus value={unit} options={options}
@@ -131,10 +136,10 @@ function AmountFields({ item, typed, units, isUnderstood, onType }: AmountFields
 /** Saves what was typed when the editor closes. Cancelling has cleared `typed` before. */
 function commit({ typed, item, gone, context }: { typed: Typed; item: Item; gone: boolean; context: EditorContext }): void {
     const patch = patchOf(item, typed);
-    if (typed.quantity && !typedAmount(item, typed)) {
+    if (typed.quantity && !isUnderstood(item, typed)) {
         toast({ kind: "error", text: `${cut(item.name)}, ${typed.quantity}: ${t("list.amountUnclear")}` });
     }
     if (!patch) return;
-    if (gone) context.addAgain(draftOf(item, typed));
+    if (gone) context.addAgain(draftsOf(item, typed));
     else void context.save(item, patch, typed);
 }

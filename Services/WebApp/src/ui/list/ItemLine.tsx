@@ -21,6 +21,7 @@ interface ItemLineProps {
 
 export function ItemLine({ model, list, item, first, last, details, onOpen }: ItemLineProps) {
     const readOnly = !list.role || list.role === "viewer" || list.trouble === "forbidden";
+    const quantity = formatQuantity(item);
     return (
         <li className={["item", first && "item-first", last && "item-last"].filter(Boolean).join(" ")} data-item="" data-checked={item.checked || undefined}>
             <div className="item-face">
@@ -34,7 +35,7 @@ export function ItemLine({ model, list, item, first, last, details, onOpen }: It
                             aria-description={t("list.openAt", { name: list.name })}>{item.name}</Link>
                         <div className="item-details">{details}</div>
                     </div>
-                    {item.quantity && <span className="item-quantity"><bdi>{formatQuantity(item.quantity, item.unit)}</bdi></span>}
+                    {quantity && <span className="item-quantity"><bdi>{quantity}</bdi></span>}
                 </div>
             </div>
         </li>

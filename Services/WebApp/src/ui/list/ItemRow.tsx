@@ -19,12 +19,12 @@ export interface RowActions {
     toggle(item: Item): void;
     /** Changes the amount to buy by one step. */
     step(item: Item, by: 1 | -1): void;
-    /** Opens what was taken so far. */
+    /** Opens who wanted what, and what was taken so far. */
     count(item: Item): void;
     edit(item: Item | null): void;
     select(item: Item, range: boolean): void;
     grip(item: Item): void;
-    resolve(item: Item, conflict: Conflict, value: Conflict["standing"]["value"]): void;
+    resolve(conflict: Conflict, value: Conflict["standing"]["value"]): void;
     editor: EditorContext;
 }
 
@@ -61,8 +61,8 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             aria-posinset={position} aria-setsize={count}>
             <Face {...props} />
             {item.conflicts.map((conflict) => (
-                <ConflictNote key={conflict.field} conflict={conflict} unit={item.unit} readOnly={readOnly}
-                    onResolve={(value) => actions.resolve(item, conflict, value)} />
+                <ConflictNote key={conflict.field + conflict.wishes[0]} conflict={conflict} readOnly={readOnly}
+                    onResolve={(value) => actions.resolve(conflict, value)} />
             ))}
         </div>
     );
@@ -76,7 +76,7 @@ function Face(props: ItemRowProps) {
         else if ((event.currentTarget as HTMLElement).dataset.col === "check") actions.toggle(item);
         else actions.edit(item);
     };
-    const quantity = item.quantity && formatQuantity(item.quantity, item.unit);
+    const quantity = formatQuantity(item);
     const selecting = selected !== null;
     return (
         <div className="item-face">
@@ -101,9 +101,11 @@ function Face(props: ItemRowProps) {
                     <Details item={item} showsCategory={props.showsCategory} />
                 </div>
                 {shared && <By item={item} live={live} />}
-                {quantity && (readOnly || item.checked || selecting
-                    ? <span className="item-quantity"><bdi>{quantity}</bdi></span>
-                    : <Stepper item={item} text={quantity} tabIndex={tabIndex} actions={actions} />)}
+                {quantity && (item.quantity && !readOnly && !item.checked && !selecting
+                    ? <Stepper item={item} text={quantity} tabIndex={tabIndex} actions={actions} />
+                    : item.wishes.length > 1 && !selecting
+                    ? <Sum item={item} text={quantity} tabIndex={tabIndex} actions={actions} />
+                    : <span className="item-quantity"><bdi>{quantity}</bdi></span>)}
             </div>
             {!readOnly && !selecting && !draggable && <span className="item-handle" />}
             {draggable && !selecting && (
@@ -136,18 +138,34 @@ function Details({ item, showsCategory }: { item: Item; showsCategory: boolean }
     );
 }
 
-function Stepper({ item, text, tabIndex, actions }: { item: Item; text: string; tabIndex: number; actions: RowActions }) {
+interface AmountProps {
+    item: Item;
+    text: string;
+    tabIndex: number;
+    actions: RowActions;
+}
+
+/** The amount of several wishes, where plus and minus do not apply. */
+function Sum({ item, text, tabIndex, actions }: AmountProps) {
+    return (
+        <button type="button" className="item-quantity item-sum" data-col="amount" tabIndex={tabIndex} aria-haspopup="dialog"
+            aria-description={t("list.wishesHint")} onClick={() => actions.count(item)}><bdi>{text}</bdi></button>
+    );
+}
+
+function Stepper({ item, text, tabIndex, actions }: AmountProps) {
+    const isSum = item.wishes.length > 1;
     // A finger opens what was taken by a long press (see gestures.ts). A mouse, the keyboard and
     // screen readers have none.
     const press = (event: React.MouseEvent) =>
-        (event.nativeEvent as PointerEvent).pointerType === "touch" ? actions.edit(item) : actions.count(item);
+        (event.nativeEvent as PointerEvent).pointerType === "touch" && !isSum ? actions.edit(item) : actions.count(item);
     return (
         <div className="item-stepper" role="group" aria-label={t("list.amountOf", { name: item.name })}>
             <button type="button" data-col="minus" tabIndex={tabIndex} aria-label={t("list.less")} onClick={() => actions.step(item, -1)}>
                 <Icon name="minus" size={18} />
             </button>
-            <button type="button" data-col="amount" tabIndex={tabIndex} aria-haspopup="dialog" aria-description={t("list.takenHint")}
-                onClick={press}><bdi>{text}</bdi></button>
+            <button type="button" data-col="amount" tabIndex={tabIndex} aria-haspopup="dialog" className={isSum ? "item-sum" : undefined}
+                aria-description={t(isSum ? "list.wishesHint" : "list.takenHint")} onClick={press}><bdi>{text}</bdi></button>
             <button type="button" data-col="plus" tabIndex={tabIndex} aria-label={t("list.more")} onClick={() => actions.step(item, 1)}>
                 <Icon name="plus" size={18} />
             </button>

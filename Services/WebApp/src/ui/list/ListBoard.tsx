@@ -2,6 +2,8 @@
 // dragging) and connects the parts that use it.
 import { useDeferredValue, useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
+import { today } from "../../core/dates";
+import { rules } from "../../core/rules";
 import { places as usualPlaces } from "../../groceries/order";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, ListContent, Model } from "../../model/types";
@@ -11,6 +13,7 @@ import { ItemEditor } from "./ItemEditor";
 import { SelectionBar } from "./SelectionBar";
 import { ShoppingMode } from "./ShoppingMode";
 import { TakenDialog } from "./TakenDialog";
+import { comesBack } from "../plan/words";
 import { wantedItem } from "../router";
 import { run } from "../run";
 import { AddBox } from "./AddBox";
@@ -18,7 +21,6 @@ import { aislesOf } from "./aisles";
 import { carryOut } from "./carryOut";
 import { dropAt, places } from "./drop";
 import { ListHeader } from "./ListHeader";
-import { parseItem } from "./parse";
 import { usePictures } from "./Picture";
 import { RowList } from "./RowList";
 import type { Added } from "./RowList";
@@ -54,7 +56,7 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const [completed, setCompleted] = usePreference(`completed.${id}`, ["collapsed", "expanded"]);
     const [filter, setFilter] = useState<string | null>(null);
     const [history, setHistory] = useState<{ item?: Item } | null>(null);
-    const [counted, setCounted] = useState<ID | null>(null);
+    const [counted, setCounted] = useState<Item | null>(null);
     const [isShopping, setShopping] = useState(false);
     const addInput = useRef<HTMLInputElement>(null);
     const [wanted] = useState(wantedItem);
@@ -67,8 +69,9 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const pictures = usePictures(id, content.items);
     const expanded = completed === "expanded" || isShopping;
     const base = useRows(content.items, () => ({
-        view, filter: sought, expanded, isPlacedCompleted: isCompleted, wanted, aisles: aislesOf(content, content.shop, usualOrder),
-    }), [content.shop.aisles.join("\n"), usual, view, sought, expanded, isCompleted, wanted]);
+        view, filter: sought, expanded, wanted, aisles: aislesOf(content, content.shop, usualOrder),
+        isPlacedCompleted: (item) => isCompleted(item) && (isShopping || !comesBack(item)),
+    }), [content.shop.aisles.join("\n"), usual, view, sought, expanded, isCompleted, isShopping, wanted]);
     const selection = useSelection(base);
     const live = useLiveMarks(model, content);
     const drop = async (rows: readonly Row[], place: number) => {
@@ -78,11 +81,11 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const reorder = useReorder(base, places(base, view), drop);
     useTrip(model, content, readOnly);
     const actions = useRowActions({
-        model, content, editing, selection, reorder, rows: base, count: (item) => setCounted(item.id), showHistory: (item) => setHistory({ item }),
+        model, content, editing, selection, reorder, rows: base, count: setCounted, showHistory: (item) => setHistory({ item }),
     });
 
     const tryOut = (example: string) => {
-        void run(model.addItems(id, [parseItem(example)]));
+        void run(model.addItems(id, [rules.line(example, today())]));
         addInput.current?.focus();
     };
     const show = (ids: readonly ID[]) => {
@@ -131,8 +134,8 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
                 onExpand={(expanded) => setCompleted(expanded ? "expanded" : "collapsed")} added={added} />
             {selection.ids && <SelectionBar model={model} content={content} selection={selection} ids={selection.ids} />}
             {isShopping && <ShoppingMode model={model} content={content} rows={base} live={live} onClose={() => setShopping(false)} />}
-            {counted && <TakenDialog model={model} content={content} id={counted} onClose={() => setCounted(null)} />}
-            {editing.item && <ItemEditor key={editing.item.id} item={editing.item} gone={editing.gone} context={actions.editor}
+            {counted && <TakenDialog model={model} content={content} opened={counted} readOnly={readOnly} onClose={() => setCounted(null)} />}
+            {editing.item && <ItemEditor key={editing.key} item={editing.item} gone={editing.gone} context={actions.editor}
                 onDone={() => editing.edit(null)} />}
             {history && <HistoryDialog model={model} content={content} item={history.item} onClose={() => setHistory(null)} />}
         </div>

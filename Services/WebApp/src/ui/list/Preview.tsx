@@ -1,6 +1,7 @@
 // Shows how the list looks to somebody with another role. It cannot be used.
 import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import { t } from "../../i18n/i18n";
+import { isClearable } from "../../model/types";
 import type { Item, ListContent, Model, Role } from "../../model/types";
 import { Notice, Progress, Segmented } from "../kit";
 import { aislesOf } from "./aisles";
@@ -31,7 +32,7 @@ function Preview({ model, content, role }: { model: Model; content: ListContent;
     useLayoutEffect(() => { frame.current!.inert = true; }, []);
     const rows = useMemo(() => buildRows(content.items, {
         view: "category", filter: "", expanded: true,
-        isPlacedCompleted: (item) => item.checked, aisles: aislesOf(content, content.shop, usualOrder),
+        isPlacedCompleted: isClearable, aisles: aislesOf(content, content.shop, usualOrder),
     }).slice(0, rowsMax), [content]);
     const mine = (item: Item) => (item.updatedByMe ? model.account.username : null);
     const done = content.items.filter((item) => item.checked).length;

@@ -98,7 +98,7 @@ interface ShopRowProps {
 }
 
 function ShopRow({ item, position, count, current, live, onTick }: ShopRowProps) {
-    const quantity = item.quantity && formatQuantity(item.quantity, item.unit);
+    const quantity = formatQuantity(item);
     return (
         <div role="listitem" className={live ? "shop-item item-live" : "shop-item"} data-key={item.id} data-item="" data-checked={item.checked || undefined}
             aria-posinset={position} aria-setsize={count}>

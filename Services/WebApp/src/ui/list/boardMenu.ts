@@ -1,5 +1,6 @@
 // The menu of the open list: the commands for any list, and commands for all its items.
 import { t } from "../../i18n/i18n";
+import { isClearable } from "../../model/types";
 import type { ListContent, ListSummary, Model } from "../../model/types";
 import { listMenu } from "../dashboard/listMenu";
 import type { MenuItem } from "../kit";
@@ -21,7 +22,7 @@ export function boardMenu(
         edits && { label: t("list.select"), icon: "select", disabled: items.length === 0, onSelect: select },
         edits && { label: t("aisles.title"), icon: "category", onSelect: () => showOverlay({ kind: "aisles", list }) },
         edits && {
-            label: t("list.clearCompleted"), icon: "check", disabled: completed.length === 0, onSelect: () => void run(model.clearCompleted(list)),
+            label: t("list.clearCompleted"), icon: "check", disabled: !items.some(isClearable), onSelect: () => void run(model.clearCompleted(list)),
         },
         edits && {
             label: t("list.uncheckAll"), icon: "restore", disabled: completed.length === 0,

@@ -1,6 +1,6 @@
 // Describes past changes in words.
 import { has, t } from "../../i18n/i18n";
-import type { HistoryChange, Item, ItemDraft, Member, SetAside } from "../../model/types";
+import type { HistoryChange, ItemDraft, Member, SetAside, Wish } from "../../model/types";
 import { dateWords } from "../plan/words";
 import { formatAmount } from "./format";
 import { cut } from "./words";
@@ -96,11 +96,11 @@ export function worthTelling(changes: readonly HistoryChange[]): HistoryChange[]
  * Gives each change of an amount its units. Changes only tell what is new, so units are followed back
  * from those that the items have now. `changes` are newest first.
  */
-export function withUnits(changes: readonly HistoryChange[], items: readonly Item[]): ToldChange[] {
+export function withUnits(changes: readonly HistoryChange[], wishes: readonly Wish[]): ToldChange[] {
     const moment = ({ at, item }: HistoryChange) => `${at} ${item}`;
     const of = (field: string) => new Map(changes.filter((change) => change.field === field).map((change) => [moment(change), change]));
     const [switches, amounts] = [of("unit"), of("target")];
-    const units = new Map<string | null, string | null>(items.map(({ id, unit }) => [id, unit]));
+    const units = new Map<string | null, string | null>(wishes.map(({ id, unit }) => [id, unit ?? null]));
     const text = (value: unknown) => typeof value === "string" && value !== "" ? value : null;
     return changes.flatMap((change): ToldChange[] => {
         const { field, item } = change;

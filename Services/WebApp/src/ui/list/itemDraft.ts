@@ -1,47 +1,75 @@
-// What was typed into an item's editor, and the edit that results from it. Pure.
-import type { Item, ItemDraft, ItemPatch, Plan } from "../../model/types";
-import { parseAmount } from "./parse";
-import { counted, spoken, stepped } from "./units";
-import type { Amount } from "./units";
+// What was typed for an item, and the edit that results from it. Pure.
+import { rules } from "../../core/rules";
+import type { Counted } from "../../core/rules";
+import type { ID, Item, ItemDraft, Plan, RowPatch, Said } from "../../model/types";
 
 /** Only the fields that were typed into. The others keep showing the item, even when it changes. */
 export interface Typed {
     name?: string;
     quantity?: string;
     unit?: string;
+    /** The wishes that the row had when its amount was first typed into. */
+    seen?: readonly ID[];
     category?: string;
     note?: string;
     plan?: Plan;
 }
 
-export type TypedField = Exclude<keyof Typed, "plan">;
+export type TypedField = Exclude<keyof Typed, "plan" | "seen">;
 
 export function shownValue(item: Item, typed: Typed, field: TypedField): string {
-    const isAmount = field === "quantity" || field === "unit";
-    const kept = isAmount ? written(item.quantity?.target ?? null, item.unit)[field] : item[field];
-    return typed[field] ?? kept ?? "";
+    return typed[field] ?? (field === "quantity" || field === "unit" ? amountFields(item)[field] : item[field]) ?? "";
+}
+
+const wordsOf = ({ number, unit }: Said): string => unit ? `${number} ${unit}` : number;
+
+/** Amounts whose units do not convert are all in the first field. */
+function amountFields({ quantity, unit, amounts }: Item): { quantity: string; unit: string } {
+    if (amounts.length > 1) return { quantity: amounts.map(wordsOf).join(" + "), unit: "" };
+    return amounts[0] ? { quantity: amounts[0].number, unit: amounts[0].unit ?? "" } : written({ target: quantity?.target ?? 0, unit });
 }
 
 /** The two fields of an amount, as people say it. */
-function written(target: number | null, unit: string | null): { quantity: string; unit: string } {
-    const said = spoken(target ?? 0, unit);
+function written({ target, unit }: Counted): { quantity: string; unit: string } {
+    const said = rules.spoken(target ?? 0, unit ?? null);
     return { quantity: target ? String(said.amount) : "", unit: said.unit ?? "" };
+}
+
+const textOf = (item: Item, typed: Typed): { text: string; unit: string | null } =>
+    ({ text: shownValue(item, typed, "quantity").trim(), unit: shownValue(item, typed, "unit").trim() || null });
+
+/** The whole number that the two fields say together, 0 if they are empty. Null if they say anything else. */
+export function typedWhole(item: Item, typed: Typed): Counted | null {
+    const { text, unit } = textOf(item, typed);
+    return text === "" ? { target: 0, unit } : rules.amount(text, unit)?.whole ?? null;
+}
+
+/** Whether the two fields are as the item has them, empty, or an amount. */
+export function isUnderstood(item: Item, typed: Typed): boolean {
+    const { text, unit } = textOf(item, typed);
+    return !isRetyped(item, typed) || text === "" || rules.amount(text, unit) !== null;
+}
+
+/** 2 kg for 2000 g is the same amount. */
+function isRetyped(item: Item, typed: Typed): boolean {
+    const [before, now] = [textOf(item, {}), textOf(item, typed)];
+    if (before.text === now.text && before.unit === now.unit) return false;
+    const [one, other] = [typedWhole(item, {}), typedWhole(item, typed)].map((whole) => whole && rules.counted(whole));
+    return !one?.target || one.target !== other?.target || one.unit !== other.unit;
 }
 
 /** What the fields contain after a press of plus or minus. */
 export function typedStep(item: Item, typed: Typed, by: 1 | -1): Typed {
-    const amount = typedAmount(item, typed);
-    if (!amount) return typed;
-    const { target, unit } = stepped({ target: amount.target ?? 0, acquired: 0, unit: amount.unit }, by);
-    return { ...typed, ...written(target, unit) };
+    const whole = typedWhole(item, typed);
+    return whole ? { ...typed, ...written(rules.stepped(whole, by)) } : typed;
 }
 
 /**
  * The edit to make; null if nothing is different. An emptied name and an amount that is not
  * understood change nothing.
  */
-export function patchOf(item: Item, typed: Typed): ItemPatch | null {
-    const patch: ItemPatch = {};
+export function patchOf(item: Item, typed: Typed): RowPatch | null {
+    const patch: RowPatch = {};
     const name = typed.name?.trim();
     if (name && name !== item.name) patch.name = name;
     for (const field of ["category", "note"] as const) {
@@ -52,31 +80,25 @@ export function patchOf(item: Item, typed: Typed): ItemPatch | null {
         const chosen = typed.plan?.[field];
         if (chosen !== undefined && chosen !== item[field]) patch[field] = chosen;
     }
-    const amount = typed.quantity === undefined && typed.unit === undefined ? null : typedAmount(item, typed);
-    if (amount && !isSame(amount, { target: item.quantity?.target ?? null, unit: item.unit })) {
-        if (amount.unit !== item.unit) patch.unit = amount.unit;
-        if (amount.target !== (item.quantity?.target ?? null)) patch.target = amount.target;
-    }
+    if (isRetyped(item, typed) && isUnderstood(item, typed)) patch.amount = { ...textOf(item, typed), ...(typed.seen && { wishes: typed.seen }) };
     return Object.keys(patch).length > 0 ? patch : null;
 }
 
-/** Whether two amounts are equal, as 2 kg and 2000 g are. */
-function isSame(one: TypedAmount, other: TypedAmount): boolean {
-    const [a, b] = [one, other].map(({ target, unit }) => counted({ target: target ?? 0, unit }));
-    return a.target === b.target && a.unit === b.unit;
+/** The item with what was typed, as a draft for each of its amounts. */
+export function draftsOf(item: Item, typed: Typed): ItemDraft[] {
+    const { amount, ...patch } = patchOf(item, typed) ?? {};
+    const { name, note, category, assignee, due, repeat } = item;
+    const draft = { name, note, category, assignee, due, repeat, ...patch };
+    if (!amount && item.amounts.length === 0) return [{ ...draft, target: item.quantity?.target, unit: item.unit }];
+    const texts = amount ? [amount] : item.amounts.map(({ number, unit }) => ({ text: number, unit: unit ?? null }));
+    return texts.map(({ text, unit }) => {
+        const said = rules.amount(text, unit);
+        return said && !said.whole ? { ...draft, name: `${wordsOf(said)} ${draft.name}` } : { ...draft, ...said?.whole };
+    });
 }
 
-/** The item as a draft, with what was typed. */
-export function draftOf(item: Item, typed: Typed): ItemDraft {
-    const { name, note, category, unit, quantity, assignee, due, repeat } = item;
-    return { name, note, category, unit, target: quantity?.target ?? null, assignee, due, repeat, ...patchOf(item, typed) };
-}
-
-type TypedAmount = Omit<Amount, "target"> & { target: number | null };
-
-/** The amount and unit that the two fields result in together; null if they are not understood. */
-export function typedAmount(item: Item, typed: Typed): TypedAmount | null {
-    const text = shownValue(item, typed, "quantity").trim();
-    const unit = shownValue(item, typed, "unit").trim() || null;
-    return text === "" ? { target: null, unit } : parseAmount(text, unit);
+/** The same amount and date for another thing. A fraction or a range is a part of the name, and stays. */
+export function withName(draft: ItemDraft, name: string): ItemDraft {
+    const at = draft.name.lastIndexOf(rules.said(draft).name);
+    return { ...draft, name: draft.name.slice(0, Math.max(0, at)) + name };
 }

@@ -98,12 +98,13 @@ function pressedToDo(event: KeyboardEvent, index: number, around: Surroundings):
     case "e":
         actions.edit(row.item);
         return true;
+    case "t":
+        actions.count(row.item);
+        return true;
     case "+":
     case "-":
-    case "t":
         if (!row.item.quantity || row.item.checked) return false;
-        if (event.key === "t") actions.count(row.item);
-        else actions.step(row.item, event.key === "+" ? 1 : -1);
+        actions.step(row.item, event.key === "+" ? 1 : -1);
         return true;
     case "Delete":
     case "Backspace":

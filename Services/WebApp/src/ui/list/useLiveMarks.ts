@@ -18,7 +18,6 @@ export function useLiveMarks(model: Model, { id: list, items }: ListContent): Re
     if (drawn.current.items !== items) drawn.current = { items, before: drawn.current.items };
     useEffect(() => {
         const removed = new Map<ID, { item: Item; by: string }>();
-        let there: { items: readonly Item[]; ids: ReadonlySet<ID> } = { items: [], ids: new Set() };
         const marks = new Map<ID, { by: string; until: number }>();
         let timer: ReturnType<typeof setTimeout> | undefined;
         let due = Infinity;
@@ -32,7 +31,7 @@ export function useLiveMarks(model: Model, { id: list, items }: ListContent): Re
         const refresh = () => {
             due = Infinity;
             const now = performance.now();
-            tellRemoved(removed);
+            tellRemoved(removed, model.list(list).get()?.items ?? []);
             for (const [id, mark] of marks) if (mark.until <= now) marks.delete(id);
             setShown(new Map([...marks].map(([id, mark]) => [id, mark.by])));
             const until = Math.min(...[...marks.values()].map((mark) => mark.until));
@@ -41,13 +40,14 @@ export function useLiveMarks(model: Model, { id: list, items }: ListContent): Re
         const stop = model.onRemoteChange((change) => {
             if (change.list !== list) return;
             const until = performance.now() + shownMilliseconds;
-            for (const id of change.items) marks.set(id, { by: change.by ?? "", until });
             const { items, before } = drawn.current;
             const now = model.list(list).get()?.items ?? [];
-            if (there.items !== now) there = { items: now, ids: new Set(now.map(({ id }) => id)) };
-            for (const id of change.items.filter((id) => !there.ids.has(id))) {
-                const item = items.find((item) => item.id === id) ?? before.find((item) => item.id === id);
-                if (item && change.by) removed.set(id, { item, by: change.by });
+            for (const id of change.items) {
+                const there = rowsByWish(now).get(id);
+                const was = there ? undefined : rowsByWish(items).get(id) ?? rowsByWish(before).get(id);
+                const row = there ?? was?.wishes.map(({ wish }) => rowsByWish(now).get(wish.id)).find(Boolean);
+                if (row) marks.set(row.id, { by: change.by ?? "", until });
+                else if (was && change.by) removed.set(was.id, { item: was, by: change.by });
             }
             schedule(gatherMilliseconds);
         });
@@ -60,8 +60,23 @@ export function useLiveMarks(model: Model, { id: list, items }: ListContent): Re
     return shown;
 }
 
-function tellRemoved(removed: Map<ID, { item: Item; by: string }>): void {
-    const all = [...removed.values()];
+const indexed = new WeakMap<readonly Item[], Map<ID, Item>>();
+
+function rowsByWish(items: readonly Item[]): ReadonlyMap<ID, Item> {
+    let rows = indexed.get(items);
+    if (!rows) {
+        rows = new Map();
+        for (const item of items) for (const { wish } of item.wishes) rows.set(wish.id, item);
+        indexed.set(items, rows);
+    }
+    return rows;
+}
+
+/** A ticked item that has made way for a new wish for the same thing is not missing. */
+function tellRemoved(removed: Map<ID, { item: Item; by: string }>, items: readonly Item[]): void {
+    if (removed.size === 0) return;
+    const open = new Set(items.flatMap(({ checked, thing }) => checked ? [] : thing));
+    const all = [...removed.values()].filter(({ item }) => !item.checked || !open.has(item.thing));
     removed.clear();
     for (const by of new Set(all.map((each) => each.by))) {
         const theirs = all.filter((each) => each.by === by);

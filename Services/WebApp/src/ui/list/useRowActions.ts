@@ -1,16 +1,19 @@
 // The commands of rows. They are one object that never changes, so that rows do not render
 // again because of it.
 import { useMemo, useRef } from "react";
+import { rules } from "../../core/rules";
 import { t } from "../../i18n/i18n";
 import type { Item, ListContent, Model } from "../../model/types";
 import { announce } from "../kit";
 import { done, run } from "../run";
 import type { RowActions } from "./ItemRow";
 import type { Row } from "./rows";
-import { commonUnits, stepped } from "./units";
 import type { Editing } from "./useEditing";
 import type { Reorder } from "./useReorder";
 import type { Selection } from "./useSelection";
+
+/** Units that the editor offers in addition to those of the list. */
+const commonUnits = ["kg", "g", "l", "ml"];
 
 export interface Around {
     model: Model;
@@ -31,14 +34,14 @@ export function useRowActions(around: Around): RowActions {
         const list = () => now().content.id;
         return {
             toggle: (item) => void run(now().model.setChecked(list(), [item.id], !item.checked)),
-            step: (item, by) => void run(now().model.changeAmount(list(), item.id, (amount) => stepped(amount, by))),
+            step: (item, by) => void run(now().model.changeAmount(list(), item.id, (amount) => rules.stepped(amount, by))),
             count: (item) => now().count(item),
             edit: (item) => now().editing.edit(item),
             select: (item, range) => now().selection.toggle(item.id, range),
             grip: (item) => {
                 if (now().reorder.begin(item.id, null)) announce(t("list.gripped", { name: item.name }));
             },
-            resolve: (item, conflict, value) => void run(now().model.resolveConflict(list(), item.id, conflict.field, value)),
+            resolve: (conflict, value) => void run(now().model.resolveConflict(list(), conflict, value)),
             editor: {
                 units: () => [...new Set([...commonUnits, ...now().content.items.flatMap(({ unit }) => (unit === null ? [] : [unit]))])],
                 categories: () => now().model.categories(list()),
@@ -49,8 +52,9 @@ export function useRowActions(around: Around): RowActions {
                     if (editing.item === null) editing.edit(item, typed); // otherwise another item is being edited by now
                 },
                 typed: () => now().editing.typed,
-                addAgain: (draft) => void run(now().model.addItems(list(), [draft])),
+                addAgain: (drafts) => void run(now().model.addItems(list(), drafts)),
                 remove: (item) => void run(now().model.removeItems(list(), [item.id])),
+                removeWish: (wish) => void run(now().model.removeWish(list(), wish)),
                 showHistory: (item) => now().showHistory(item),
             },
         };

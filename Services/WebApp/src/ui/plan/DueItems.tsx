@@ -8,6 +8,7 @@ import { ItemLine } from "../list/ItemLine";
 import { usePlacement } from "../list/usePlacement";
 import { usePreference } from "../list/usePreference";
 import { PlanNote } from "./PlanNote";
+import { comesBack } from "./words";
 
 interface Due {
     item: Item;
@@ -23,7 +24,7 @@ export function DueItems({ model }: { model: Model }) {
     const [whose, setWhose] = usePreference("due", ["me", "all"]);
     const due = useMemo(() => dueIn(model, lists), [model, lists]);
     const { isCompleted } = usePlacement(useMemo(() => due.map(({ item }) => item), [due]));
-    const open = due.filter(({ item }) => !isCompleted(item));
+    const open = due.filter(({ item }) => comesBack(item) || !isCompleted(item));
     const shown = whose === "me" ? open.filter(({ isForMe }) => isForMe) : open;
     const groups = groupsOf(shown, today());
     return (

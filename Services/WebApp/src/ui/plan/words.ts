@@ -41,7 +41,10 @@ export function repeatWords(repeat: string): string {
     return step.count === 1 ? t(`plan.every.${step.unit}`) : t("plan.every", { time: formatDuration(step.count, unitNames[step.unit]) });
 }
 
-/** Whether an item repeats and was done, so that it is due another day. */
+/** Whether an item keeps its place among the open ones when it is ticked, because it will be due again. */
+export const comesBack = ({ checked, resting, repeat }: Item): boolean => resting || !checked && repeat !== null;
+
+/** Whether an open item repeats, and is first due on a later day. */
 export const isPutOff = ({ checked, due, repeat }: Item): boolean => !checked && repeat !== null && due !== null && due > today();
 
 /**

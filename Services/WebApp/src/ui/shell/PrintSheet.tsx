@@ -2,10 +2,10 @@
 // the browser prints.
 import { useEffect, useState } from "react";
 import { flushSync } from "react-dom";
-import { itemWords } from "../../io/lists";
-import { formatDate, formatNumber } from "../../i18n/i18n";
+import { formatDate } from "../../i18n/i18n";
 import type { ID, Item, Model } from "../../model/types";
 import { aislesOf } from "../list/aisles";
+import { formatAmount, formatQuantity } from "../list/format";
 import { usualOrder } from "../list/usualOrder";
 
 export function PrintSheet({ model, list }: { model: Model; list: ID }) {
@@ -45,7 +45,8 @@ function Sheet({ model, list }: { model: Model; list: ID }) {
 }
 
 function Line({ item }: { item: Item }) {
-    const words = itemWords({ name: item.name, unit: item.unit, target: item.quantity?.target }, formatNumber);
+    const amount = item.quantity ? formatAmount(item.quantity.target, item.unit) : formatQuantity(item);
+    const words = amount ? `${amount} ${item.name}` : item.name;
     return (
         <li dir="auto" className={item.checked ? "print-done" : undefined}>
             {words}{item.note && <small dir="auto">{item.note}</small>}

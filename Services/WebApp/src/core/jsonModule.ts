@@ -1,0 +1,42 @@
+// Calls a WebAssembly module whose requests and answers are JSON (Services/WebApp/Module/Calls).
+
+interface Exports {
+    memory: WebAssembly.Memory;
+    larder_alloc(count: number): number;
+    larder_free(start: number): void;
+    larder_result(): number;
+    larder_call(start: number, jsonCount: number, bytesCount: number): number;
+}
+
+export class JSONModule {
+    private constructor(private readonly exports: Exports) {}
+
+    static async load(source: BufferSource | Response): Promise<JSONModule> {
+        let memory: WebAssembly.Memory | null = null;
+        const random = (start: number, count: number): void => {
+            if (memory) crypto.getRandomValues(new Uint8Array(memory.buffer, start, count));
+        };
+        const imports = { host: { random } };
+        const { instance } = source instanceof Response
+            ? await WebAssembly.instantiateStreaming(source, imports)
+            : await WebAssembly.instantiate(source, imports);
+        const exports = instance.exports as unknown as Exports;
+        memory = exports.memory;
+        return new JSONModule(exports);
+    }
+
+    /** `bytes` go along with the request as they are. */
+    call<Answer>(call: string, request: object, bytes = new Uint8Array()): Answer {
+        const { exports } = this;
+        const json = new TextEncoder().encode(JSON.stringify({ ...request, call }));
+        const start = exports.larder_alloc(json.length + bytes.length);
+        const input = new Uint8Array(exports.memory.buffer, start);
+        input.set(json);
+        input.set(bytes, json.length);
+        const count = exports.larder_call(start, json.length, bytes.length);
+        exports.larder_free(start);
+        if (count < 0) throw new Error(`the module does not understand this call of ${call}`);
+        const result = exports.larder_result();
+        return JSON.parse(new TextDecoder().decode(new Uint8Array(exports.memory.buffer, result, count))) as Answer;
+    }
+}

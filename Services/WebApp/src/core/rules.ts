@@ -1,0 +1,124 @@
+// The rules for items (Shared/ItemRules), which the command line and the gateway follow too: how a
+// line is read, which wishes make a row, and what adding and ticking change.
+import { JSONModule } from "./jsonModule";
+
+/** An item as it is stored, without its id. Answers leave out what is empty, false or 0. */
+export interface Draft {
+    name: string;
+    target?: number | null;
+    acquired?: number;
+    unit?: string | null;
+    checked?: boolean;
+    note?: string | null;
+    category?: string | null;
+    assignee?: string | null;
+    due?: string | null;
+    repeat?: string | null;
+    /** The texts of the fields `series` and `origin`. Only the rules read them. */
+    series?: string | null;
+    origin?: string | null;
+}
+
+/** One entry of a list: what one person added. */
+export interface Wish extends Draft {
+    id: string;
+}
+
+/** An amount as people say it: "1.5" and "l" for 1500 ml, or "1½", or "2–3". */
+export interface Said {
+    number: string;
+    unit?: string;
+}
+
+/**
+ * What a list shows as one line. It has the id of its first wish. It has a `target` only if its
+ * amounts are one whole number; `amounts` always has them all.
+ */
+export interface Row extends Wish {
+    /** The ids of its wishes. */
+    wishes: string[];
+    amounts: Said[];
+    /** It repeats, was ticked, and is not due again yet. It looks done, but is not `checked`. */
+    resting?: boolean;
+}
+
+/** As `Change` in forms.ts, except that bytes are hexadecimal. */
+export type RuleChange =
+    | { field: number; set: string | boolean | null }
+    | { field: number; hex: string }
+    | { field: number; target: number }
+    | { field: number; amount: number };
+
+/** Null removes the entry. */
+export interface Edit {
+    id: string;
+    changes: RuleChange[] | null;
+}
+
+export interface Adding {
+    /** New entries. They go to the end, unless they take the position of the entry `inPlaceOf`. */
+    fresh: { draft: Draft; inPlaceOf?: string }[];
+    edits: Edit[];
+    /** For each draft: the entry that stands for it, which is an old one or one of `fresh`. */
+    results: { outcome: "added" | "joined" | "reopened" | "there"; id?: string; fresh?: number }[];
+}
+
+export interface Counted {
+    target: number;
+    acquired?: number;
+    unit?: string | null;
+}
+
+let module: JSONModule | null = null;
+
+/** Has to have ended before any of `rules` is called. */
+export async function loadRules(source: BufferSource | Response): Promise<void> {
+    module = await JSONModule.load(source);
+}
+
+function call<Answer>(name: string, request: object): Answer {
+    if (!module) throw new Error("the rules are not loaded");
+    return module.call(name, request);
+}
+
+export const rules = {
+    /** Reads a typed line. */
+    line: (text: string, today: string): Draft => call("line", { text, today }),
+    /** Reads pasted lines. Bullets and headings make no items. */
+    lines: (text: string, today: string): Draft[] => call("lines", { text, today }),
+    /** Reads the text of an amount field. `unit` applies if it names none. Fractions and ranges have no `target`. */
+    amount: (text: string, unit: string | null): (Said & { whole?: Counted }) | null => call("amount", { text, unit }),
+    /** A draft's name and amount as its row shows them. */
+    said: (draft: Draft): { name: string; amount?: Said } => call("said", { draft }),
+    /** `scale` is how many of the counted unit make one of the spoken: 1000 for 1500 ml. */
+    spoken: (target: number, unit: string | null): { amount: number; unit?: string; scale: number } => call("spoken", { target, unit }),
+    /** In the unit in which it is counted: 2000 g for 2 kg. */
+    counted: (amount: Counted): Counted => call("counted", amount),
+    /** After one press of plus or minus. A target of 0 is no amount. */
+    stepped: (amount: Counted, by: 1 | -1): Counted => call("stepped", { ...amount, by }),
+    /** The next round number of a unit in which things are counted. */
+    next: (target: number, unit: string | null, by: 1 | -1): number => call("next", { target, unit, by }),
+
+    /**
+     * For each name the thing that it means. Only wishes for the same thing can share a row.
+     * `hasAmount` if the name begins with a fraction or a range, which its row shows as an amount.
+     */
+    things: (names: readonly string[]): { thing: string; hasAmount?: boolean }[] => call("things", { names }),
+    /** Takes wishes in the order of their list. A wish by itself, without `hasAmount` and `series`, is its own row. */
+    rows: (wishes: readonly Wish[], today: string): Row[] => call("rows", { wishes, today }),
+    /** The fewest drafts that say what the rows of these wishes say, for copies and templates. */
+    summed: (wishes: readonly Wish[], today: string): Draft[] => call("summed", { wishes, today }),
+    /** `wishes` are at least those of the list that are for the same things as the drafts. */
+    add: (wishes: readonly Wish[], drafts: readonly Draft[], today: string): Adding => call("add", { wishes, drafts, today }),
+
+    // These take the wishes of one row.
+
+    tick: (wishes: readonly Wish[], checked: boolean, today: string): Edit[] => call("tick", { wishes, checked, today }),
+    /** Counts `amount` of the row's unit as acquired, or puts it back. It neither ticks nor stops at the target. */
+    take: (wishes: readonly Wish[], amount: number): Edit[] => call("take", { wishes, amount }),
+    rename: (wishes: readonly Wish[], name: string): Edit[] => call("rename", { wishes, name }),
+    /** Makes one wish of them, with this amount. A target of 0 is none. */
+    recount: (wishes: readonly Wish[], amount: Counted): Edit[] => call("recount", { wishes, ...amount }),
+    /** The same for an amount as `amount` reads it, or "" for none, and perhaps a new name. Null if it is no amount. */
+    reword: (wishes: readonly Wish[], text: string, unit: string | null, name?: string): Edit[] | null => call("reword", { wishes, text, unit, name }),
+};

@@ -1,0 +1,34 @@
+// Who wanted what of a row that has several wishes. Each can be taken off by itself.
+import { rules } from "../../core/rules";
+import { t } from "../../i18n/i18n";
+import type { ID, Item } from "../../model/types";
+import { Avatar, IconButton } from "../kit";
+import { formatSaid } from "./format";
+import { cut } from "./words";
+
+/** `onRemove` is null for those who may not edit the list. */
+export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) => void) | null }) {
+    if (item.wishes.length < 2) return null;
+    return (
+        <ul className="wishes" aria-label={t("list.wishesOf", { name: cut(item.name) })}>
+            {item.wishes.map(({ wish, by }) => {
+                const { name, amount } = rules.said(wish);
+                const [who, what] = [by ?? t("list.somebody"), amount ? formatSaid(amount) : cut(name)];
+                return (
+                    <li key={wish.id}>
+                        <Avatar name={by ?? "?"} size={28} />
+                        <span className="wish-by"><bdi>{who}</bdi></span>
+                        <bdi className="wish-amount">{what}</bdi>
+                        {onRemove && (
+                            <IconButton icon="trash" label={t("list.removeWish", { what, who: cut(who) })} onClick={(event) => {
+                                // The button goes away, and the focus must not leave the dialog with it.
+                                event.currentTarget.closest("dialog")?.querySelector("h2")?.focus();
+                                onRemove(wish.id);
+                            }} />
+                        )}
+                    </li>
+                );
+            })}
+        </ul>
+    );
+}
