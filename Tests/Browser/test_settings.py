@@ -158,17 +158,16 @@ def test_a_list_exported_as_text_and_markdown_has_its_items_as_they_are_typed(de
     for the categories."""
     file = export(device, "Text", market)
     assert (file.name, file.read_text().splitlines()) == ("Market.txt", [
-        "[x] milk", "[ ] 3 kg apples", "    red, not \"green\"", "    and firm", "[ ] =SUM(A1), or so", "[ ] 500 g Açúcar 🍬"])
+        "[x] milk", "[ ] apples (1 of 3 kg)", "    red, not \"green\"", "    and firm", "[ ] =SUM(A1), or so", "[ ] 500 g Açúcar 🍬"])
     file = export(device, "Markdown", market)
     assert (file.name, [line for line in file.read_text().splitlines() if line]) == ("Market.md", [
-        "# Market", "- [ ] =SUM(A1), or so", "## Fridge", "- [x] milk", "## Fruit", "- [ ] 3 kg apples", "    red, not \"green\"", "    and firm",
+        "# Market", "- [ ] =SUM(A1), or so", "## Fridge", "- [x] milk", "## Fruit", "- [ ] apples (1 of 3 kg)", "    red, not \"green\"", "    and firm",
         "## Baking", "- [ ] 500 g Açúcar 🍬"])
 
 
 @pytest.mark.parametrize("form", ["Text", "Markdown"])
 def test_an_exported_text_is_copied_pasted_and_makes_the_items_again(device, person, market, form):
-    """The text goes through the clipboard. It does not contain acquired amounts, and plain text has
-    no categories either."""
+    """The text goes through the clipboard. Plain text has no categories."""
     device.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page = device.page
     device.open_list(market)
@@ -185,8 +184,8 @@ def test_an_exported_text_is_copied_pasted_and_makes_the_items_again(device, per
     dialog.get_by_role("button", name="Import", exact=True).click()
     expect(page.get_by_role("heading", level=1, name="Pasted")).to_be_visible()
     device.wait_saved()
-    wanted = [(name, checked, target, 0 if target else None, unit, category if form == "Markdown" else None, note)
-              for name, checked, target, _, unit, category, note in ITEMS]
+    wanted = [(name, checked, target, acquired, unit, category if form == "Markdown" else None, note)
+              for name, checked, target, acquired, unit, category, note in ITEMS]
     assert sorted(person.facts(person.lists()["Pasted"]), key=str) == sorted(wanted, key=str)
 
 

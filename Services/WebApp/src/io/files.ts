@@ -49,6 +49,8 @@ export type Problem = Remark<
     | "no_items"
     | "too_large" // value: the limit in MiB
     | "too_complex" // nested too deeply, or too many cells or values
+    | "too_long" // row, value: a name, note, category or unit
+    | "too_many" // value: how many items a list can hold
     | "not_text" // a picture, a PDF, …
     | "other_spreadsheet" // .xls, .ods, .numbers, or protected by a password
     | "bad_encoding" // row; `encoding` helps

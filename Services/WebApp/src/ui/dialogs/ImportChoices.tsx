@@ -1,7 +1,7 @@
 // Asks what a file leaves open. A question appears when the reading raises it, and stays once it is
 // answered.
 import { t } from "../../i18n/i18n";
-import type { Options, Reading } from "../../io/files";
+import type { Options, Problem, Reading } from "../../io/files";
 import { Select } from "../kit/Field";
 
 const answers = {
@@ -12,12 +12,15 @@ const answers = {
 } as const;
 type Question = keyof typeof answers;
 
+const aboutLayout: readonly (Problem["code"] | undefined)[] = ["open_quote", "extra_cells", "no_name_column", "too_long"];
+
 /** For each question that is raised: the answer that was assumed, or "" if there is none. */
-function assumed({ problem, notices, layout }: Reading): Record<Question, string | undefined> {
+function assumed({ problem, notices, layout, lists }: Reading): Record<Question, string | undefined> {
     const notice = (wanted: string) => notices.find(({ code }) => code === wanted);
+    const mayHaveCells = layout === "lines" && lists.some(({ items }) => items.some(({ name }) => /[,;|]/.test(name)));
     return {
         encoding: problem?.code === "bad_encoding" ? "" : notice("encoding")?.value?.toLowerCase(),
-        layout,
+        layout: mayHaveCells || notice("list_a_line") || notice("columns_guessed") || aboutLayout.includes(problem?.code) ? layout : undefined,
         dates: problem?.code === "ambiguous_date" ? "" : notice("day_first") && "dmy",
         decimal: problem?.code === "ambiguous_number" ? "" : undefined,
     };

@@ -36,6 +36,7 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
     const found = useMemo(() => outcome?.reading ? listDrafts(outcome.reading.lists, nameOf(outcome.source), t("import.unnamed")) : [], [outcome]);
     const single = found.length === 1 ? found[0] : null;
     const isReady = found.length > 0 && outcome?.source === source;
+    const isReading = nameOf(source) !== "" && outcome?.source !== source && !failure;
     const text = typeof source.content === "string" ? source.content : "";
     const choices = useStore(model.lists).filter((other) => !other.trashed && (other.role === "owner" || other.role === "editor"));
 
@@ -52,7 +53,7 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
     return (
         <Dialog title={t("import.title")} wide={Boolean(reading?.table)} onClose={closeOverlay} onSubmit={() => void submit()} footer={<>
             <Button label={t("common.cancel")} onClick={closeOverlay} />
-            <Button kind="primary" type="submit" busy={busy} disabled={!isReady} label={t("import.title")} />
+            <Button kind="primary" type="submit" busy={busy || isReading} disabled={!isReady} label={t("import.title")} />
         </>}>
             <div className="stack">
                 {failure}

@@ -19,12 +19,17 @@ export function ImportPreview({ lists }: { lists: readonly ListDraft[] }) {
             <h3 aria-live="polite">{plural("items", lists.reduce((sum, list) => sum + list.items.length, 0))}</h3>
             {lists.length === 1 ? items(lists[0], 6) : (
                 <Some all={lists} first={5} show={(list) => <>
-                    <h4><bdi>{list.name}</bdi> <small>{plural("items", list.items.length)}</small></h4>
+                    <h4><bdi>{list.name}</bdi> <small>{[plural("items", list.items.length), placeOf(list)].filter(Boolean).join(" · ")}</small></h4>
                     {items(list, 3)}
                 </>} />
             )}
         </section>
     );
+}
+
+/** Where a list will be, unless that is among the others. */
+function placeOf({ trashed, archived, template }: ListDraft): string | null {
+    return trashed ? t("dashboard.trash") : archived ? t("dashboard.archive") : template ? t("dashboard.templates") : null;
 }
 
 function Some<Thing>({ all, first, show }: { all: readonly Thing[]; first: number; show: (thing: Thing) => ReactNode }) {
