@@ -7,6 +7,7 @@ import pytest
 from api import Person
 from relay import Relay
 from stack import Stack
+from test_storage import NOTE_CONNECTIONS
 from waiting import equals, eventually
 from webkit import WebKit, launch
 
@@ -49,6 +50,7 @@ def test_in_webkit_one_logs_in_edits_reloads_offline_and_sees_changes_live(
     webkit.wait_sync("Offline · 2 waiting")
     assert "tea" not in person.names(groceries)
 
+    webkit.driver.execute_script(NOTE_CONNECTIONS)
     network.mend()
     webkit.wait_sync("Saved")
     assert sorted(person.names(groceries)) == sorted(names)
@@ -57,6 +59,10 @@ def test_in_webkit_one_logs_in_edits_reloads_offline_and_sees_changes_live(
     webkit.click("Sync: ")
     live = "Changes by others appear at once"
     eventually(lambda: live in "".join(webkit.texts("dialog")), "it is live", within=30)
+    # iOS ends the network process, which closes IndexedDB. Really ending it would end the driver's
+    # session too. What arrives afterwards is shown only once it is stored.
+    webkit.driver.execute_script("endProcess()")
     person.add(groceries, "rice")
     webkit.wait_names(*names, "rice")
+    assert "removed your lists" not in webkit.texts("body")[0]
     assert webkit.errors == []
