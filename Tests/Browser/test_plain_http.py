@@ -75,6 +75,7 @@ def test_the_app_says_once_what_needs_https_and_copies_an_export(
     device.open(f"/list/{groceries}").wait_names(*GROCERIES)
     expect(https_notice(page)).to_have_count(0)
 
+    page.route("**/assets/files-*.wasm", lambda route: route.abort())  # the page has it already
     device.choose("Export")
     page.get_by_role("dialog").get_by_role("button", name="Copy").click()
     expect(page.get_by_role("dialog")).to_have_count(0)
