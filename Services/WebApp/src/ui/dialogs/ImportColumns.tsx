@@ -10,9 +10,9 @@ export function ImportColumns({ table, options, onChoose }: { table: Table; opti
     const columns = options.columns ?? table.columns;
     const headings = options.headings ?? Boolean(table.headings);
     const choices = [{ value: "", label: t("import.leaveOut") }, ...kinds.map((kind) => ({ value: kind, label: t(`import.column.${kind}`) }))];
-    // Several columns can go into the note. Anything else moves from the column that had it.
+    // Only one column is read for each kind, so the column that had it is left out.
     const assign = (place: number, kind: Column | null) => onChoose({
-        headings, columns: columns.map((other, index) => index === place ? kind : other === kind && kind !== "note" ? null : other),
+        headings, columns: columns.map((other, index) => index === place ? kind : other === kind ? null : other),
     });
     return (
         <div>
