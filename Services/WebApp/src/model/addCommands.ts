@@ -24,7 +24,7 @@ export class AddCommands {
         const { library } = this.steps;
         const open = new Set(library.items(list).filter(({ checked }) => !checked).map(({ thing }) => thing));
         const drafts = draftsOf(library.wishes(source).filter(({ name }) => !open.has(thingOf(name))));
-        if (drafts.length > 0) await this.addItems(list, drafts);
+        if (drafts.length > 0) await this.addItems(list, drafts.map((draft) => ({ category: null, ...draft })));
     }
 
     private async addNext(list: ID, given: readonly ItemDraft[]): Promise<readonly ID[]> {
