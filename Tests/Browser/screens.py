@@ -183,6 +183,14 @@ class Tour:
         expect(page.get_by_role("dialog")).to_be_visible()
         yield "what was taken"
         self.close()
+        wish = self.other.add(self.home.shopping, WORDS[self.language].items[3][0], target=2, unit="l")
+        page.locator(".item-sum").click()
+        expect(page.locator(".wishes li")).to_have_count(2)
+        yield "who wanted what"
+        self.close()
+        yield "list with a sum"
+        self.other.remove(self.home.shopping, wish["id"])
+        expect(page.locator(".item-sum")).to_have_count(0)
         self.button("list.shop").click()
         expect(page.locator(".shop-item").first).to_be_visible()
         yield "shopping"
