@@ -49,9 +49,10 @@ async def test_an_edit_whose_answer_is_lost_is_repeated_and_happens_once(home, p
         return answer
 
     monkeypatch.setattr(client, "_send", lose_first_answer)
-    await home.act("add_item", GROCERIES, item="bread")
+    # Without an amount, adding twice would be adding once anyway.
+    await home.act("add_item", GROCERIES, item="6 eggs")
     assert len(posts) == 2
-    assert await person.names(groceries) == ["milk", "apples", "bread"]
+    assert await home.summaries(GROCERIES) == ["milk", "2 kg apples", "6 eggs"]
 
 
 async def test_what_is_done_in_home_assistant_is_in_larder(home, person, groceries, hass_ws_client):

@@ -6,6 +6,7 @@ from typing import Any
 from homeassistant.config_entries import ConfigEntry
 from homeassistant.const import CONF_URL, CONF_VERIFY_SSL, Platform
 from homeassistant.core import HomeAssistant
+from homeassistant.helpers.event import async_track_time_change
 
 from .api import LarderClient, LarderError
 from .const import CONF_REFRESH_TOKEN
@@ -28,6 +29,10 @@ async def async_setup_entry(hass: HomeAssistant, entry: ConfigEntry) -> bool:
     await coordinator.async_config_entry_first_refresh()
     entry.runtime_data = coordinator
     await hass.config_entries.async_forward_entry_setups(entry, PLATFORMS)
+    # Every hour, because some time zones skip midnight when summer time begins.
+    entry.async_on_unload(
+        async_track_time_change(hass, coordinator.async_follow_day, minute=0, second=0)
+    )
     live = LiveUpdates(coordinator, entry.unique_id)
     entry.async_create_background_task(hass, live.run(), "larder live updates")
     return True

@@ -1,7 +1,7 @@
 """What Home Assistant knows of a person's lists."""
 
 import asyncio
-from datetime import timedelta
+from datetime import datetime, timedelta
 import logging
 from typing import Any
 
@@ -9,6 +9,7 @@ from homeassistant.config_entries import ConfigEntry
 from homeassistant.core import HomeAssistant
 from homeassistant.exceptions import ConfigEntryAuthFailed
 from homeassistant.helpers.update_coordinator import DataUpdateCoordinator, UpdateFailed
+from homeassistant.util import dt as dt_util
 
 from .api import LarderClient, LarderError, SessionEnded
 from .const import DOMAIN
@@ -18,6 +19,12 @@ _LOGGER = logging.getLogger(__name__)
 POLL_INTERVAL = timedelta(minutes=1)
 # Errors that mean that the person has no part in a list, or that it is gone.
 GONE = ("forbidden", "list_not_found")
+TOO_OLD = "This Larder server is too old for the integration. Upgrade it to a release after 0.2.0."
+
+
+def today() -> str:
+    """Return the date in the home. It decides which repeating items rest."""
+    return dt_util.now().date().isoformat()
 
 
 class LarderCoordinator(DataUpdateCoordinator[dict[str, dict[str, Any]]]):
@@ -36,6 +43,7 @@ class LarderCoordinator(DataUpdateCoordinator[dict[str, dict[str, Any]]]):
         self.client = client
         # One reading at a time, so that an older answer never replaces a newer one.
         self._reading = asyncio.Lock()
+        self._day = today()
 
     async def _async_update_data(self) -> dict[str, dict[str, Any]]:
         async with self._reading:
@@ -52,6 +60,12 @@ class LarderCoordinator(DataUpdateCoordinator[dict[str, dict[str, Any]]]):
                 raise UpdateFailed(str(error)) from error
         return {found["id"]: found for found in lists if found}
 
+    async def async_follow_day(self, _: datetime) -> None:
+        """Read the lists anew on a new day. Chores come due without any change to tell of."""
+        if self._day != today():
+            self._day = today()
+            await self.async_refresh()
+
     async def async_read(self, list_id: str) -> None:
         """Read one list anew, if it is still among those that are kept."""
         try:
@@ -66,8 +80,11 @@ class LarderCoordinator(DataUpdateCoordinator[dict[str, dict[str, Any]]]):
 
     async def _read(self, list_id: str) -> dict[str, Any] | None:
         try:
-            return await self.client.request("GET", f"/v1/lists/{list_id}")
+            found = await self.client.request("GET", f"/v1/lists/{list_id}?today={today()}")
         except LarderError as error:
             if error.code in GONE:
                 return None
             raise
+        if "rows" not in found:
+            raise LarderError("too_old", TOO_OLD)
+        return found

@@ -14,12 +14,11 @@ from homeassistant.exceptions import HomeAssistantError
 from homeassistant.helpers import entity_registry as er
 from homeassistant.helpers.entity_platform import AddEntitiesCallback
 from homeassistant.helpers.update_coordinator import CoordinatorEntity
-from homeassistant.util import dt as dt_util
 
-from .amounts import Written, read, rewritten, summary
 from .api import LarderError
 from .const import DOMAIN
-from .coordinator import LarderCoordinator
+from .coordinator import LarderCoordinator, today
+from .rows import Row, by_uid, todo_item
 
 # Edits of a list are made one after the other, in the order in which they were asked for.
 PARALLEL_UPDATES = 1
@@ -74,7 +73,7 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         self._list_id = list_id
         self._path = f"/v1/lists/{list_id}/items"
         self._attr_unique_id = _unique_id(coordinator.config_entry, list_id)
-        self._items: dict[str, dict[str, Any]] = {}
+        self._rows: dict[str, Row] = {}
         self._show()
 
     @callback
@@ -86,70 +85,66 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         found = self.coordinator.data.get(self._list_id)
         if not found:
             return  # this entity is being removed
-        self._items = {item["id"]: item for item in found["items"]}
+        self._rows = by_uid(found["rows"], self._rows)
         self._attr_name = found["name"]
         self._attr_supported_features = (
             TodoListEntityFeature(0) if found["role"] == "viewer" else EDITING
         )
-        self._attr_todo_items = [self._todo_item(item) for item in found["items"]]
-
-    def _todo_item(self, item: dict[str, Any]) -> TodoItem:
-        return TodoItem(
-            uid=item["id"],
-            summary=summary(_written(item), self._language),
-            status=TodoItemStatus.COMPLETED if item["checked"] else TodoItemStatus.NEEDS_ACTION,
-            description=item["note"],
-            due=dt_util.parse_date(item.get("due") or ""),
-        )
+        self._attr_todo_items = [
+            todo_item(uid, row, self._language) for uid, row in self._rows.items()
+        ]
 
     @property
     def _language(self) -> str:
         return self.coordinator.hass.config.language
 
     async def async_create_todo_item(self, item: TodoItem) -> None:
-        """Add an item. "2 kg apples" are apples with an amount."""
-        written = read(item.summary or "", self._names())
-        body = {"name": written.name, "note": item.description, "due": _text(item.due)}
-        if written.target:
-            body |= {"target": written.target, "unit": written.unit}
+        """Add what was typed, as the app's add box does."""
+        body = {"text": item.summary, "today": today()}
+        if item.description:
+            body["note"] = item.description
+        if item.due:
+            body["due"] = _text(item.due)
         await self._edit(("POST", self._path, body))
 
     async def async_update_todo_item(self, item: TodoItem) -> None:
-        """Change what is different in an item."""
-        known = self._items.get(item.uid or "")
-        if known is None:
-            raise _refusal("There is no such item on this list.")
-        shown = self._todo_item(known)
+        """Change what is different in a row."""
+        uid = item.uid or ""
+        shown = todo_item(uid, self._row(uid), self._language)
         body: dict[str, Any] = {}
         if item.summary and item.summary != shown.summary:
-            before = _written(known)
-            names = self._names(but=known["id"])
-            after = rewritten(before, item.summary, self._language, names)
-            fields = after._asdict().items()
-            body |= {field: value for field, value in fields if value != getattr(before, field)}
+            body["text"] = item.summary
         if item.status != shown.status:
             body["checked"] = item.status == TodoItemStatus.COMPLETED
-            if body["checked"] and known.get("repeat"):
-                # Counted from the date that is shown here, it is put off once, however often the
-                # server hears of it.
-                body |= {"due": known["due"], "today": dt_util.now().date().isoformat()}
         if (item.description or None) != (shown.description or None):
             body["note"] = item.description or None
         if item.due != shown.due:
             body["due"] = _text(item.due)
         if body:
-            await self._edit(("PATCH", f"{self._path}/{item.uid}", body))
+            await self._change(uid, body)
 
     async def async_delete_todo_items(self, uids: list[str]) -> None:
-        """Remove items."""
-        await self._edit(*(("DELETE", f"{self._path}/{uid}", None) for uid in uids))
+        """Remove rows, except those that rest.
+
+        "Remove completed items" arrives here like any other removal, and must not end a chore.
+        """
+        rows = [self._rows[uid] for uid in uids if uid in self._rows]
+        wishes = [wish for row in rows if not row["resting"] for wish in row["wishes"]]
+        await self._edit(*(("DELETE", f"{self._path}/{wish}", None) for wish in wishes))
 
     async def async_move_todo_item(self, uid: str, previous_uid: str | None = None) -> None:
-        """Move an item behind another one, or to the top."""
-        await self._edit(("PATCH", f"{self._path}/{uid}", {"after": previous_uid}))
+        """Move a row behind another one, or to the top. A row is where its first wish is."""
+        await self._change(uid, {"after": self._row(previous_uid)["id"] if previous_uid else None})
 
-    def _names(self, but: str | None = None) -> list[str]:
-        return [item["name"] for key, item in self._items.items() if key != but]
+    def _row(self, uid: str) -> Row:
+        if uid not in self._rows:
+            raise _refusal("There is no such item on this list.")
+        return self._rows[uid]
+
+    async def _change(self, uid: str, changes: dict[str, Any]) -> None:
+        """Change the wishes that the row is shown with, and none that were added since."""
+        body = changes | {"wishes": self._row(uid)["wishes"], "today": today()}
+        await self._edit(("PATCH", f"{self._path}/{uid}", body))
 
     async def _edit(self, *requests: tuple[str, str, dict[str, Any] | None]) -> None:
         """Send requests to the server, and show what the list has become."""
@@ -163,11 +158,6 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
                         raise _refusal(str(error)) from error
         finally:
             await self.coordinator.async_read(self._list_id)
-
-
-def _written(item: dict[str, Any]) -> Written:
-    target = item["quantity"]["target"] if item.get("quantity") else 0
-    return Written(item["name"], target, item["unit"])
 
 
 def _text(due: Any) -> str | None:
