@@ -27,10 +27,19 @@ extension Integration {
 
         @Test("Variants that lose acknowledged edits are caught", arguments: Broken.allCases)
         func broken(variant: Broken) async throws {
-            let seed = UInt64.random(in: 1..<100_000)
-            let trial = try await variant.trial(seed: seed)
-            print(Report.line(trial))
-            #expect(trial.acknowledged > 0 && trial.lost > 0 && !trial.isWell, "seed \(seed)")
+            // The broken router loses edits only if its one copy is wiped before another is made,
+            // which is a race.
+            var trials: [(seed: UInt64, trial: Trial)] = []
+            while trials.count < 3, trials.last?.trial.lost ?? 0 == 0 {
+                let seed = UInt64.random(in: 1..<100_000)
+                let trial = try await variant.trial(seed: seed)
+                print(Report.line(trial))
+                trials.append((seed, trial))
+            }
+            let trial = try #require(trials.last?.trial)
+            #expect(
+                trial.acknowledged > 0 && trial.lost > 0 && !trial.isWell,
+                "seeds \(trials.map(\.seed))")
         }
     }
 }
