@@ -137,6 +137,9 @@ let package = Package(
         module("ReplicaCore", ["ListCRDT", "SyncProtocol"]),
         module("Ring", ["ListCRDT"]),
         module("SocketIO"),
+        module("PlainText"),
+        module("ItemRules", ["ListCRDT", "PlainText"]),
+        module("ListFiles", ["ItemRules", "ListCRDT", "PlainText"]),
 
         // Adapters
         system("CHiredis", in: "Redis", apt: "libhiredis-dev"),
@@ -167,9 +170,9 @@ let package = Package(
         module(
             "ReplicaStore",
             [
-                "ListCRDT", "ReplicaCore", "SyncProtocol", asyncHTTPClient, crypto, grdb, nioCore,
-                nioHTTP1, nioPosix,
-                nioSSL, nioWebSocket,
+                "ItemRules", "ListCRDT", "PlainText", "ReplicaCore", "SyncProtocol",
+                asyncHTTPClient,
+                crypto, grdb, nioCore, nioHTTP1, nioPosix, nioSSL, nioWebSocket,
             ]),
         system("CMimalloc", in: "Launch", apt: "libmimalloc-dev"),
         .plugin(name: "StampCommit", capability: .buildTool(), path: "Shared/Launch/Plugin"),
@@ -184,7 +187,8 @@ let package = Package(
             part(
                 "Gateway",
                 [
-                    "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", "Ring",
+                    "Accounts", "Bus", "ItemRules", "JobQueue", "ListCRDT", "Observability",
+                    "PlainText", "Redis", "Ring",
                     "SyncProtocol", asyncHTTPClient, crypto, hummingbird, logging, metrics, nioCore,
                     nioHTTP1, nioPosix, serviceLifecycle,
                 ], embedding: ["HTTP/openapi.json"]),
@@ -214,13 +218,17 @@ let package = Package(
                     serviceLifecycle,
                 ], excluding: ["Examples"]),
             program("LarderdMain", in: "Larderd", serviceParts + ["Observability"]),
+            .systemLibrary(
+                name: "CZlib", path: "Services/Larder/Files/CZlib",
+                providers: [.apt(["zlib1g-dev"])]),
             part(
                 "Larder",
                 [
-                    "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Postgres", "Redis",
+                    "Accounts", "Bus", "CZlib", "ItemRules", "JobQueue", "ListCRDT", "ListFiles",
+                    "Observability", "PlainText", "Postgres", "Redis",
                     "ReplicaCore", "ReplicaStore", "Ring", "ShardStore", "SyncProtocol", crypto,
                     logging,
-                ]),
+                ], excluding: ["Files/CZlib"]),
             program("LarderMain", in: "Larder/Main", ["Larder"]),
 
             // Tests
@@ -234,6 +242,12 @@ let package = Package(
                 "ListCRDT", ["ListCRDT", "TestSupport"], excluding: ["Vectors"], optimised: true),
             tests("SyncProtocol", ["ListCRDT", "SyncProtocol", "TestSupport"]),
             tests("Ring", ["ListCRDT", "Ring", "TestSupport"], optimised: true),
+            tests(
+                "ItemRules", ["ItemRules", "ListCRDT", "PlainText", "TestSupport"],
+                excluding: ["dates.json", "typed.json"]),
+            tests(
+                "ListFiles",
+                ["ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "TestSupport"]),
             tests("SocketIO", ["SocketIO"]),
             tests(
                 "SocketServer",
@@ -298,7 +312,11 @@ let package = Package(
                 ]),
             tests("ReplicaCore", ["ListCRDT", "ReplicaCore", "SyncProtocol"]),
             tests(
-                "ReplicaStore", ["ListCRDT", "ReplicaStore", "SyncProtocol", "TestSupport", grdb],
+                "ReplicaStore",
+                [
+                    "ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "ReplicaStore",
+                    "SyncProtocol", "TestSupport", grdb,
+                ],
                 optimised: true),
             .target(
                 name: "Abuse",

@@ -119,7 +119,9 @@ enum LiveFrames {
                 return [What(item: item, field: "removed", value: LiveValue(.bool(true)))]
             }
             let latest = fields.latestStamp
-            let news = fields.registers.filter { $0.content.stamp == latest }
+            let news = fields.registers.filter {
+                $0.content.stamp == latest && !$0.field.isBookkeeping
+            }
             let aliases = LegacyLiveFields.aliases(fields).map {
                 What(item: item, field: $0.name, value: LiveValue($0.value))
             }

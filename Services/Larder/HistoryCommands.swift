@@ -133,7 +133,9 @@ struct WhyCommand: AsyncParsableCommand {
     private static func report(_ item: EntryID, _ entry: Entry, in list: ListView) -> Report {
         let shown = entry.shown
         let versions = entry.versions.map { version in
-            let registers = version.fields.registers.filter { $0.field != .position }.map { slot in
+            let registers = version.fields.registers.filter {
+                $0.field != .position && !$0.field.isBookkeeping
+            }.map { slot in
                 let assignee = slot.field == .assignee ? slot.content.value.user : nil
                 return Report.Value(
                     field: slot.field.word,

@@ -14,6 +14,7 @@ enum IntentWords {
     private static func say(_ change: FieldChange) -> String? {
         switch change {
         case .set(.position, _): "place"
+        case .set(let field, _) where field.isBookkeeping: nil
         case .set(.checked, let value): value.truth == true ? "check" : "uncheck"
         case .set(.assignee, let value): value == .null ? "assign to nobody" : "assign"
         case .set(let field, let value): "\(field.word) “\(say(value))”"

@@ -1,5 +1,7 @@
 import ArgumentParser
+import ItemRules
 import ListCRDT
+import PlainText
 import ReplicaStore
 
 struct AddCommand: AsyncParsableCommand {
@@ -7,8 +9,9 @@ struct AddCommand: AsyncParsableCommand {
         commandName: "add",
         abstract: "Add items at the end of a list.",
         discussion: """
-            Amounts may be typed with the names: larder add Groceries "2 kg apples" "eggs 12". An item that is on the \
-            list already is not added again: if it was checked off, it is open again, with the new amount.
+            Amounts and dates may be typed with the names: larder add Groceries "2 kg apples" "eggs 12" "cake tomorrow". \
+            An argument with several lines is read as a pasted recipe. Amounts add up with what is on the list. Without \
+            one, what is there is not added again, and what was checked off is open again.
             """)
     @OptionGroup var edit: EditOptions
     @Argument(help: "The list.") var list: String
@@ -30,37 +33,41 @@ struct AddCommand: AsyncParsableCommand {
         let (named, command) = (list, self)
         let (list, ids, done) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
-            let beside = try writer.itemNames(of: list) + command.items
             let assignee = try command.plan.assignee(in: list, writer)
-            var ids: [EntryID] = []
-            var done: [String] = []
-            for text in command.items {
-                var new = command.item(text, beside: beside)
-                new.assignee = assignee
-                let (id, outcome) = try writer.addOnce(new, to: list, named: Set(ids))
-                ids.append(id)
-                done.append(Self.words(outcome, new))
-            }
-            return (list, ids, done)
+            let drafts = try command.items.flatMap { try command.drafts($0, for: assignee) }
+            let added = try writer.add(drafts, to: list, on: .today)
+            return (list, added.map(\.item), zip(added, drafts).map { Self.words($0.outcome, $1) })
         }
         try await edit.finish(store, list, items: ids, done)
     }
 
-    private func item(_ text: String, beside others: [String]) -> ReplicaWriter.NewItem {
-        let typed =
+    private func drafts(_ text: String, for assignee: UserID?) throws -> [ItemDraft] {
+        let name = try ReplicaWriter.checked(text, of: "item")
+        let read =
             target == nil && unit == nil
-            ? ReplicaWriter.NewItem(TypedItem(text, beside: others)) : nil
-        var new = typed ?? ReplicaWriter.NewItem(name: text, target: target, unit: unit)
-        (new.note, new.category) = (note, category)
-        (new.due, new.repetition) = (plan.date, plan.repetition)
-        return new
+            ? ItemDraft.all(typed: Text(text), today: .today)
+            : [ItemDraft(name: name, target: target, unit: unit)]
+        guard !read.isEmpty else {
+            throw DeviceError.refused("empty_name", "These lines have only headings, and no item.")
+        }
+        return read.map { typed in
+            // With a date from the options, words such as “tomorrow” are part of the name.
+            var draft =
+                plan.due != nil && read.count == 1 && typed.due != nil
+                ? ItemDraft(line: Text(text)) : typed
+            (draft.note, draft.category, draft.assignee) = (note, category, assignee)
+            (draft.due, draft.repetition) = (
+                plan.date ?? draft.due, plan.repetition ?? draft.repetition
+            )
+            return draft
+        }
     }
 
-    private static func words(_ outcome: Addition, _ item: ReplicaWriter.NewItem) -> String {
+    private static func words(_ outcome: Adding.Outcome, _ item: ItemDraft) -> String {
         let words = [item.target.map(String.init), item.unit, item.name].compactMap(\.self).joined(
             separator: " ")
         return switch outcome {
-        case .added: "added \(words)"
+        case .added, .joined: "added \(words)"
         case .reopened: "opened again: \(words)"
         case .there: "on the list already: \(words)"
         }
@@ -75,10 +82,11 @@ struct ItemOptions: ParsableArguments {
 
     /// Applies `body` to each of the items in one transaction, and reports it.
     ///
+    /// - Parameter done: which is meant if a thing is both open and done.
     /// - Parameter body: returns what else to say of the item, or nil.
     func each(
-        _ word: String,
-        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, EntryID) throws -> String?
+        _ word: String, done: Bool = false,
+        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, ItemRow) throws -> String?
     ) async throws {
         guard !items.isEmpty else {
             throw DeviceError(.usage, "no_item", "Name at least one item.")
@@ -87,12 +95,11 @@ struct ItemOptions: ParsableArguments {
         let (named, items) = (list, items)
         let (list, ids, names) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
-            let ids = try items.map { try writer.item(named: $0, in: list) }
-            let names = try ids.map { try writer.name(of: $0, in: list) }
-            let told = try zip(ids, names).map { id, name in
-                try body(&writer, list, id).map { "\(name) (\($0))" } ?? name
+            let rows = try writer.rows(named: items, in: list, done: done)
+            let told = try rows.map { row in
+                try row.name.string + (body(&writer, list, row).map { " (\($0))" } ?? "")
             }
-            return (list, ids, told)
+            return (list, rows.map(\.id), told)
         }
         try await edit.finish(store, list, items: ids, ["\(word) " + names.joined(separator: ", ")])
     }
@@ -101,7 +108,9 @@ struct ItemOptions: ParsableArguments {
 struct CheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check", abstract: "Check items off.",
-        discussion: "An item that repeats stays open, and is due again on its next date.")
+        discussion:
+            "An item that repeats is due again on its next date. Until then, checking it changes nothing."
+    )
     @OptionGroup var items: ItemOptions
 
     func run() async throws {
@@ -117,8 +126,8 @@ struct UncheckCommand: AsyncParsableCommand {
     @OptionGroup var items: ItemOptions
 
     func run() async throws {
-        try await items.each("unchecked") { writer, list, item in
-            try writer.change(item, of: list, [.set(.checked, .bool(false))])
+        try await items.each("unchecked", done: true) { writer, list, item in
+            try writer.apply(item.each { $0.unticking(on: .today, anew: false) }, to: list)
             return nil
         }
     }
@@ -131,7 +140,7 @@ struct RemoveCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await items.each("removed") { writer, list, item in
-            try writer.removeItem(item, of: list)
+            try writer.apply(item.removing, to: list)
             return nil
         }
     }
@@ -154,11 +163,14 @@ struct TakeCommand: AsyncParsableCommand {
         let (named, item, count) = (list, item, count)
         let (list, id) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
-            let id = try writer.item(named: item, in: list)
-            try writer.change(id, of: list, [.add(.quantity, count)])
-            return (list, id)
+            let row = try writer.rows(named: [item], in: list)[0]
+            try writer.apply(row.taking(count), to: list)
+            return (list, row.id)
         }
-        let left = try await store.document(list)?.item(id)?.quantity?.remaining
+        let row = try await store.document(list)?.list.rows.first {
+            $0.wishes.contains { $0.id == id }
+        }
+        let left = row?.summed[0].draft.remaining
         let words =
             "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(item)"
             + (left.map { ", \($0) left" } ?? "")
@@ -190,18 +202,19 @@ struct EditCommand: AsyncParsableCommand {
     func run() async throws {
         let store = try await edit.device.open()
         var changes: [FieldChange] = []
-        if let unit { changes.append(.set(.unit, unit.isEmpty ? .null : .string(unit))) }
         if let note { changes.append(.set(.note, note.isEmpty ? .null : .string(note))) }
         if let category {
             changes.append(.set(.category, category.isEmpty ? .null : .string(category)))
         }
-        if let target { changes.append(.setTarget(.quantity, target)) }
         let (named, item, plan, others) = (list, item, plan, changes)
+        let (target, unit) = (target, unit)
         let (list, id) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
-            let id = try writer.item(named: item, in: list)
-            try writer.change(id, of: list, others + plan.changes(in: list, writer))
-            return (list, id)
+            let row = try writer.rows(named: [item], in: list)[0]
+            let details = try others + plan.changes(in: list, writer)
+            let amount = row.amending(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
+            try writer.apply(row.setting(details, with: amount), to: list)
+            return (list, row.id)
         }
         try await edit.finish(store, list, items: [id], ["changed \(item)"])
     }
@@ -220,10 +233,13 @@ struct MoveCommand: AsyncParsableCommand {
         let (named, item, after) = (list, item, after)
         let (list, id) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
-            let id = try writer.item(named: item, in: list)
-            try writer.move(
-                id, of: list, after: try after.map { try writer.item(named: $0, in: list) })
-            return (list, id)
+            let rows = try writer.rows(named: [item] + (after.map { [$0] } ?? []), in: list)
+            var before = rows.dropFirst().first?.id
+            for wish in rows[0].wishes {
+                try writer.move(wish.id, of: list, after: before)
+                before = wish.id
+            }
+            return (list, rows[0].id)
         }
         try await edit.finish(
             store, list, items: [id],

@@ -1,5 +1,8 @@
 import ArgumentParser
+import ItemRules
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 import SyncProtocol
 
@@ -74,7 +77,7 @@ struct ShowCommand: AsyncParsableCommand {
         guard let view = try await store.document(id)?.list else { return }
         let trouble = try await store.status().troubles.first { $0.list == id }
         let note = trouble.map { "\n" + Terminal.yellow(TroubleWords.whole($0)) } ?? ""
-        try device.write(ListJSON(id, view), ListPicture.draw(view) + note)
+        try device.write(FileList(id, view).json, ListPicture.draw(view) + note)
     }
 }
 
@@ -100,9 +103,9 @@ struct RenameCommand: AsyncParsableCommand {
             if rest.count == 1 {
                 try writer.renameList(list, to: rest[0])
             } else {
-                try writer.change(
-                    try writer.item(named: rest[0], in: list), of: list,
-                    [.set(.name, .string(rest[1]))])
+                let row = try writer.rows(named: [rest[0]], in: list)[0]
+                let name = try ReplicaWriter.checked(rest[1], of: "item")
+                try writer.apply(row.renaming(Text(name)), to: list)
             }
             return list
         }

@@ -1,4 +1,7 @@
+import ItemRules
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 
 /// Draws a list for the terminal.
@@ -8,7 +11,8 @@ enum ListPicture {
             Terminal.bold(view.name) + (view.trashed ? Terminal.yellow("  (in the trash)") : "")
         ]
         if view.items.isEmpty { lines.append(Terminal.dim("  empty")) }
-        lines += view.items.map { line($0, in: view) }
+        let versions = Dictionary(view.items.map { ($0.id, $0.versions) }, uniquingKeysWith: max)
+        lines += view.rows.flatMap { Self.lines($0, in: view, versions: versions[$0.id] ?? 1) }
         if view.members.count > 1 {
             lines.append(
                 Terminal.dim(
@@ -19,10 +23,21 @@ enum ListPicture {
         return lines.joined(separator: "\n")
     }
 
-    private static func line(_ item: ItemView, in list: ListView) -> TerminalText {
+    /// A row of several wishes says below who wanted what.
+    private static func lines(_ row: ItemRow, in list: ListView, versions: Int) -> [TerminalText] {
+        var draft = row.summed[0].draft
+        if row.amounts.count > 1 { draft.say(row.words, nil) }
         let words =
-            ListExport.words(item, in: list)
-            + (item.versions > 1 ? "  ‹\(item.versions) versions›" : "")
-        return item.checked ? Terminal.dim("  ✓ \(words)") : "  ○ \(words)"
+            ItemLine.words(draft, assignee: list.name(of: draft.assignee)).string
+            + (versions > 1 ? "  ‹\(versions) versions›" : "")
+        let line: TerminalText = row.state == .open ? "  ○ \(words)" : Terminal.dim("  ✓ \(words)")
+        let shares = row.wishes.compactMap { wish in
+            let member = list.members.first { wish.replica.belongs(to: $0.user) }
+            return wish.draft.said.amount.map {
+                $0.words.string + (member.map { " (\($0.name))" } ?? "")
+            }
+        }
+        return shares.count > 1
+            ? [line, Terminal.dim("      " + shares.joined(separator: " + "))] : [line]
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ListCRDT
+import ListFiles
 import ReplicaStore
 
 struct AccountCommand: AsyncParsableCommand {
@@ -70,14 +71,15 @@ struct DeleteAccountCommand: AsyncParsableCommand {
 
     private func fate(_ store: ReplicaStore) async throws -> Fate {
         var fate = Fate(deleted: [], passedOn: [], left: [])
-        for list in try await store.allLists().lists {
-            let others = list.members.filter { $0.user != store.user.hex }
+        for list in try await store.allLists() {
+            let others = list.members.filter { $0.user != store.user }
+            let name = list.name ?? ""
             if others.isEmpty {
-                fate.deleted.append(list.name)
+                fate.deleted.append(name)
             } else if others.contains(where: { $0.role == Role.owner.word }) {
-                fate.left.append(list.name)
+                fate.left.append(name)
             } else {
-                fate.passedOn.append(list.name)
+                fate.passedOn.append(name)
             }
         }
         return fate

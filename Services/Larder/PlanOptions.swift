@@ -1,4 +1,5 @@
 import ArgumentParser
+import ItemRules
 import ListCRDT
 import ReplicaStore
 

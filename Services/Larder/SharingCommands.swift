@@ -1,5 +1,7 @@
 import ArgumentParser
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 
 extension Role: ExpressibleByArgument {
@@ -58,7 +60,7 @@ struct JoinCommand: AsyncParsableCommand {
             .only([Shelf.document(of: store.user), id]), patience: .seconds(3),
             limit: .seconds(10))
         guard let view = try await store.document(id)?.list else { return }
-        try device.write(ListJSON(id, view), ListPicture.draw(view))
+        try device.write(FileList(id, view).json, ListPicture.draw(view))
     }
 }
 
@@ -84,7 +86,7 @@ struct MembersCommand: AsyncParsableCommand {
         let id = try await device.list(named: list, store)
         if let member { try await change(member, of: id, store) }
         let members = try await store.document(id)?.list.members ?? []
-        let rows = members.map(ListJSON.Member.init)
+        let rows = members.map { FileWriter.json(FileList.Member($0)) }
         let lines: [TerminalText] = members.map { "\($0.name)  \(Terminal.dim($0.role.word))" }
         try device.write(["members": rows], lines.joined(separator: "\n"))
     }

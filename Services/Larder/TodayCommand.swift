@@ -1,5 +1,8 @@
 import ArgumentParser
+import ItemRules
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 
 struct TodayCommand: AsyncParsableCommand {
@@ -13,7 +16,7 @@ struct TodayCommand: AsyncParsableCommand {
 
     private struct Row: Encodable {
         var list, listName: String
-        var item: ListJSON.Item
+        var item: JSON
     }
 
     func validate() throws {
@@ -27,8 +30,10 @@ struct TodayCommand: AsyncParsableCommand {
 
     func run() async throws {
         let due = try await device.open().dueItems(until: day ?? .today)
-        let rows = due.map {
-            Row(list: $0.list.hex, listName: $0.listName, item: ListJSON.Item($0.item))
+        let rows = due.flatMap { due in
+            FileWriter.commandLine.json(due.item).map {
+                Row(list: due.list.hex, listName: due.listName, item: $0)
+            }
         }
         try device.write(
             ["items": rows],
@@ -38,6 +43,6 @@ struct TodayCommand: AsyncParsableCommand {
     private static func line(_ due: DueItem) -> TerminalText {
         let date = due.date < .today ? Terminal.yellow(due.date.text) : "\(due.date.text)"
         let notes = [due.listName, due.assignee.map { "@\($0)" }].compactMap(\.self)
-        return "\(date)  \(due.item.name)  \(Terminal.dim(notes.joined(separator: " · ")))"
+        return "\(date)  \(due.item.name.string)  \(Terminal.dim(notes.joined(separator: " · ")))"
     }
 }

@@ -40,7 +40,7 @@ package enum ChangeWords {
         }
         let latest = fields.latestStamp
         let news =
-            fields.registers.filter { $0.content.stamp == latest }.map {
+            fields.registers.filter { $0.content.stamp == latest && !$0.field.isBookkeeping }.map {
                 words($0.field, $0.field.readable($0.content.value))
             }
             + fields.counters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }

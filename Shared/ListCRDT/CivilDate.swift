@@ -15,8 +15,14 @@ package struct CivilDate: Hashable, Comparable, Sendable {
         let characters = Array(text.utf8)
         guard characters.count == 10, characters[4] == 0x2D, characters[7] == 0x2D,
             let year = Self.number(characters[..<4]), let month = Self.number(characters[5..<7]),
-            let day = Self.number(characters[8...]),
-            year >= 1, 1...12 ~= month, day >= 1, day <= Self.length(ofMonth: month, year)
+            let day = Self.number(characters[8...])
+        else { return nil }
+        self.init(checkingYear: year, month: month, day: day)
+    }
+
+    /// Nil if there is no such day.
+    package init?(checkingYear year: Int, month: Int, day: Int) {
+        guard 1...9_999 ~= year, 1...12 ~= month, day >= 1, day <= Self.length(ofMonth: month, year)
         else { return nil }
         self.init(year: year, month: month, day: day)
     }

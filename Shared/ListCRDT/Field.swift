@@ -22,6 +22,10 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// Set on a shop: the categories in the order in which they are found there, one a line.
     package static let aisles = Field(rawValue: 11)
 
+    /// Two texts of an item that `ItemDraft` in ItemRules explains.
+    package static let series = Field(rawValue: 12)
+    package static let origin = Field(rawValue: 13)
+
     package static let trashed = Field(rawValue: 16)
     package static let createdMilliseconds = Field(rawValue: 17)
     /// Set on the lists of a shelf, like the next two: where this person keeps the list.
@@ -93,6 +97,8 @@ extension Field {
         case .due: "due"
         case .repetition: "repeat"
         case .aisles: "aisles"
+        case .series: "series"
+        case .origin: "origin"
         case .trashed: "trashed"
         case .createdMilliseconds: "created"
         case .pinned: "pinned"
@@ -111,6 +117,9 @@ extension Field {
         default: "field \(rawValue)"
         }
     }
+
+    /// Whether only the rules for items read it, so that a change of it is no news.
+    package var isBookkeeping: Bool { self == .series || self == .origin }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its
     /// bytes.

@@ -36,6 +36,7 @@ package struct ItemView: Hashable, Sendable {
     package let assignee: UserID?
     package let due: CivilDate?
     package let repetition: Repetition?
+    package let series, origin: String?
     package let position: [UInt8]
     /// The latest stamp of any of its fields.
     package let updated: Stamp
@@ -143,7 +144,8 @@ extension ItemView {
         unit = fields[.unit]?.text
         assignee = fields[.assignee]?.user
         due = fields[.due]?.text.flatMap(CivilDate.init)
-        repetition = fields[.repetition]?.text.flatMap(Repetition.init)
+        repetition = fields[.repetition]?.text.flatMap(Repetition.init(_:))
+        (series, origin) = (fields[.series]?.text, fields[.origin]?.text)
         position = fields[.position]?.data ?? []
         updated = fields.latestStamp ?? .zero
         versions = entry.versions.count

@@ -57,14 +57,3 @@ package struct Repetition: Hashable, Sendable {
         }
     }
 }
-
-extension ItemView {
-    /// What ticking the item changes. An item that repeats is not ticked: it is due again, and
-    /// nothing of its quantity has been acquired.
-    package func ticking(on today: CivilDate) -> [FieldChange] {
-        guard !checked, let repetition else { return [.set(.checked, .bool(true))] }
-        let due = FieldChange.set(.due, .string(repetition.next(after: today, from: due).text))
-        guard let quantity, quantity.acquired != 0 else { return [due] }
-        return [due, .setTarget(.quantity, quantity.target)]
-    }
-}

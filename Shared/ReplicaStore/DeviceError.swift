@@ -1,5 +1,5 @@
 internal import GRDB
-internal import ListCRDT
+package import ListCRDT
 
 /// Why a command failed, in words for the person who gave it.
 package struct DeviceError: Error, Hashable, Sendable, CustomStringConvertible {
@@ -35,7 +35,7 @@ package struct DeviceError: Error, Hashable, Sendable, CustomStringConvertible {
 
 extension DeviceError {
     /// Explains why the server would refuse an edit.
-    init(_ refusal: PushRefusal) {
+    package init(_ refusal: PushRefusal) {
         switch refusal {
         case .overLimit(let limit):
             let what =

@@ -1,11 +1,12 @@
 internal import GRDB
+package import ItemRules
 package import ListCRDT
 
 /// An open item whose date has come, and the list that it is on.
 package struct DueItem: Sendable {
     package let list: DocumentID
     package let listName: String
-    package let item: ItemView
+    package let item: ItemRow
     package let date: CivilDate
     /// The user name of the member who is to do it.
     package let assignee: String?
@@ -39,11 +40,13 @@ extension ReplicaStore {
 
 extension ListView {
     fileprivate func due(until day: CivilDate, in list: DocumentID) -> [DueItem] {
-        items.compactMap { item in
-            guard !item.checked, let date = item.due, date <= day else { return nil }
+        rows.compactMap { item in
+            guard item.state != .checked, let date = item.details.due, date <= day else {
+                return nil
+            }
             return DueItem(
                 list: list, listName: name, item: item, date: date,
-                assignee: self.name(of: item.assignee))
+                assignee: self.name(of: item.details.assignee))
         }
     }
 }

@@ -1,3 +1,4 @@
+internal import ItemRules
 package import ListCRDT
 
 /// One difference between two states of a list.
@@ -91,5 +92,15 @@ package struct ListChange: Hashable, Sendable {
         }
         if old.position != new.position { words.append("moved") }
         return words
+    }
+}
+
+extension Role {
+    package var word: String {
+        switch self {
+        case .owner: "owner"
+        case .editor: "editor"
+        case .viewer: "viewer"
+        }
     }
 }

@@ -1,37 +1,11 @@
 internal import GRDB
+package import ItemRules
 package import ListCRDT
 internal import SyncProtocol
 
 /// Edits that people make to lists. Most of them are one operation; `newList` makes three, and
 /// `renameList` a second one on the shelf.
 extension ReplicaWriter {
-    /// The properties of a new item.
-    package struct NewItem: Sendable, Equatable {
-        package var name: String
-        package var target: Int64?
-        /// The unit in which `target` counts.
-        package var unit: String?
-        package var note: String?
-        package var category: String?
-        package var assignee: UserID?
-        package var due: CivilDate?
-        package var repetition: Repetition?
-        package var checked = false
-        /// How much of the target is already there.
-        package var acquired: Int64 = 0
-
-        package init(
-            name: String, target: Int64? = nil, unit: String? = nil, note: String? = nil,
-            category: String? = nil
-        ) {
-            self.name = name
-            self.target = target
-            self.unit = unit
-            self.note = note
-            self.category = category
-        }
-    }
-
     /// Creates a list that this person owns, and puts it on their shelf (their list of lists).
     package mutating func newList(named name: String, username: String) throws -> DocumentID {
         let name = try Self.checked(name, of: "list")
@@ -62,29 +36,28 @@ extension ReplicaWriter {
         try edit(list, .head, [.set(.trashed, .bool(trashed))])
     }
 
-    /// Adds an item at the end of the list.
-    package mutating func add(_ item: NewItem, to list: DocumentID) throws -> EntryID {
+    /// Makes an entry, at the end of the list unless a position is given.
+    package mutating func add(_ item: ItemDraft, to list: DocumentID, at given: [UInt8]? = nil)
+        throws -> EntryID
+    {
         try editable(list)
         let dot = try nextDot(of: list)
-        let position = Position.between(
-            try positions(of: list, descending: true, limit: 1).first, nil, dot: dot)
+        let position =
+            try given
+            ?? Position.between(
+                positions(of: list, descending: true, limit: 1).first, nil, dot: dot)
         let id = EntryID(dot: dot)
         try edit(list, EntryKey(.items, id), try Self.changes(adding: item, at: position))
         return id
     }
 
-    static func changes(adding item: NewItem, at position: [UInt8]) throws -> [FieldChange] {
-        var changes: [FieldChange] = [
-            .set(.name, .string(try checked(item.name, of: "item"))),
-            .set(.position, .bytes(position)),
-        ]
-        if let unit = item.unit { changes.append(.set(.unit, .string(unit))) }
-        if let note = item.note { changes.append(.set(.note, .string(note))) }
-        if let category = item.category { changes.append(.set(.category, .string(category))) }
-        changes += item.plan
-        if let target = item.target { changes.append(.setTarget(.quantity, target)) }
-        if item.acquired > 0 { changes.append(.add(.quantity, item.acquired)) }
-        if item.checked { changes.append(.set(.checked, .bool(true))) }
+    package static func changes(adding item: ItemDraft, at position: [UInt8]) throws
+        -> [FieldChange]
+    {
+        var draft = item
+        draft.name = try checked(item.name, of: "item")
+        var changes = draft.changes
+        changes.insert(.set(.position, .bytes(position)), at: 1)
         return changes
     }
 
@@ -96,18 +69,6 @@ extension ReplicaWriter {
             _ = try Self.checked(name, of: "item")
         }
         try edit(list, EntryKey(.items, item), changes)
-    }
-
-    /// Ticks an item. If it repeats, it stays open, and the date on which it is due again is
-    /// returned.
-    package mutating func check(_ item: EntryID, of list: DocumentID, on today: CivilDate) throws
-        -> CivilDate?
-    {
-        let key = EntryKey(.items, item)
-        guard let entry = try EntryRow.load(db, list, key) else { return nil }
-        try change(item, of: list, ItemView(item, entry).ticking(on: today))
-        let now = try EntryRow.load(db, list, key).map { ItemView(item, $0) }
-        return now?.checked == false ? now?.due : nil
     }
 
     package mutating func removeItem(_ item: EntryID, of list: DocumentID) throws {
@@ -127,7 +88,7 @@ extension ReplicaWriter {
 
     // MARK: Checks
 
-    private func editable(_ list: DocumentID) throws {
+    func editable(_ list: DocumentID) throws {
         let row = try require(list)
         let name = row.name ?? list.hex
         if row.trouble == .forbidden {
@@ -146,7 +107,7 @@ extension ReplicaWriter {
         }
     }
 
-    static func checked(_ name: String, of what: String) throws -> String {
+    package static func checked(_ name: String, of what: String) throws -> String {
         let trimmed = name.trimmingPrefix(while: \.isWhitespace)
         guard !trimmed.isEmpty else {
             throw DeviceError.refused("empty_name", "The \(what) needs a name.")
@@ -165,16 +126,5 @@ extension ReplicaWriter {
             """,
             [list.blob, DocumentCollection.items.rawValue, (above ?? []).blob, item.blob, limit])
         return try rows.map { try $0.bytes("position") }
-    }
-}
-
-extension ReplicaWriter.NewItem {
-    /// Who does it, when, and how often, as far as that is given.
-    var plan: [FieldChange] {
-        let values: [(Field, Value?)] = [
-            (.assignee, assignee.map { .bytes($0.bytes) }), (.due, due.map { .string($0.text) }),
-            (.repetition, repetition.map { .string($0.text) }),
-        ]
-        return values.compactMap { field, value in value.map { .set(field, $0) } }
     }
 }

@@ -1,4 +1,5 @@
 internal import GRDB
+internal import ItemRules
 package import ListCRDT
 package import SyncProtocol
 
@@ -28,11 +29,11 @@ extension ReplicaStore {
                 """)
             return try rows.map { row in
                 let document = try DocumentRow(row)
-                let view = try db.view(of: document).list
+                let items = try db.view(of: document).list.rows
                 return ListSummary(
                     id: document.id, name: document.name ?? document.id.hex, role: document.role,
-                    trashed: document.trashed, openCount: view.items.count { !$0.checked },
-                    itemCount: view.items.count, pending: try row.decode(forColumn: "pending"),
+                    trashed: document.trashed, openCount: items.count { $0.state == .open },
+                    itemCount: items.count, pending: try row.decode(forColumn: "pending"),
                     trouble: document.trouble)
             }
         }
@@ -48,25 +49,17 @@ extension ReplicaStore {
     }
 
     package func item(named name: String, in list: DocumentID) async throws -> EntryID {
-        try await read { db in try db.item(named: name, in: list) }
+        try NameChoice.row(name, of: await document(list)?.list.rows ?? [], done: false).id
     }
 }
 
 extension ReplicaWriter {
     package func list(named name: String) throws -> DocumentID { try db.list(named: name) }
 
-    package func item(named name: String, in list: DocumentID) throws -> EntryID {
-        try db.item(named: name, in: list)
-    }
-
     package func member(named name: String, in list: DocumentID) throws -> UserID {
         let members = try db.view(of: require(list)).list.members
         return try NameChoice.choose(
             name, "member", from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) })
-    }
-
-    package func name(of item: EntryID, in list: DocumentID) throws -> String {
-        try EntryRow.load(db, list, EntryKey(.items, item))?.shown[.name]?.text ?? item.hex
     }
 
     package func name(of list: DocumentID) throws -> String { try row(list)?.name ?? list.hex }
@@ -88,16 +81,6 @@ extension Database {
             "SELECT id, name FROM document WHERE \(Self.shownLists) ORDER BY name COLLATE NOCASE, id"
         )
         return try NameChoice.choose(name, "list", from: rows.map(Self.candidate))
-    }
-
-    func item(named name: String, in list: DocumentID) throws -> EntryID {
-        let rows = try rows(
-            """
-            SELECT id, name FROM entry WHERE document = ? AND collection = ? AND name IS NOT NULL
-            ORDER BY position, id
-            """,
-            [list.blob, DocumentCollection.items.rawValue])
-        return try NameChoice.choose(name, "item", from: rows.map(Self.candidate))
     }
 
     private static func candidate(_ row: Row) throws -> NameChoice.Candidate {

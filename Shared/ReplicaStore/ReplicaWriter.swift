@@ -66,7 +66,7 @@ package struct ReplicaWriter {
         Dot(device.replica, max(row.counter, row.context.highest(of: device.replica)) + 1)
     }
 
-    mutating func edit(_ id: DocumentID, _ key: EntryKey, _ changes: [FieldChange]) throws {
+    package mutating func edit(_ id: DocumentID, _ key: EntryKey, _ changes: [FieldChange]) throws {
         try operate(id, key, .change(changes))
     }
 

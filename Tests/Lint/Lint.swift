@@ -56,6 +56,9 @@ enum Lint {
         ("Shared/SyncProtocol/", ["ListCRDT"]),
         ("Shared/ReplicaCore/", ["ListCRDT", "SyncProtocol"]),
         ("Shared/Ring/", ["ListCRDT"]),
+        ("Shared/PlainText/", []),
+        ("Shared/ItemRules/", ["ListCRDT", "PlainText"]),
+        ("Shared/ListFiles/", ["ItemRules", "ListCRDT", "PlainText"]),
         // Foundation for JSON and base64.
         ("Shared/SocketIO/", ["Foundation"]),
         ("Services/RingRouter/RouterCore", ["HeapModule", "ListCRDT", "Ring"]),
@@ -69,6 +72,7 @@ enum Lint {
     /// C libraries, each with the only module that may import it.
     static let owners = [
         "CHiredis": "Redis", "CLibPQ": "Postgres", "CLibZMQ": "ZeroMQ", "CMimalloc": "Launch",
+        "CZlib": "Larder",
     ]
 
     static func findings(in file: SourceFile) -> [Finding] {

@@ -11,12 +11,11 @@ struct PlanTests {
     }
 
     private var anna = Editor(1)
-    private var ben = Editor(2)
 
-    @Test("What repeats is due again on the dates on which the list app says so")
+    @Test("What repeats is due again whole steps after its date")
     func next() throws {
         let file = URL(filePath: #filePath).deletingLastPathComponent().appending(
-            path: "../WebApp/dates.json")
+            path: "../ItemRules/dates.json")
         let cases = try JSONDecoder().decode([String: [Case]].self, from: Data(contentsOf: file))
         #expect(cases.count > 4)
         for (claim, cases) in cases {
@@ -72,29 +71,8 @@ struct PlanTests {
         try later.checkPush(from: anna.replica)
         let item = try #require(anna.document.item(bins.id))
         #expect(item.assignee == nil && item.due == nil && item.repetition == nil)
-        #expect(item.ticking(on: CivilDate(milliseconds: 0)) == [.set(.checked, .bool(true))])
         #expect(
             anna.document.entries[EntryKey(.items, bins.id)]?.shown[.due] == .string("some day"))
-    }
-
-    @Test("Two who tick the same occurrence offline, on different days, agree on the next")
-    mutating func tickedTwice() throws {
-        let bins = anna.add("bins")
-        let plan = anna.edit(
-            bins.id,
-            [
-                .set(.due, .string("2025-05-05")), .set(.repetition, .string("P1W")),
-                .setTarget(.quantity, 2), .add(.quantity, 2),
-            ])
-        for delta in [bins.delta, plan] { ben.receive(delta) }
-        let item = try #require(anna.document.item(bins.id))
-        let annas = anna.edit(bins.id, item.ticking(on: try #require(CivilDate("2025-05-05"))))
-        let bens = ben.edit(bins.id, item.ticking(on: try #require(CivilDate("2025-05-07"))))
-        anna.receive(bens)
-        ben.receive(annas)
-        #expect(anna.document == ben.document)
-        let after = try #require(anna.document.item(bins.id))
-        #expect(after.due?.text == "2025-05-12" && !after.checked && after.quantity?.remaining == 2)
     }
 
     @Test("A shop has its aisles in their order, the usual one comes first")

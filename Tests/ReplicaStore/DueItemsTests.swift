@@ -1,4 +1,6 @@
+import ItemRules
 import ListCRDT
+import PlainText
 import ReplicaStore
 import Testing
 
@@ -13,7 +15,7 @@ struct DueItemsTests {
         for (name, dates) in dates {
             let list = try await device.newList(name)
             for date in dates {
-                var item = ReplicaWriter.NewItem(name: "\(name) \(date ?? "some day")")
+                var item = ItemDraft(name: "\(name) \(date ?? "some day")")
                 (item.due, item.assignee) = (date.flatMap(CivilDate.init), Device.alice)
                 let new = item
                 _ = try await device.store.edit { writer in try writer.add(new, to: list) }
@@ -21,39 +23,37 @@ struct DueItemsTests {
         }
         let gone = try await device.newList("Gone")
         try await device.store.edit { writer in
-            var item = ReplicaWriter.NewItem(name: "gone")
+            var item = ItemDraft(name: "gone")
             item.due = CivilDate("2025-05-01")
             _ = try writer.add(item, to: gone)
             try writer.setTrashed(gone, true)
         }
         let due = try await device.store.dueItems(until: date("2025-05-08"))
-        #expect(due.map(\.item.name) == ["Garden 2025-05-05", "Chores 2025-05-06"])
+        #expect(due.map(\.item.name.string) == ["Garden 2025-05-05", "Chores 2025-05-06"])
         #expect(due.map(\.listName) == ["Garden", "Chores"] && due[0].assignee == "someone")
 
         let today = try date("2025-05-06")
         let again = try await device.store.edit { writer in
-            try writer.check(due[0].item.id, of: due[0].list, on: today)
+            try writer.check(due[0].item, of: due[0].list, on: today)
         }
         #expect(again == nil)
         #expect(try await device.store.dueItems(until: today).map(\.listName) == ["Chores"])
     }
 
-    @Test("Ticking what repeats says when it is due again; adding it again gives it another plan")
+    @Test("Ticking what repeats says when it is due again; adding it again makes it due now")
     func again() async throws {
         let device = try await Device(ModelServer())
         let list = try await device.newList("Chores")
         let today = try date("2025-05-06")
-        var bins = ReplicaWriter.NewItem(name: "bins")
+        var bins = ItemDraft(name: "bins")
         (bins.due, bins.repetition) = (today, Repetition("P1W"))
-        let (new, later) = (bins, ReplicaWriter.NewItem(name: "Bins"))
+        let (new, later) = (bins, ItemDraft(name: "Bins"))
         let next = try await device.store.edit { writer in
-            let item = try writer.addOnce(new, to: list).item
-            return try writer.check(item, of: list, on: today)
+            _ = try writer.add([new], to: list, on: today)
+            return try writer.check(writer.rows(named: ["bins"], in: list)[0], of: list, on: today)
         }
         #expect(next?.text == "2025-05-13")
-        _ = try await device.store.edit { writer in try writer.addOnce(later, to: list) }
-        #expect(try await device.view(list).items.map(\.due) == [next])
-        _ = try await device.store.edit { writer in try writer.addOnce(new, to: list) }
+        _ = try await device.store.edit { writer in try writer.add([later], to: list, on: today) }
         #expect(try await device.view(list).items.map(\.due) == [today])
     }
 }

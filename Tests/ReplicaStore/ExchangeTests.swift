@@ -1,4 +1,8 @@
+import ItemRules
+import Larder
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 import SyncProtocol
 import Testing
@@ -52,7 +56,7 @@ struct ExchangeTests {
         try await device.add("leek", to: list)
         let long = String(repeating: "x", count: 10_001)
         for item in [
-            ReplicaWriter.NewItem(name: "parsley", target: 2, unit: long),
+            ItemDraft(name: "parsley", target: 2, unit: long),
             .init(name: "parsley", category: long),
             .init(name: "parsley", note: long), .init(name: long),
         ] {
@@ -63,7 +67,7 @@ struct ExchangeTests {
         }
         #expect(try await device.sync().pending == 0)
         #expect(server.document(list)?.list.items.map(\.name) == ["leek"])
-        #expect(TypedItem.amount("2 large bunches of fresh coriander or parsley", unit: nil) == nil)
+        #expect(Amount(field: Text("2 \(long)")) == nil)
     }
 
     @Test("A lost answer makes no operation twice")
@@ -177,7 +181,7 @@ struct ExchangeTests {
     func limits() async throws {
         let device = try await Device(server)
         let text = Array(repeating: "milk,bread,butter,tea", count: 300).joined(separator: "\n")
-        let lists = FileList.all(in: text, title: "baskets")
+        let lists = try FileList.all(in: text)
         #expect(
             try await ListImport(lists, prefix: "B", username: "alice").run(into: device.store) {
                 _ in

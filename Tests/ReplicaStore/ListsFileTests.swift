@@ -1,26 +1,33 @@
 import Foundation
+import ItemRules
+import Larder
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 import Testing
 
+extension FileList {
+    static func all(in text: String) throws -> [FileList] {
+        let reader = FileReader(Array(text.utf8), named: "", options: FileOptions(today: .today))
+        if let problem = reader.problem { throw problem }
+        return reader.lists
+    }
+}
+
 @Suite("All lists in one file")
 struct ListsFileTests {
-    private func take(_ text: String, into device: Device) async throws -> ListsJSON {
-        _ = try await ListImport(FileList.all(in: text, title: "x"), prefix: "x", username: "bob")
+    private func take(_ text: String, into device: Device) async throws -> [FileList] {
+        _ = try await ListImport(FileList.all(in: text), prefix: "x", username: "bob")
             .run(into: device.store) { _ in }
         return try await device.store.allLists()
     }
 
     /// What an import brings back: not ids, times and members.
-    private func content(_ file: ListsJSON) -> [ListJSON] {
-        file.lists.map { list in
-            var list = list
-            (list.id, list.members) = ("", [])
-            for index in list.items.indices {
-                (list.items[index].id, list.items[index].updatedAt) = ("", 0)
-            }
-            return list
-        }
+    private func content(_ lists: [FileList]) -> String {
+        var lists = lists
+        for index in lists.indices { (lists[index].id, lists[index].members) = (nil, []) }
+        return FileWriter(.app, today: .today).write(lists, as: .json).string
     }
 
     /// As the app writes it.
@@ -41,23 +48,24 @@ struct ListsFileTests {
     @Test("A file of the app makes the lists as they were, and what is exported then does so again")
     func roundTrip() async throws {
         let first = try await take(file, into: try await Device(ModelServer()))
-        #expect(first.lists.map(\.name) == ["Camping", "Groceries", "Old"])
-        #expect(first.lists.map(\.template) == [true, nil, nil])
-        #expect(first.lists.map(\.pinned) == [true, nil, nil])
-        #expect(first.lists.map(\.archived) == [nil, nil, true])
-        #expect(first.lists.map(\.trashed) == [false, false, true])
-        let apples = try #require(first.lists[1].items.first)
+        #expect(first.map(\.name) == ["Camping", "Groceries", "Old"])
+        #expect(first.map(\.template) == [true, false, false])
+        #expect(first.map(\.pinned) == [true, false, false])
+        #expect(first.map(\.archived) == [false, false, true])
+        #expect(first.map(\.trashed) == [false, false, true])
+        let apples = try #require(first[1].drafts.first)
         #expect(apples.name == "2 apples, red" && apples.checked && apples.unit == "kg")
-        #expect(apples.quantity?.target == 3 && apples.quantity?.acquired == 1)
+        #expect(apples.target == 3 && apples.acquired == 1)
         #expect(apples.category == "Fruit" && apples.note == "two\nlines")
-        let milk = try #require(first.lists[1].items.last)
-        #expect(milk.due == "2025-05-05" && milk.repeat == "P2W")
-        #expect(milk.assignee == "0000000a00000000000000000000000f")
-        #expect(first.lists[1].shops?.map(\.aisles) == [["Fruit", "Dairy"]])
+        let milk = try #require(first[1].drafts.last)
+        #expect(milk.due?.text == "2025-05-05" && milk.repetition?.text == "P2W")
+        #expect(milk.assignee?.hex == "0000000a00000000000000000000000f")
+        #expect(first[1].shops.map(\.aisles) == [["Fruit", "Dairy"]])
 
         let again = try await take(
-            try JSONText.write(first), into: try await Device(ModelServer(), user: Device.bob))
+            try JSONText.write(FileWriter(.commandLine, today: .today).json(all: first)),
+            into: try await Device(ModelServer(), user: Device.bob))
         #expect(content(again) == content(first))
-        #expect(again.lists.allSatisfy { $0.members.map(\.name) == ["bob"] })
+        #expect(again.allSatisfy { $0.members.map(\.name) == ["bob"] })
     }
 }

@@ -1,3 +1,4 @@
+import ItemRules
 import ListCRDT
 import ReplicaStore
 import SyncProtocol

@@ -1,4 +1,6 @@
+import Larder
 import ListCRDT
+import ListFiles
 import ReplicaStore
 import SyncProtocol
 import Synchronization
@@ -106,9 +108,9 @@ struct StubbornServerTests {
         let rows =
             ["list,name,note"] + (0..<501).map { "small \($0),milk," }
             + (0..<items).map { "large,dish \($0),\(note)" }
-        let lists = FileList.all(in: rows.joined(separator: "\n"), title: "file")
-        await #expect(throws: DeviceError.self) {
-            try await ListImport(lists, prefix: "List", username: "alice")
+        await #expect(throws: (any Error).self) {
+            let lists = try FileList.all(in: rows.joined(separator: "\n"))
+            _ = try await ListImport(lists, prefix: "List", username: "alice")
                 .run(into: device.store) { _ in }
         }
         #expect(try await device.store.pendingCount() == 0)

@@ -1,4 +1,5 @@
 import Foundation
+import ItemRules
 import ListCRDT
 import ReplicaStore
 import Synchronization

@@ -1,19 +1,28 @@
+import ItemRules
+import Larder
 import ListCRDT
+import ListFiles
+import PlainText
 import ReplicaStore
 import Testing
 
 @Suite("Baskets, exports and names")
 struct WordsTests {
     @Test("A basket a line, commas between items, quotes around what holds a comma")
-    func baskets() {
-        let baskets = Baskets(
-            "citrus fruit,semi-finished bread\r\n\n whole milk \n\"jam, red\",\"a \"\"b\"\"\",,\n,\n"
+    func baskets() throws {
+        let lists = try FileList.all(
+            in:
+                "citrus fruit,semi-finished bread\r\n\n whole milk \n\"jam, red\",\"a \"\"b\"\"\",,\n,\n"
         )
         #expect(
-            baskets.baskets.map(\.items) == [
+            lists.map(\.line?.texts) == [
                 ["citrus fruit", "semi-finished bread"], ["whole milk"], ["jam, red", "a \"b\""],
             ])
-        #expect(baskets.baskets.map(\.line) == [1, 3, 4])
+        #expect(lists.map(\.line?.number) == [1, 3, 4])
+    }
+
+    private func export(_ view: ListView, _ format: FileFormat) -> String {
+        FileWriter(.commandLine, today: .today).write([FileList(.zero, view)], as: format).string
     }
 
     private static let bob = UserID(high: 0xB, low: 2)
@@ -52,31 +61,31 @@ struct WordsTests {
     }
 
     @Test("An export as CSV, text and Markdown")
-    func export() throws {
+    func exports() throws {
         let view = Self.view()
         #expect(
-            try ListExport.csv.write(.zero, view) == """
+            export(view, .csv) == """
                 name,checked,target,acquired,unit,category,note,assignee,due,repeat
                 "jam, ""red""\",false,3,1,jars,,,,,
                 bread,true,,,,bakery,dark,000000000000000b0000000000000002,2025-05-05,P2W
 
                 """)
         #expect(
-            try ListExport.text.write(.zero, view) == """
+            export(view, .text) == """
                 Party
                 [ ] jam, "red" (1 of 3 jars)
                 [x] bread #bakery @bob, due 2025-05-05, every 2 weeks – dark
 
                 """)
         #expect(
-            try ListExport.markdown.write(.zero, view) == """
+            export(view, .markdown) == """
                 # Party
 
                 - [ ] jam, "red" (1 of 3 jars)
                 - [x] bread #bakery @bob, due 2025-05-05, every 2 weeks – dark
 
                 """)
-        let json = try ListExport.json.write(.zero, view)
+        let json = try JSONText.write(FileList(.zero, view).json)
         #expect(json.contains("\"remaining\" : 2") && json.contains("\"unit\" : \"jars\""))
         #expect(json.contains("\"name\" : \"Party\""))
         let fields = [
@@ -99,10 +108,11 @@ struct WordsTests {
             EntryKey(.items, EntryID(high: 1, low: 1)), fields, dot: Dot(ReplicaID(rawValue: 5), 1),
             stamp: Stamp(time: 1, replica: ReplicaID(rawValue: 5)))
         let row = try #require(
-            try ListExport.csv.write(.zero, document.list).split(separator: "\n").last)
+            export(document.list, .csv).split(separator: "\n").last)
         let isFormula = name.wholeMatch(of: /'*[=+\-@].*/) != nil
         #expect(row == "\(isFormula ? "'" : "")\(name),false,,,,,'=HYPERLINK(1),,,")
-        #expect(Baskets(String(row)).baskets.first?.items == [name, "false", "=HYPERLINK(1)"])
+        let again = try FileList.all(in: export(document.list, .csv)).flatMap(\.drafts)
+        #expect(again == [ItemDraft(name: name, note: "=HYPERLINK(1)")])
     }
 
     @Test("The whole name is preferred, then its beginning; what could be several is said")

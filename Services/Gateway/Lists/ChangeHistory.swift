@@ -100,7 +100,7 @@ struct ChangeHistory {
         let registers = after.registers.compactMap { slot -> Change? in
             let old = before.register(slot.field)
             guard old != slot.content, !isCut || slot.content.stamp == latest,
-                !Self.untold.contains(slot.field)
+                !Self.untold.contains(slot.field), !slot.field.isBookkeeping
             else {
                 return nil
             }

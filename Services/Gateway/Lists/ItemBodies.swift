@@ -1,21 +1,47 @@
+internal import ItemRules
 internal import ListCRDT
+internal import PlainText
 
 enum ItemKey: String, CodingKey {
     case name, checked, unit, note, category, assignee, due, `repeat`, target, acquire, after, today
+    case text, quantity, wishes
 }
 
-/// The request body that creates an item.
+/// The request body that creates items.
 struct NewItemBody: Decodable, Sendable {
-    let name: String
+    /// As in an answer, or only the target.
+    private struct Quantity: Decodable, Sendable {
+        let target, acquired: Int64
+
+        private enum Key: CodingKey { case target, acquired }
+
+        init(from decoder: any Decoder) throws {
+            guard let fields = try? decoder.container(keyedBy: Key.self) else {
+                (target, acquired) = (try decoder.singleValueContainer().decode(Int64.self), 0)
+                return
+            }
+            target = try fields.present(Int64.self, .target) ?? 0
+            acquired = try fields.present(Int64.self, .acquired) ?? 0
+        }
+    }
+
+    let name, text, today: String?
+    let checked: Bool?
     let target: Int64?
+    private let amount: Quantity?
     let unit, note, category: String?
     let plan: ItemPlan
     let after: Given<String>?
 
     init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: ItemKey.self)
-        name = try fields.decode(String.self, forKey: .name)
+        let line = try fields.present(String.self, .text)
+        text = fields.contains(.name) ? nil : line
+        name = text == nil ? try fields.decode(String.self, forKey: .name) : nil
+        today = try fields.given(String.self, .today)?.value
+        checked = try fields.given(Bool.self, .checked)?.value
         target = try fields.given(Int64.self, .target)?.value
+        amount = try fields.given(Quantity.self, .quantity)?.value
         unit = try fields.decodeIfPresent(String.self, forKey: .unit)
         note = try fields.decodeIfPresent(String.self, forKey: .note)
         category = try fields.decodeIfPresent(String.self, forKey: .category)
@@ -23,23 +49,52 @@ struct NewItemBody: Decodable, Sendable {
         after = try fields.given(String.self, .after)
     }
 
-    func changes(in list: Document) throws -> [FieldChange] {
-        var changes: [FieldChange] = [.set(.name, try ListHandler.name(name, of: "an item"))]
-        if let unit { changes.append(.set(.unit, .string(unit))) }
-        if let note { changes.append(.set(.note, .string(note))) }
-        if let category { changes.append(.set(.category, .string(category))) }
-        changes += try plan.changes(in: list).filter { $0.value != .null }.map(FieldChange.set)
-        if let target {
-            changes.append(.setTarget(.quantity, try quantity(target, "target", from: 0)))
+    /// At least one. Fields of the body go before what a line says.
+    func drafts(in list: Document, today: CivilDate) throws -> [ItemDraft] {
+        let wanted =
+            try target.map { try quantity($0, "target", from: 0) }
+            ?? amount.map { try quantity($0.target, "quantity.target", from: 0) }
+        let acquired = try quantity(amount?.acquired ?? 0, "quantity.acquired", from: 0)
+        let given = try plan.draft(in: list)
+        return try typed(today).map { line in
+            var draft = line
+            if let wanted { (draft.target, draft.acquired) = (wanted, acquired) }
+            (draft.unit, draft.note, draft.category) = (unit ?? draft.unit, note, category)
+            (draft.checked, draft.assignee) = (checked ?? draft.checked, given.assignee)
+            (draft.due, draft.repetition) = (
+                given.due ?? draft.due, given.repetition ?? draft.repetition
+            )
+            return draft
         }
-        return changes
+    }
+
+    private func typed(_ today: CivilDate) throws -> [ItemDraft] {
+        if let name {
+            return [ItemDraft(name: try ListHandler.name(name, of: "an item").text ?? "")]
+        }
+        let words = Text(text ?? "")
+        guard words.count <= GatewayLimits.textBytesMax,
+            words.lines.count <= GatewayLimits.textLinesMax
+        else {
+            throw APIError(
+                .limitExceeded,
+                "The field `text` has at most \(GatewayLimits.textLinesMax) lines and \(GatewayLimits.textBytesMax) bytes."
+            )
+        }
+        let drafts = ItemDraft.all(typed: words, today: today)
+        guard !drafts.isEmpty else {
+            throw APIError(.invalidField, "The field `text` has no item.")
+        }
+        return drafts
     }
 }
 
 /// The request body that changes an item. A missing field stays as it is. Null removes what an item
 /// need not have, such as its unit.
 struct ItemChanges: Decodable, Sendable {
-    let name: String?
+    let name, text: String?
+    /// The wishes of the item's row, as the caller saw them.
+    let wishes: [String]
     let checked: Bool?
     /// The date where the person is.
     let today: String?
@@ -51,6 +106,9 @@ struct ItemChanges: Decodable, Sendable {
     init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: ItemKey.self)
         name = try fields.present(String.self, .name)
+        let line = try fields.present(String.self, .text)
+        text = name == nil ? line : nil
+        wishes = try fields.present([String].self, .wishes) ?? []
         checked = try fields.present(Bool.self, .checked)
         today = try fields.present(String.self, .today)
         unit = try fields.given(String.self, .unit)
@@ -62,26 +120,44 @@ struct ItemChanges: Decodable, Sendable {
         after = try fields.given(String.self, .after)
     }
 
-    /// All changes except the item's place in the list, and ticking it: what that means depends on
-    /// the others. A new target comes before an acquired amount.
-    func changes(in list: Document) throws -> [FieldChange] {
+    /// The entries that are to be changed, in the order of `wishes`.
+    func entries(with item: EntryID) throws -> [EntryID] {
+        let ids = wishes.compactMap { EntryID(hex: $0) }
+        guard ids.count == wishes.count, Set(ids).count == ids.count,
+            ids.count <= GatewayLimits.wishesMax
+        else {
+            throw APIError(
+                .invalidField,
+                "The field `wishes` has the ids of at most \(GatewayLimits.wishesMax) items, each once."
+            )
+        }
+        return ids.contains(item) ? ids : [item] + ids
+    }
+
+    func line() throws -> Text? {
+        guard let words = text.map({ Text($0).trimmed }) else { return nil }
+        guard !words.isEmpty, words.count <= GatewayLimits.textBytesMax, words.lines.count == 1
+        else {
+            throw APIError(.invalidField, "The field `text` is one line, and not empty.")
+        }
+        return words
+    }
+
+    func checkedTarget() throws -> Int64? { try target.map { try quantity($0, "target", from: 0) } }
+
+    func checkedAcquire() throws -> Int64? {
+        try acquire.map { try quantity($0, "acquire", from: -GatewayLimits.quantityMax) }
+    }
+
+    /// What is the same for each wish, whatever it holds.
+    func details(in list: Document) throws -> [FieldChange] {
         var changes: [FieldChange] = []
         if let name { changes.append(.set(.name, try ListHandler.name(name, of: "an item"))) }
-        if checked == false { changes.append(.set(.checked, .bool(false))) }
-        if let unit { changes.append(.set(.unit, unit.value.map { .string($0) } ?? .null)) }
         if let note { changes.append(.set(.note, note.value.map { .string($0) } ?? .null)) }
         if let category {
             changes.append(.set(.category, category.value.map { .string($0) } ?? .null))
         }
-        changes += try plan.changes(in: list).map(FieldChange.set)
-        if let target {
-            changes.append(.setTarget(.quantity, try quantity(target, "target", from: 0)))
-        }
-        if let acquire {
-            changes.append(
-                .add(.quantity, try quantity(acquire, "acquire", from: -GatewayLimits.quantityMax)))
-        }
-        return changes
+        return changes + (try plan.changes(in: list).map(FieldChange.set))
     }
 }
 
@@ -110,6 +186,20 @@ struct ItemPlan: Sendable {
             changes.append((.repetition, value.map { .string($0.text) } ?? .null))
         }
         return changes
+    }
+
+    /// An item that has these, and nothing else.
+    func draft(in list: Document) throws -> ItemDraft {
+        var draft = ItemDraft(name: "")
+        draft.assignee = try assignee?.value.flatMap { try member($0, list).user }
+        draft.due = try due?.value.map { try Self.date($0, "due") }
+        draft.repetition = try repetition?.value.map(Self.repetition)
+        return draft
+    }
+
+    /// The caller's `today`, or else the date in UTC.
+    static func day(_ today: String?, now: UInt64) throws -> CivilDate {
+        try today.map { try date($0, "today") } ?? CivilDate(milliseconds: now)
     }
 
     static func date(_ text: String, _ field: String) throws -> CivilDate {

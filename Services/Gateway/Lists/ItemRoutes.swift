@@ -1,6 +1,8 @@
 internal import HTTPTypes
 internal import Hummingbird
+internal import ItemRules
 internal import ListCRDT
+internal import PlainText
 internal import Ring
 
 /// The routes `/v1/lists/{list}/items` and `/v1/lists/{list}/items/{item}`.
@@ -38,17 +40,21 @@ struct ItemRoutes: Sendable {
             once: request, list, at: place, reading: .whole, by: caller
         ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
-            let order = ItemOrder(edit.document)
-            guard order.count < ListLimits.items else {
-                throw APIError(.limitExceeded, "A list holds at most \(ListLimits.items) items.")
-            }
-            let gap = try order.gap(after: item.after)
-            let changes = try item.changes(in: edit.document)
-            return edit.add(to: .items) { dot in
-                changes + [.set(.position, .bytes(Position.between(gap.left, gap.right, dot: dot)))]
-            }
+            return try edit.add(item)
         }
-        return try answer(edited.key, edited.reading, caller)
+        guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
+        // A repeated request has read only its first entry.
+        let reading =
+            request == nil
+            ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
+        let today = try ItemPlan.day(item.today, now: handler.library.now())
+        let things = Set(
+            try item.drafts(in: reading.document, today: today).map { Sameness.thing($0.said.name) }
+        )
+        var first = try answer(edited.key, reading, caller)
+        first.rows = ItemRow.all(reading.document.list.items.map(Wish.init), today: today)
+            .filter { things.contains(Sameness.thing($0.name)) }.map(RowAnswer.init)
+        return first
     }
 
     private func change(
@@ -56,31 +62,21 @@ struct ItemRoutes: Sendable {
         once request: KeyedRequest?, by caller: Caller
     ) async throws -> ItemAnswer {
         let key = EntryKey(.items, item)
+        let ids = try changes.entries(with: item)
         let what: ReadPayload.What =
-            changes.after == nil ? .entries([key]) : .whole
+            changes.after == nil ? .entries(ids.map { EntryKey(.items, $0) }) : .whole
         let edited = try await handler.edit(
             once: request, list, at: key, reading: what, by: caller
         ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
-            try require(key, edit.reading)
-            let made = try changes.changes(in: edit.document)
-            let today = try changes.today.map { try ItemPlan.date($0, "today") }
-            if let after = changes.after {
-                let gap = try ItemOrder(edit.document, without: item).gap(after: after)
-                edit.change(key) { dot in
-                    made + [
-                        .set(.position, .bytes(Position.between(gap.left, gap.right, dot: dot)))
-                    ]
-                }
-            } else if !made.isEmpty {
-                edit.change(key, made)
-            }
-            if changes.checked == true, let view = edit.document.item(item) {
-                edit.change(key, view.ticking(on: today ?? CivilDate(milliseconds: edit.now)))
-            }
-            return key
+            // The others go on without it. A new amount leaves only the first.
+            let first =
+                ids.map { EntryKey(.items, $0) }.first { edit.document.entries[$0] != nil } ?? key
+            try require(first, edit.reading)
+            try edit.change(ids, changes)
+            return edit.document.entries[key] == nil ? first : key
         }
-        return try answer(key, edited.reading, caller)
+        return try answer(edited.key, edited.reading, caller)
     }
 
     private func remove(_ item: EntryID, of list: DocumentID, by caller: Caller) async throws {
@@ -127,10 +123,10 @@ struct ItemOrder {
 
     private let places: [Place]
 
-    /// - Parameter moved: an item that is left out, because it is to get another place.
-    init(_ document: Document, without moved: EntryID? = nil) {
+    /// - Parameter moved: items that are left out, because they are to get another place.
+    init(_ document: Document, without moved: Set<EntryID> = []) {
         places = document.entries.lazy
-            .filter { $0.key.collection == .items && $0.key.id != moved }
+            .filter { $0.key.collection == .items && !moved.contains($0.key.id) }
             .map { Place(position: $0.value.shown[.position]?.data ?? [], id: $0.key.id) }
     }
 

@@ -1,3 +1,4 @@
+internal import ItemRules
 internal import ListCRDT
 
 /// Lists and items in JSON, as described in `openapi.json`.
@@ -7,8 +8,9 @@ struct ListAnswer: Encodable, Sendable {
     /// The document's context in base64.
     let version: String
     let items: [ItemAnswer]
+    let rows: [RowAnswer]
 
-    init(_ id: DocumentID, _ reading: DocumentReading, role: Role) {
+    init(_ id: DocumentID, _ reading: DocumentReading, role: Role, today: CivilDate) {
         let view = reading.document.list
         self.id = id.hex
         name = view.name
@@ -16,6 +18,7 @@ struct ListAnswer: Encodable, Sendable {
         trashed = view.trashed
         version = reading.context.base64
         items = view.items.map { ItemAnswer($0) }
+        rows = ItemRow.all(view.items.map(Wish.init), today: today).map(RowAnswer.init)
     }
 }
 
@@ -60,6 +63,8 @@ struct ItemAnswer: Encodable, Sendable {
     /// edit, but not for whom.
     @Nullable var lastEditor: String?
     let updatedAt: String
+    /// Only in the answer to a `text`: the rows of the things that it names.
+    var rows: [RowAnswer]?
 
     init(_ item: ItemView, lastEditor: String? = nil) {
         id = item.id.hex

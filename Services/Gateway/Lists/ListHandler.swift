@@ -40,9 +40,12 @@ struct ListHandler: Sendable {
         }
     }
 
-    func answer(_ list: DocumentID, for caller: Caller) async throws -> ListAnswer {
+    func answer(_ list: DocumentID, for caller: Caller, today: String? = nil) async throws
+        -> ListAnswer
+    {
+        let day = try ItemPlan.day(today, now: library.now())
         let reading = try await library.whole(list, trace: caller.trace)
-        return ListAnswer(list, reading, role: try Self.role(of: caller, in: reading))
+        return ListAnswer(list, reading, role: try Self.role(of: caller, in: reading), today: day)
     }
 
     func edit(

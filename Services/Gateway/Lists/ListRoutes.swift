@@ -48,7 +48,10 @@ struct ListRoutes: Sendable {
                 let (list, request) = try await call.keyedJSON(NewList.self, by: caller)
                 return .json(try await create(list, once: request, by: caller), status: .created)
             },
-            .signedIn(.get, Self.path) { .json(try await handler.answer($0.list, for: $1)) },
+            .signedIn(.get, Self.path) { call, caller in
+                let today = call.request.uri.queryParameters.get("today")
+                return .json(try await handler.answer(call.list, for: caller, today: today))
+            },
             .signedIn(.patch, Self.path) { call, caller in
                 let list = try call.list
                 try await change(list, call.json(), by: caller)
@@ -119,7 +122,8 @@ struct ListRoutes: Sendable {
         try await handler.shelves.keep(
             caller.user, made.list, username: caller.username, by: caller)
         return ListAnswer(
-            made.list, made.reading, role: try ListHandler.role(of: caller, in: made.reading))
+            made.list, made.reading, role: try ListHandler.role(of: caller, in: made.reading),
+            today: CivilDate(milliseconds: handler.library.now()))
     }
 
     private func change(_ list: DocumentID, _ changes: Changes, by caller: Caller) async throws {

@@ -92,6 +92,11 @@ package enum GatewayLimits {
     package static let invitationSeconds: ClosedRange<Int64> = 60...(31 * 24 * 3_600)
     /// Largest quantity of an item, and the largest change of one, up or down.
     package static let quantityMax: Int64 = 1_000_000_000
+    /// The field `text` of a request, and the `wishes` that one changes. Each makes a few
+    /// operations, which have to fit into one push.
+    package static let textLinesMax = 300
+    package static let textBytesMax = 64 << 10
+    package static let wishesMax = 200
     package static let historyDefault = 100
     /// By how much the counters that a device returns may exceed those that the servers know.
     package static let returnedOperationsMax: UInt64 = 1_000_000

@@ -1,0 +1,35 @@
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+
+/// The wishes for one thing, as people see them in one line.
+struct RowAnswer: Encodable, Sendable {
+    struct Said: Encodable, Sendable {
+        let number: String
+        @Nullable var unit: String?
+    }
+
+    let id, name, text: String
+    let wishes: [String]
+    let amounts: [Said]
+    let checked, resting: Bool
+    @Nullable var note: String?
+    @Nullable var category: String?
+    @Nullable var assignee: String?
+    @Nullable var due: String?
+    @Nullable var `repeat`: String?
+
+    init(_ row: ItemRow) {
+        (id, name, text) = (row.id.hex, row.name.string, row.words.string)
+        wishes = row.wishes.map(\.id.hex)
+        amounts = row.amounts.map(\.said).map {
+            Said(number: $0.number.string, unit: $0.unit.nonEmpty?.string)
+        }
+        (checked, resting) = (row.state == .checked, row.state == .resting)
+        _note = Nullable(wrappedValue: row.details.note)
+        _category = Nullable(wrappedValue: row.details.category)
+        _assignee = Nullable(wrappedValue: row.details.assignee?.hex)
+        _due = Nullable(wrappedValue: row.details.due?.text)
+        _repeat = Nullable(wrappedValue: row.details.repetition?.text)
+    }
+}

@@ -1,0 +1,51 @@
+import ArgumentParser
+import Foundation
+import ListCRDT
+import ListFiles
+import PlainText
+import ReplicaStore
+
+extension FileFormat: ExpressibleByArgument {}
+
+struct ExportCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "export",
+        abstract: "Write a list as JSON, CSV, text or Markdown, or all lists as JSON.",
+        discussion: """
+            Without a list, the file has everything: also what is in the archive and in the trash, and who shares \
+            it. `larder import` and the app read it.
+            """)
+    @OptionGroup var device: DeviceOptions
+    @Argument(help: "The list. (default: all of them)") var list: String?
+    @Option(help: "The form of a single list. (default: text)") var format: FileFormat?
+    @Option(name: .shortAndLong, help: "The file. (default: standard output)", completion: .file())
+    var output: String?
+
+    func validate() throws {
+        guard list != nil || format == nil || format == .json else {
+            throw ValidationError("All lists together are written as JSON. Name one for --format.")
+        }
+    }
+
+    func run() async throws {
+        let text = try await text(try await device.open())
+        guard let output else { return Terminal.data(text) }
+        do {
+            try text.write(toFile: output, atomically: true, encoding: .utf8)
+        } catch {
+            throw DeviceError.refused("no_file", "\(output) cannot be written.")
+        }
+    }
+
+    private func text(_ store: ReplicaStore) async throws -> String {
+        guard let list else {
+            return try JSONText.write(FileWriter.commandLine.json(all: try await store.allLists()))
+        }
+        let id = try await device.list(named: list, store)
+        guard let view = try await store.document(id)?.list else { return "" }
+        guard !device.json, format != .json else {
+            return try JSONText.write(FileList(id, view).json)
+        }
+        return FileWriter.commandLine.write([FileList(id, view)], as: format ?? .text).string
+    }
+}

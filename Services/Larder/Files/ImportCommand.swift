@@ -1,0 +1,103 @@
+import ArgumentParser
+import Foundation
+import ItemRules
+import ListCRDT
+import ListFiles
+import PlainText
+import ReplicaStore
+
+struct ImportCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "import",
+        abstract: "Make lists of a file.",
+        discussion:
+            """
+            It reads tables (CSV, xlsx), text and Markdown with an item on each line, todo.txt, iCalendar tasks, and \
+            what Larder, Google Keep and Tasks, Todoist, Outlook, Home Assistant and Mealie export. Names with commas \
+            between them and no headings are a list on each line. It says what it guesses or leaves out. An import \
+            that was interrupted goes on where it stopped; a finished one is not done twice.
+            """
+    )
+    @OptionGroup var device: DeviceOptions
+    @Argument(help: "The file.", completion: .file()) var file: String
+    @Option(help: "Lists without a name are called by this and the number of their line.")
+    var prefix = "Basket"
+    @OptionGroup var reading: ReadingOptions
+    @Flag(help: "Show what would be imported, and make nothing.") var dryRun = false
+    @Flag(help: "Do not send anything now.") var offline = false
+    @Option(help: "Seconds to go on trying without any progress.") var patience: Int64 = 30
+
+    private struct Report: Encodable {
+        var lists, items, made, acknowledged, pending, refused: Int
+        var seconds: Double
+        var notices: [Notice]
+    }
+
+    private struct Preview: Encodable {
+        var lists: [JSON]
+        var notices: [Notice]
+    }
+
+    private struct Notice: Encodable {
+        var code, message: String
+        var row: Int?
+        var count: Int
+    }
+
+    func run() async throws {
+        let start = ContinuousClock.now
+        let reader = try reading.read(file)
+        let title = URL(fileURLWithPath: file).deletingPathExtension().lastPathComponent
+        var lists = reader.lists
+        for index in lists.indices where lists[index].name == nil && lists[index].line == nil {
+            lists[index].name = title
+        }
+        let notices = reader.notices.map {
+            Notice(code: $0.code.rawValue, message: $0.words, row: $0.row, count: $0.count)
+        }
+        if !device.json { for notice in notices { Terminal.err(Terminal.yellow(notice.message)) } }
+        guard !dryRun else { return try preview(lists, notices) }
+        let store = try await device.open()
+        let bar = ProgressBar(silent: device.json)
+        let made = try await ListImport(lists, prefix: prefix, username: store.username)
+            .run(into: store) { bar.show("saved here", $0.done, of: $0.total, unit: "lists") }
+        let sent = offline ? nil : try await send(store, bar)
+        bar.end()
+        let report = Report(
+            lists: lists.count, items: lists.reduce(0) { $0 + $1.wishes.count }, made: made,
+            acknowledged: sent?.acknowledged ?? 0,
+            pending: try await store.pendingCount(), refused: sent?.refused ?? 0,
+            seconds: Double((ContinuousClock.now - start).milliseconds) / 1_000, notices: notices
+        )
+        let size = "\(report.lists) lists with \(report.items) items"
+        let first = made == 0 ? "\(size): imported before" : "\(size) in \(report.seconds) s"
+        let way = report.pending == 0 ? "on 2 of 3 shards" : "\(report.pending) operations waiting"
+        let state = sent?.refusalWords ?? "saved here · \(way)"
+        try device.write(report, "\(first)\n\(Terminal.dim(state))")
+        if report.refused > 0 { throw ExitCode(ExitStatus.refused) }
+        if let sent, sent.outcome != .complete { throw ExitCode(ExitStatus.tryAgain) }
+    }
+
+    private func send(_ store: ReplicaStore, _ bar: ProgressBar) async throws -> SyncEngine.Report {
+        let total = try await store.pendingCount()
+        return try await store.sync(.pending, patience: .seconds(max(0, patience))) {
+            pending in
+            bar.show("on 2 of 3 shards", max(0, total - pending), of: total, unit: "operations")
+        }
+    }
+
+    private func preview(_ lists: [FileList], _ notices: [Notice]) throws {
+        let plan = ListImport(lists, prefix: prefix, username: "")
+        try plan.checkLimits()
+        let named = lists.map { list in
+            var list = list
+            list.name = plan.name(of: list)
+            return list
+        }
+        let writer = FileWriter(.app, today: .today)
+        let text = FileWriter.commandLine.write(named, as: .text).string
+        try device.write(
+            Preview(lists: named.map { writer.json($0) }, notices: notices),
+            TerminalText(lines: text) + Terminal.dim("nothing was made"))
+    }
+}

@@ -1,0 +1,142 @@
+package import ListCRDT
+package import PlainText
+
+/// What an item's entry holds, apart from its position.
+package struct ItemDraft: Hashable, Sendable {
+    package var name: String
+    package var target: Int64?
+    /// The unit in which `target` and `acquired` count.
+    package var unit: String?
+    package var acquired: Int64 = 0
+    package var checked = false
+    package var note, category: String?
+    package var assignee: UserID?
+    package var due: CivilDate?
+    package var repetition: Repetition?
+    /// See `Series`.
+    package var series: String?
+    /// The id of the ticked item whose amount this one took over. If two people bring the same one
+    /// back, the amount counts once.
+    package var origin: String?
+
+    package init(
+        name: String, target: Int64? = nil, unit: String? = nil, note: String? = nil,
+        category: String? = nil
+    ) {
+        (self.name, self.target, self.unit) = (name, target, unit)
+        (self.note, self.category) = (note, category)
+    }
+
+    /// Reads the amount in a line.
+    package init(line: Text) {
+        let words = line.squeezed
+        if let typed = TypedItem(words), let whole = typed.amount.whole {
+            self.init(name: typed.name.string, target: whole.target, unit: whole.unit)
+        } else {
+            self.init(name: words.string)
+        }
+    }
+
+    /// Reads a line as the add box does: its amount, and the date at its end.
+    package init(typed line: Text, today: CivilDate) {
+        let ending = Plan.ending(line, today: today)
+        self.init(line: ending?.rest ?? line)
+        (due, repetition) = (ending?.plan.due, ending?.plan.repetition)
+    }
+
+    /// Reads pasted text. Bullets are left out, and among several lines so are headings.
+    package static func all(typed text: Text, today: CivilDate) -> [ItemDraft] {
+        let lines = text.lines.filter { !$0.trimmed.isEmpty }
+        return lines.compactMap { words in
+            let line = MarkedLine(words)
+            if case .heading = line.mark {
+                return lines.count > 1 ? nil : ItemDraft(typed: words, today: today)
+            }
+            var draft = ItemDraft(typed: line.text, today: today)
+            draft.checked = line.isChecked
+            return line.text.isEmpty ? nil : draft
+        }
+    }
+
+    /// What is wanted, and how much. A counter holds whole numbers, so a fraction or a range stays
+    /// in the name, where devices of any release show it, and is read from there.
+    package var said: (name: Text, amount: Amount?) {
+        let words = Text(name)
+        if let target, target > 0 { return (words, Amount(target, unit)) }
+        guard TypedNumber.mayBeUneven(words), let typed = TypedItem(words.squeezed),
+            typed.amount.whole == nil
+        else {
+            return (words, nil)
+        }
+        return (typed.name, typed.amount)
+    }
+
+    /// What is still wanted of its target, at least 0.
+    package var remaining: Int64? { target.map { max(0, $0.plus(acquired.times(-1))) } }
+
+    /// The reverse of `said`.
+    package mutating func say(_ words: Text, _ amount: Amount?) {
+        let whole = amount?.whole
+        let before = whole == nil ? amount?.words : nil
+        name = [before ?? "", words].phrase.string
+        (target, unit) = whole?.target == 0 ? (nil, nil) : (whole?.target, whole?.unit)
+    }
+
+    /// Takes the note, category, person and dates that it lacks.
+    mutating func complete(with other: ItemDraft) {
+        if note.isBlank { note = other.note }
+        if category.isBlank { category = other.category }
+        (assignee, due) = (assignee ?? other.assignee, due ?? other.due)
+        if repetition == nil { (repetition, series) = (other.repetition, other.series) }
+    }
+
+    /// The fields of a new entry.
+    package var changes: [FieldChange] {
+        let texts: [(Field, String?)] = [
+            (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
+            (.repetition, repetition?.text), (.series, series), (.origin, origin),
+        ]
+        var changes = texts.compactMap { field, text in text.map { FieldChange.text(field, $0) } }
+        if let assignee { changes.append(.set(.assignee, .bytes(assignee.bytes))) }
+        if let target { changes.append(.setTarget(.quantity, target)) }
+        if acquired > 0 { changes.append(.add(.quantity, acquired)) }
+        if checked { changes.append(.set(.checked, .bool(true))) }
+        return changes
+    }
+}
+
+/// An entry among the items of a list: what one person added.
+package struct Wish: Sendable {
+    package var id: EntryID
+    package var draft: ItemDraft
+    package var updatedMilliseconds: UInt64 = 0
+
+    package init(id: EntryID = .zero, _ draft: ItemDraft) { (self.id, self.draft) = (id, draft) }
+
+    package init(_ item: ItemView) {
+        var draft = ItemDraft(
+            name: item.name, target: item.quantity?.target, unit: item.unit, note: item.note,
+            category: item.category)
+        (draft.acquired, draft.checked) = (item.quantity?.acquired ?? 0, item.checked)
+        (draft.assignee, draft.due, draft.repetition) = (item.assignee, item.due, item.repetition)
+        (draft.series, draft.origin) = (item.series, item.origin)
+        self.init(id: item.id, draft)
+        updatedMilliseconds = item.updated.milliseconds
+    }
+
+    /// The device or gateway that added it.
+    package var replica: ReplicaID { ReplicaID(rawValue: id.high) }
+}
+
+/// What is to be done to one entry.
+package struct EntryEdit: Sendable {
+    package let id: EntryID
+    /// Nil removes it.
+    package let changes: [FieldChange]?
+}
+
+extension FieldChange {
+    static func text(_ field: Field, _ text: String?) -> FieldChange {
+        .set(field, text.map { .string($0) } ?? .null)
+    }
+}

@@ -1,0 +1,98 @@
+internal import PlainText
+
+/// A unit of measure or a package, in the languages of the app.
+struct ItemUnit: Sendable {
+    enum Kind {
+        /// It may touch its number: “500g”.
+        case symbol
+        /// A cup, a pinch.
+        case measure
+        /// A thing, which may also be part of a name: “3 can openers”.
+        case package
+    }
+
+    let kind: Kind
+    /// How it is stored after an amount of at most one, and after more.
+    let one, many: Text
+    /// Units of one dimension add up. `size` is how many of its smallest unit make this one.
+    let dimension: Text
+    let size: Int64
+    /// Whether it was written in the singular.
+    var isSingular = false
+
+    func spelled(for parts: Int64) -> Text { parts > Amount.parts ? many : one }
+
+    /// Any text is a unit. One that is not known adds up with itself alone.
+    init(stored text: Text) {
+        self =
+            Self.named(text)
+            ?? ItemUnit(.package, text, text, text.isEmpty ? "pcs" : Sameness.thing(text), 1)
+    }
+
+    private init(_ kind: Kind, _ one: Text, _ many: Text, _ dimension: Text, _ size: Int64) {
+        (self.kind, self.one, self.many) = (kind, one, many)
+        (self.dimension, self.size) = (dimension, size)
+    }
+
+    /// A capital G or M alone is no unit: “5G router”. Recipes tell T from t.
+    static func named(_ words: Text) -> ItemUnit? {
+        switch words.before(".") ?? words {
+        case "G", "M": nil
+        case "T": known["tbsp"]
+        case "t": known["tsp"]
+        default: words.count > 60 ? nil : known[key(words)]
+        }
+    }
+
+    /// The longest unit with which the text begins.
+    static func first(in text: Text) -> (unit: ItemUnit, rest: Text)? {
+        var (rest, found): (Text, (unit: ItemUnit, rest: Text)?) = (text, nil)
+        for _ in 0..<4 where !rest.isEmpty {
+            _ = rest.pop(while: { $0.isSpace })
+            let before = rest
+            var word = rest.pop { !$0.isSpace }
+            if let (head, tail) = word.cut(at: "/"), tail.first?.isLetter != true { word = head }
+            let end = before.dropFirst(word.count)
+            let words = text.dropLast(end.count)
+            if words.first?.isLetter == true, let unit = named(words) { found = (unit, end) }
+        }
+        return found
+    }
+
+    /// “Prise(n)” and “Dose/n” become plurals.
+    private static func key(_ words: Text) -> Text {
+        words.folded.mapped { [".", "(", ")", "/", ",", ":"].contains($0) ? nil : $0 }
+    }
+
+    /// The unit in which fractions of this one are counted.
+    var finer: Text? {
+        switch one {
+        case "kg": "g"
+        case "g": "mg"
+        case "l", "dl", "cl": "ml"
+        case "lb": "oz"
+        case "m": "cm"
+        case "كغ": "غ"
+        case "لتر": "مل"
+        default: nil
+        }
+    }
+
+    private static let known: [Text: ItemUnit] = {
+        var units: [Text: ItemUnit] = [:]
+        for (kind, table) in [(Kind.symbol, symbols), (.measure, measures), (.package, packages)] {
+            for entry in table.replacing("\n", with: ";").split(";") {
+                let words = entry.words.map { $0.replacing("_", with: " ") }
+                guard let (spelling, meaning) = words.first.map({ $0.cut(at: "=") ?? ($0, "") })
+                else { continue }
+                let (one, many) = spelling.cut(at: "|") ?? (spelling, spelling)
+                let (size, dimension) = meaning.cut(at: "*") ?? ("1", meaning.nonEmpty ?? one)
+                var unit = ItemUnit(kind, one, many, dimension, size.integer ?? 1)
+                for word in [many] + words.dropFirst() { units[key(word)] = unit }
+                unit.isSingular = key(one) != key(many)
+                units[key(one)] = unit
+            }
+        }
+        return units
+    }()
+}

@@ -1,0 +1,110 @@
+package import ListCRDT
+package import PlainText
+
+/// When something is due and how often, as people type it: “tomorrow”, “every 2 weeks”.
+package struct Plan: Sendable {
+    package var due: CivilDate
+    package var repetition: Repetition?
+
+    private static let near: [Vocabulary] = [
+        "today heute hoje اليوم", "tomorrow morgen amanhã غدا بكرة",
+        "the_day_after_tomorrow übermorgen depois_de_amanhã بعد_غد",
+    ]
+    private static let by: Vocabulary = "for by für bis para até"
+    private static let on: Vocabulary = "on am na no يوم"
+    private static let every: Vocabulary = """
+        every jede jeden jedes alle toda todo toda_a todo_o todas_as todos_os cada a_cada كل كل_يوم
+        """
+    /// A line that breaks off so says something else: “a paper for every day”, “jeden morgen”.
+    private static let dangling: Vocabulary =
+        "for of from the für von am jeden guten heute para de do da"
+    private static let wordsMax = 4
+
+    /// Nil if the words mean anything else, or may.
+    package init?(_ text: Text, today: CivilDate) {
+        let words = text.words
+        guard let first = words.first, let last = words.last, words.count <= Self.wordsMax else {
+            return nil
+        }
+        let day = Self.by.has(first) ? Array(words.dropFirst()).phrase : words.phrase
+        let lead = Array(words.dropLast()).phrase
+        // With a capital it is a name: “USA Today”.
+        if let away = Self.near.firstIndex(where: { $0.has(day) }),
+            !(0x41...0x5A ~= day.bytes.first ?? 0)
+        {
+            due = today.adding(days: away)
+        } else if let weekday = CalendarWords.weekday(last), Self.on.has(lead) {
+            due = today.adding(days: 1).next(weekday: weekday)
+        } else if let weekday = CalendarWords.weekday(last), Self.every.has(lead) {
+            (due, repetition) = (today.next(weekday: weekday), Repetition(every: 1, .week))
+        } else {
+            let spans = (1..<words.count).filter { Self.every.has(Array(words[..<$0]).phrase) }
+                .compactMap { Repetition(span: Array(words[$0...]).phrase) }
+            guard let span = spans.first else { return nil }
+            (due, repetition) = (today, span)
+        }
+    }
+
+    /// Takes the plan off the end of a line.
+    static func ending(_ line: Text, today: CivilDate) -> (plan: Plan, rest: Text)? {
+        let words = line.words
+        for start in words.indices.suffix(wordsMax) where start > 0 {
+            guard !dangling.has(words[start - 1]),
+                let plan = Plan(Array(words[start...]).phrase, today: today)
+            else { continue }
+            return (plan, Array(words[..<start]).phrase)
+        }
+        return nil
+    }
+}
+
+extension Repetition {
+    private static let units: [Unit] = [.day, .week, .month, .year]
+    private static let names: [Text] = ["day", "week", "month", "year"]
+    /// Arabic has a form of its own for two.
+    private static let pairs: Vocabulary = "يومين أسبوعين شهرين سنتين"
+    private static let adverbs: Vocabulary = """
+        daily weekly monthly yearly täglich wöchentlich monatlich jährlich
+        diário semanal mensal anual diariamente semanalmente mensalmente anualmente
+        يوميا أسبوعيا شهريا سنويا
+        """
+
+    /// Reads “week” and “2 weeks”.
+    init?(span text: Text) {
+        if let index = Self.pairs.rank(text) {
+            self.init(every: 2, Self.units[index])
+            return
+        }
+        let (count, word) = text.cut(at: " ") ?? ("1", text)
+        guard let count = count == "other" ? 2 : count.latinDigits.integer,
+            let unit = CalendarWords.span(word)
+        else { return nil }
+        self.init(every: Int(clamping: count), unit)
+    }
+
+    /// Also reads “weekly” and “P2W”.
+    package init?(typed text: String) {
+        let words = Text(text).squeezed
+        let adverb = Self.adverbs.rank(words).flatMap { Repetition(every: 1, Self.units[$0 % 4]) }
+        guard let found = Repetition(text) ?? adverb ?? Repetition(span: words) else { return nil }
+        self = found
+    }
+
+    /// “every week”, “every 2 weeks”
+    package var words: String {
+        let name = Self.names[Self.units.firstIndex(of: unit) ?? 0]
+        return ["every", count == 1 ? name : Text(number: Int64(count)) + " " + name + "s"].phrase
+            .string
+    }
+}
+
+extension CivilDate {
+    /// Reads “2025-02-28”, “today”, “tomorrow”, and weekdays, which are those after today.
+    package init?(typed text: String, today: CivilDate) {
+        let word = Text(text).caseless
+        let weekday = CalendarWords.weekday(word).map { today.adding(days: 1).next(weekday: $0) }
+        let plan = Plan(word, today: today).flatMap { $0.repetition == nil ? $0.due : nil }
+        guard let date = CivilDate(text) ?? weekday ?? plan else { return nil }
+        self = date
+    }
+}

@@ -1,0 +1,131 @@
+internal import PlainText
+
+/// A number or a range as people write it at the beginning of a text: “2”, “1,5”, “1 1/2”, “2–3”.
+struct TypedNumber {
+    /// In `Amount.parts`.
+    var low, high: Int64
+    var rest: Text
+
+    var isCount: Bool { low == high && low % Amount.parts == 0 }
+
+    static let signs: [(sign: Text, above: Int64, below: Int64)] = [
+        ("½", 1, 2), ("⅓", 1, 3), ("⅔", 2, 3), ("¼", 1, 4), ("¾", 3, 4), ("⅛", 1, 8), ("⅜", 3, 8),
+        ("⅝", 5, 8), ("⅞", 7, 8), ("⅙", 1, 6), ("⅚", 5, 6), ("⅕", 1, 5),
+    ]
+    private static let until: [Text] = [
+        "-", "–", "—", "to ", "or ", "bis ", "oder ", "a ", "ou ", "إلى ", "الى ", "أو ", "او ",
+    ]
+    private static let and: [Text] = [" and ", " & ", " e ", " und ", " و ", " و", " ", "-"]
+
+    /// A quick look: whether a fraction or a range can be in the text.
+    static func mayBeUneven(_ text: Text) -> Bool {
+        var rest = text
+        _ = rest.pop { $0.digit == nil }
+        _ = rest.pop { $0.digit != nil }
+        return rest.contains { $0.digit != nil }
+            || !rest.isEmpty && text.first?.digit != nil && rest.hasPrefix(" e ")
+            || text.first == "."
+            || text.contains { 0xB2...0xBE ~= $0.value || 0x2070...0x215E ~= $0.value }
+            || text.cut(at: " ").map { halves.has($0.head) } ?? false
+    }
+
+    /// The words with which a spelled fraction may begin.
+    private static let halves: Vocabulary =
+        "half a ein eine halbe halber halbes meio meia نصف نص ربع ثلث"
+
+    /// Nil also if it is in doubt: “007”, or “1.500”, which is another number in another country.
+    init?(_ text: Text) {
+        guard let (value, rest) = Self.single(text) else { return nil }
+        (low, high, self.rest) = (value, value, rest)
+        // “1- 150 g” is a numbered line.
+        if !rest.hasPrefix("- "), let after = rest.trimmed.after(any: Self.until),
+            let (upper, end) = Self.single(after.trimmed), upper > value
+        {
+            (high, self.rest) = (upper, end)
+        }
+    }
+
+    /// Reads “two”, “half a”, “meio”.
+    init?(words text: Text) {
+        guard let (first, after) = text.cut(at: " ") else { return nil }
+        for said in [after.cut(at: " ").map { text.dropLast($0.tail.count + 1) } ?? first, first] {
+            guard let value = Self.spelled[said.folded] else { continue }
+            (low, high, rest) = (value, value, text.dropFirst(said.count))
+            return
+        }
+        return nil
+    }
+
+    private static let spelled: [Text: Int64] = {
+        let counts: Text = """
+            one a an ein eine einen um uma; two zwei dois duas; three drei três ثلاث ثلاثة; \
+            four vier quatro أربع أربعة; five fünf cinco خمس خمسة; six sechs seis ست ستة; \
+            seven sieben sete; eight acht oito; nine neun nove; ten zehn dez عشر عشرة; \
+            eleven elf onze; twelve zwölf doze
+            """
+        let parts: Text = """
+            half half_a half_an a_half halbe halber halbes ein_halbes ein_halber eine_halbe meio \
+            meia نصف نص; ثلث; ربع
+            """
+        var values: [Text: Int64] = [:]
+        for (table, isPart) in [(counts, false), (parts, true)] {
+            for (index, group) in table.folded.split(";").enumerated() {
+                let value =
+                    isPart ? Amount.parts / Int64(index + 2) : Amount.parts * Int64(index + 1)
+                for word in group.words { values[word.replacing("_", with: " ")] = value }
+            }
+        }
+        return values
+    }()
+
+    private static func single(_ text: Text) -> (value: Int64, rest: Text)? {
+        if let found = fraction(text) { return found }
+        var rest = text
+        let digits = rest.pop { $0.digit != nil }.latinDigits
+        guard !digits.isEmpty || rest.first == "." else { return nil }
+        guard digits.count <= 12, digits.count < 2 || digits.first != "0" else { return nil }
+        let whole = (digits.integer ?? 0) * Amount.parts
+        if var after = rest.after(any: [".", ",", "٫"]), after.first?.digit != nil {
+            let decimals = after.pop { $0.digit != nil }.latinDigits
+            guard decimals.count != 3 || whole == 0 || rest.first == "٫", decimals.count <= 9,
+                let number = decimals.integer
+            else { return nil }
+            let scale = decimals.bytes.reduce(1 as Int64) { scale, _ in 10 * scale }
+            let (part, left) = (number * Amount.parts).quotientAndRemainder(dividingBy: scale)
+            return left == 0 ? (whole + part, after) : nil
+        }
+        guard !digits.isEmpty else { return nil }
+        if let end = rest.after(any: [" e meia", " e meio"]), end.first == " " {
+            return (whole + Amount.parts / 2, end)
+        }
+        guard let (part, end) = fraction(rest.after(any: and) ?? rest) else { return (whole, rest) }
+        return (whole + part, end)
+    }
+
+    /// Less than one. With a plain slash, only the fractions of a kitchen: “5/12” is a date.
+    private static func fraction(_ text: Text) -> (value: Int64, rest: Text)? {
+        guard text.bytes.first.map({ $0 >= 0x80 || 0x30...0x39 ~= $0 }) ?? false else { return nil }
+        for (sign, above, below) in signs {
+            if let rest = text.after(sign) { return (Amount.parts * above / below, rest) }
+        }
+        var rest = text
+        guard let above = smallNumber(&rest), let slash = rest.popFirst(),
+            slash == "/" || slash == "⁄", let below = smallNumber(&rest), 0 < above, above < below,
+            Amount.parts % below == 0, slash == "⁄" || below <= 8 || below == 16, rest.first != "/"
+        else { return nil }
+        return (Amount.parts * above / below, rest)
+    }
+
+    /// Its digits may be raised or lowered, as in “¹/₂”.
+    private static func smallNumber(_ text: inout Text) -> Int64? {
+        let plain = { (scalar: Unicode.Scalar) -> Unicode.Scalar? in
+            switch scalar.value {
+            case 0xB9: "1"
+            case 0xB2, 0xB3, 0x2074...0x2079, 0x2080...0x2089:
+                Unicode.Scalar(0x30 + scalar.value & 0xF)
+            default: scalar.digit == nil ? nil : scalar
+            }
+        }
+        return text.pop { plain($0) != nil }.mapped(plain).latinDigits.integer
+    }
+}

@@ -1,0 +1,31 @@
+package import ItemRules
+package import ListCRDT
+
+/// A list as a file has it.
+package struct FileList: Sendable {
+    package struct Member: Sendable {
+        package let user: UserID?
+        package let name, role: String
+
+        package init(user: UserID?, name: String, role: String) {
+            (self.user, self.name, self.role) = (user, name, role)
+        }
+    }
+
+    /// Nil if the file does not say.
+    package var name: String?
+    /// The ids of those that were read are zero.
+    package var wishes: [Wish]
+    package var shops: [ShopView] = []
+    /// Where the person keeps it.
+    package var (template, archived, pinned, trashed) = (false, false, false, false)
+    /// In a file with a list on each line: the number of the line, and its items as they stand there.
+    package var line: (number: Int, texts: [String])?
+    /// These two are written, but not read: an import makes new lists that nobody else has.
+    package var id: DocumentID?
+    package var members: [Member] = []
+
+    package init(name: String?, wishes: [Wish] = []) { (self.name, self.wishes) = (name, wishes) }
+
+    package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
+}

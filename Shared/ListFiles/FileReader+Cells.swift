@@ -1,0 +1,94 @@
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+
+/// Makes an item of a row.
+extension FileReader {
+    /// The last are Outlook's dates for none.
+    private static let nothing: Vocabulary =
+        "- – — n/a na null none nil 1/1/4501 01/01/4501 01.01.4501 1.1.4501"
+    /// The most that the API takes.
+    private static let targetMax: Int64 = 1_000_000_000
+
+    mutating func draft(_ line: Grid.Line, of table: ItemTable) -> ItemDraft {
+        let cell = { (column: FileColumn) in
+            table[line, column].nonEmpty.flatMap { Self.nothing.has($0) ? nil : $0 }
+        }
+        // With a column for amounts, none is looked for in the name.
+        let name = table[line, .name].lines.phrase
+        var draft =
+            table.columns.contains(.target) ? ItemDraft(name: name.string) : ItemDraft(line: name)
+        draft.note = table[line, .note].nonEmpty?.string
+        draft.category = table[line, .category].nonEmpty?.string
+        var unknown: [FileColumn] = []
+        // “Amount (g)”
+        let named = table.heading(.target).cut(at: "(")?.tail.before(")").flatMap {
+            Amount.isUnit($0) ? $0 : nil
+        }
+        if let number = cell(.target) {
+            let amount = Amount(
+                field: CellNumber.normal(number, table.decimal), unit: cell(.unit) ?? named ?? "")
+            if let amount, amount.whole?.target ?? 0 <= Self.targetMax {
+                draft.say(name, amount)
+                draft.acquired = draft.target == nil ? 0 : max(0, cell(.acquired)?.integer ?? 0)
+                // “400 g” and “tin”
+                if number.last?.isLetter == true, let unit = cell(.unit),
+                    Amount(field: "1", unit: unit) != Amount(field: "1", unit: amount.unit)
+                {
+                    unknown.append(.unit)
+                }
+            } else {
+                unknown += cell(.unit) == nil ? [.target] : [.target, .unit]
+            }
+        } else if draft.unit == nil {
+            draft.unit = cell(.unit)?.string
+        }
+        if let count = cell(.acquired), count.integer != draft.acquired {
+            unknown.append(.acquired)
+        }
+        if let truth = CellTruth.value(cell(.checked) ?? "") {
+            draft.checked = truth
+        } else {
+            unknown.append(.checked)
+        }
+        if let due = cell(.due), !plan(&draft, due, table.dates) { unknown.append(.due) }
+        if let words = cell(.repeat) {
+            draft.repetition =
+                Repetition(typed: words.string)
+                ?? Plan(words.caseless, today: options.today)?.repetition
+            if draft.repetition == nil, CellTruth.value(words) != false { unknown.append(.repeat) }
+        }
+        if let person = cell(.assignee) {
+            draft.assignee = UserID(hex: person.string)
+            if draft.assignee == nil { unknown.append(.assignee) }
+        }
+        for column in unknown {
+            keep(table[line, column], under: table.heading(column), in: &draft, row: line.number)
+        }
+        return draft
+    }
+
+    /// Returns whether the words are understood. They may be a date, a spreadsheet's count of days,
+    /// or what the add box takes.
+    func plan(_ draft: inout ItemDraft, _ words: Text, _ order: FileOptions.DateOrder?) -> Bool {
+        if let date = CellDate(words) {
+            draft.due =
+                date.isAmbiguous && order == nil ? nil : date.date(order, today: options.today)
+        } else if let number = words.replacing(",", with: ".").split(".")[0].integer {
+            let days =
+                30_000...80_000 ~= number ? CivilDate(daysSince1970: Int(number) - 25_569) : nil
+            draft.due = days ?? CivilDate(compact: words)
+        } else if let plan = Plan(words.caseless, today: options.today) {
+            (draft.due, draft.repetition) = (plan.due, plan.repetition)
+        }
+        return draft.due != nil
+    }
+}
+
+extension CivilDate {
+    /// “20270216”
+    init?(compact text: Text) {
+        guard text.count == 8, let number = text.integer.map({ Int($0) }) else { return nil }
+        self.init(checkingYear: number / 10_000, month: number / 100 % 100, day: number % 100)
+    }
+}

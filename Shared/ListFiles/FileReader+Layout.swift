@@ -1,0 +1,116 @@
+internal import ItemRules
+internal import PlainText
+
+/// Tells whether plain text is a table, a list on each line, or an item on each line.
+extension FileReader {
+    /// Tab, semicolon, comma, bar: the one that is least likely to be part of the words is first.
+    private static let separators: [UInt8] = [9, 0x3B, 0x2C, 0x7C]
+    private static let sampleRows = 200
+
+    /// - Parameter isTable: whether the file's name says so.
+    mutating func read(plain whole: Text, named name: Text, isTable: Bool) throws(Unreadable) {
+        var rest = whole
+        let first = (rest.popLine() ?? "").replacing("\"", with: "").folded
+        let declared = first.after("sep=")?.bytes.first
+        var text = declared == nil ? whole : "\n" + rest
+        // Arabic has signs of its own. They divide columns if they divide the headings.
+        for sign in ["؛", "،"] as [Text]
+        where Headings.columns(first.split(sign)).count(where: { $0 != nil }) > 1 {
+            text = text.replacing(sign, with: "\t")
+        }
+        let candidates = declared.map { [$0] } ?? Self.separators
+        let samples = candidates.map { (separator: $0, grid: Self.sample(text, $0)) }
+        let headed = samples.map { ($0.separator, Headings.find(in: $0.grid)?.known ?? 0) }
+            .reversed().max { $0.1 <= $1.1 }
+        let divided = samples.first { Self.isDivided($0.grid, $0.separator, isSure: isTable) }
+        let isMarked = Self.isMarked(text, isTable: isTable)
+        var separator = declared ?? divided?.separator
+        var found: FileOptions.Layout = .lines
+        if let (best, known) = headed, known > 0,
+            known > 1 || isTable || divided != nil || samples[0].grid.hasNameFirst,
+            !isMarked || known > 1 && best != 0x7C
+        {
+            let grid = Self.sample(text, best)
+            let width = Headings.find(in: grid).map { grid.lines[$0.index].cells.count }
+            (found, separator) = (.table, width == 1 ? nil : best)
+        } else if let divided, !isMarked {
+            found = Self.hasListsInLines(divided.grid, divided.separator) ? .lists : .table
+        } else if isTable, !isMarked {
+            found = .table
+        }
+        layout =
+            options.layout ?? (options.columns != nil || options.headings != nil ? .table : found)
+        switch layout {
+        case .table: try read(Grid(text, separator: separator))
+        case .lists: try read(listsInLines: Grid(text, separator: separator ?? 0x2C))
+        default: try read(lines: text, named: name)
+        }
+    }
+
+    /// The first rows, up to an open quote, which is reported if the text proves to be a table.
+    private static func sample(_ text: Text, _ separator: UInt8) -> Grid {
+        do throws(Unreadable) {
+            return try Grid(text, separator: separator, most: sampleRows)
+        } catch {
+            let unquoted = Text(bytes: text.bytes.prefix(1 << 16)).replacing("\"", with: "")
+            return (try? Grid(unquoted, separator: separator, most: sampleRows)) ?? Grid()
+        }
+    }
+
+    /// Whether it has the bullets, boxes or tables of Markdown.
+    private static func isMarked(_ text: Text, isTable: Bool) -> Bool {
+        let lines = Text(bytes: text.bytes.prefix(1 << 14)).lines.filter { !$0.trimmed.isEmpty }
+        let marks = lines.map(MarkedLine.init)
+        let marked = marks.count { $0.isBoxed || $0.mark == .bullet }
+        guard !isTable else { return 2 * marked > lines.count }
+        return marks.contains(where: { $0.isBoxed }) || 3 * marked > lines.count
+            || lines.contains(where: MarkdownTable.isRule) || lines.first?.hasPrefix("# ") == true
+    }
+
+    /// Whether the separator divides the lines, and is not a part of “1,5 l milk” or “1 onion, diced”.
+    private static func isDivided(_ grid: Grid, _ separator: UInt8, isSure: Bool) -> Bool {
+        let divided = grid.lines.count { line in
+            let cells = line.cells
+            guard isSure ? cells.count > 1 : line.filled.count > 1 else { return false }
+            guard separator == 0x2C else { return true }
+            let isDecimal =
+                cells.count == 2 && cells[0].last?.digit != nil && cells[1].first?.digit != nil
+            let isStep =
+                !isSure && cells.count <= 3 && ItemDraft(line: cells[0]).said.amount != nil
+                && ItemDraft(line: cells[1]).said.amount == nil
+            return !isDecimal && !isStep
+        }
+        return isSure && separator == 0x2C ? divided > 0 : 2 * divided > grid.lines.count
+    }
+
+    /// Names alone. With another separator than commas, columns of equal length are a table.
+    private static func hasListsInLines(_ grid: Grid, _ separator: UInt8) -> Bool {
+        guard !Headings.hasValues(grid.lines) else { return false }
+        let counts = grid.lines.map({ $0.filled.count })
+        return counts.contains { $0 > 1 }
+            && (separator == 0x2C || (counts.max() ?? 0) > (counts.min() ?? 0) + 1)
+    }
+
+    private mutating func read(listsInLines grid: Grid) throws(Unreadable) {
+        if options.layout == nil { notice(.listALine) }
+        for line in grid.lines {
+            var (list, seen): (FileList, Set<Text>) = (FileList(name: nil), [])
+            list.line = (line.number, line.filled.map({ $0.string }))
+            for text in line.filled {
+                let draft = ItemDraft(line: text)
+                let isNew = seen.insert(Text(draft.name).caseless).inserted
+                if isNew || draft.said.amount != nil {
+                    list.wishes.append(try wish(draft, row: line.number))
+                }
+            }
+            lists.append(list)
+        }
+    }
+}
+
+extension Grid {
+    /// Whether it begins with a heading such as “Item”, and nothing else.
+    fileprivate var hasNameFirst: Bool {
+        lines.first.map { $0.cells.count == 1 && Headings.columns($0.cells) == [.name] } ?? false
+    }
+}

@@ -1,0 +1,164 @@
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+
+/// A table whose columns are known.
+struct ItemTable {
+    var headings: Grid.Line?
+    var lines: [Grid.Line]
+    var columns: [FileColumn?]
+    var dates: FileOptions.DateOrder?
+    var decimal: FileOptions.DecimalMark?
+
+    subscript(line: Grid.Line, column: FileColumn) -> Text { line[columns.firstIndex(of: column)] }
+
+    func heading(_ column: FileColumn) -> Text { headings?[columns.firstIndex(of: column)] ?? "" }
+}
+
+/// Reads tables, whatever file they come from.
+extension FileReader {
+    private static let totals: Vocabulary =
+        "total totals sum summe gesamt gesamtsumme soma المجموع الإجمالي"
+    /// Where these are headings, people write the month first or may.
+    private static let english: Vocabulary = "due duedate dueon deadline date when"
+
+    /// - Parameter name: for the items that are on no other list.
+    mutating func read(_ grid: Grid, named name: Text? = nil) throws(Unreadable) {
+        guard !grid.lines.isEmpty else { return }
+        var (table, above) = arranged(grid)
+        if options.columns == nil, let tasks = Todoist(table) {
+            return try read(tasks, named: name)
+        }
+        let shown = ((table.headings.map { [$0] } ?? []) + table.lines.prefix(5))
+            .map { $0.cells.prefix(100).map({ $0.string }) }
+        while table.columns.count < shown.map({ $0.count }).max() ?? 0 { table.columns.append(nil) }
+        self.table = (shown, table.columns, table.headings != nil)
+        guard table.columns.contains(.name) else { throw Remark(.noNameColumn) }
+        if grid.isSeparated, options.columns == nil, let width = table.headings?.cells.count,
+            let long = table.lines.first(where: {
+                $0.cells.dropFirst(width).contains { !$0.isEmpty }
+            })
+        {
+            throw Remark(.extraCells, row: long.number)
+        }
+        let title =
+            name == nil && above.count == 1 && above[0].filled.count == 1 ? above.popLast() : nil
+        for line in above { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+        try read(table, named: name ?? title?.filled[0])
+    }
+
+    /// Returns the table, and the rows above its headings.
+    private mutating func arranged(_ grid: Grid) -> (ItemTable, above: [Grid.Line]) {
+        var index = options.headings == false ? nil : Headings.find(in: grid)?.index
+        if index == nil, options.headings != false {
+            // Unknown headings are words above a column of amounts or dates.
+            let first = grid.lines.prefix(12).firstIndex { $0.filled.count > 1 } ?? 0
+            let below = Array(grid.lines.dropFirst(first + 1))
+            let isWords = grid.lines[first].filled.allSatisfy {
+                ![.number, .date].contains(Headings.Cell(of: $0))
+            }
+            let isAbove = Headings.kinds(below).enumerated().contains { column, kind in
+                (kind == .number || kind == .date) && !grid.lines[first][column].isEmpty
+            }
+            if options.headings == true || isWords && isAbove { index = first }
+        }
+        let (headings, lines) = (
+            index.map { grid.lines[$0] }, Array(grid.lines[((index ?? -1) + 1)...])
+        )
+        var columns = options.columns ?? Headings.columns(headings?.cells ?? [])
+        let kinds = Headings.kinds(lines)
+        // A column of checkboxes often has no heading.
+        if options.columns == nil, columns.contains(.name), !columns.contains(.checked),
+            let boxes = columns.indices.first(where: {
+                $0 < kinds.count && kinds[$0] == .truth && headings?[$0] == ""
+            })
+        {
+            columns[boxes] = .checked
+        }
+        if options.columns == nil, !columns.contains(.name) {
+            let isOneColumn = kinds.count { $0 != nil } == 1
+            while columns.count < kinds.count { columns.append(nil) }
+            if columns.contains(where: { $0 != nil }) {
+                let free = kinds.indices.first { columns[$0] == nil && kinds[$0] == .words }
+                if let free { columns[free] = .name }
+            } else if isOneColumn {
+                columns = kinds.map { $0 == nil ? nil : .name }
+            } else if Headings.hasValues(lines) {
+                columns = Headings.guess(lines)
+            }
+            if !isOneColumn, columns.contains(.name) { notice(.columnsGuessed) }
+        }
+        return (
+            ItemTable(headings: headings, lines: lines, columns: columns),
+            Array(grid.lines[..<(index ?? 0)])
+        )
+    }
+
+    mutating func read(_ given: ItemTable, named name: Text?) throws(Unreadable) {
+        var table = given
+        try settle(&table)
+        var places: [Text: Int] = [:]
+        var unused: Set<Int> = []
+        for line in table.lines where line.filled != table.headings?.filled {
+            let words = table[line, .name]
+            let isTotal =
+                line.number == table.lines.last?.number
+                && Self.totals.has(words.before(":") ?? words)
+            guard !words.isEmpty, !isTotal else {
+                let isEmptyBox =
+                    line.filled.count == 1
+                    && CellTruth.value(table[line, .checked].nonEmpty ?? "x") == false
+                if !isEmptyBox { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+                continue
+            }
+            for index in line.cells.indices where !line.cells[index].isEmpty {
+                if index >= table.columns.count || table.columns[index] == nil {
+                    unused.insert(index)
+                }
+            }
+            let list = table[line, .list].nonEmpty ?? name ?? ""
+            let place = places[list] ?? lists.count
+            if place == lists.count { lists.append(FileList(name: list.nonEmpty?.string)) }
+            places[list] = place
+            let item = try wish(draft(line, of: table), row: line.number)
+            lists[place].wishes.append(item)
+        }
+        for index in unused.sorted()
+        where options.columns == nil || index >= options.columns?.count ?? 0 {
+            notice(
+                .columnLeftOut, table.headings?[index].nonEmpty ?? Text(number: Int64(index + 1)))
+        }
+    }
+
+    /// Finds out how the table writes numbers and dates, from those cells that show it.
+    private mutating func settle(_ table: inout ItemTable) throws(Unreadable) {
+        let amounts = table.lines.map { (row: $0.number, cell: table[$0, .target]) }
+        table.decimal =
+            options.decimal ?? Self.only(amounts.compactMap { CellNumber.mark($0.cell) })
+        if table.decimal == nil,
+            let doubt = amounts.first(where: { CellNumber.isAmbiguous($0.cell) })
+        {
+            throw Remark(.ambiguousNumber, row: doubt.row, doubt.cell)
+        }
+        let dates = table.lines.map { CellDate(table[$0, .due]) }
+        let orders = dates.compactMap { $0?.order }
+        // The dates of other columns count too, as those of Outlook's.
+        let others = table.lines.prefix(dates.contains { $0?.isAmbiguous == true } ? 200 : 0)
+            .flatMap { $0.cells.prefix(100).compactMap { CellDate($0)?.order } }
+        table.dates = options.dates ?? Self.only(orders.isEmpty ? others : orders)
+        guard table.dates == nil, let index = dates.firstIndex(where: { $0?.isAmbiguous == true })
+        else {
+            return
+        }
+        let (line, heading) = (table.lines[index], table.heading(.due))
+        guard orders.isEmpty, FileColumn.due.rank(heading) != nil,
+            !Self.english.has(heading.mapped { $0.isLetter ? $0 : nil })
+        else { throw Remark(.ambiguousDate, row: line.number, table[line, .due]) }
+        table.dates = .dmy
+        notice(.dayFirst, row: line.number, table[line, .due])
+    }
+
+    private static func only<Element: Equatable>(_ all: [Element]) -> Element? {
+        all.allSatisfy { $0 == all.first } ? all.first : nil
+    }
+}

@@ -1,0 +1,168 @@
+internal import ItemRules
+package import ListCRDT
+internal import PlainText
+
+/// What a person says about a file. What they leave open is found out, or asked.
+package struct FileOptions: Sendable {
+    package enum Layout: String, CaseIterable, Sendable { case lines, table, lists }
+    package enum DateOrder: String, CaseIterable, Sendable { case dmy, mdy }
+    package enum DecimalMark: String, CaseIterable, Sendable { case comma, point }
+
+    package var layout: Layout?
+    /// Nil among them leaves a column out.
+    package var columns: [FileColumn?]?
+    package var headings: Bool?
+    package var dates: DateOrder?
+    package var decimal: DecimalMark?
+    package var encoding: FileEncoding?
+    package var today: CivilDate
+    package var clocksAheadSeconds = 0
+
+    package init(today: CivilDate) { self.today = today }
+}
+
+/// Reads the lists of a file, whose kind it tells by the content, and where that is not enough by
+/// the name. The readers of the kinds are its extensions.
+package struct FileReader: Sendable {
+    /// For a file, and for all that is unpacked from it.
+    package static let bytesMax = 64 << 20
+    /// The cells of a table, or the lines of a text.
+    static let partsMax = 2_000_000
+    private static let noticesMax = 40
+
+    /// None if there is a problem.
+    package internal(set) var lists: [FileList] = []
+    package internal(set) var notices: [Remark<FileNotice>] = []
+    package private(set) var problem: Unreadable?
+    /// How the file was read, if another layout is possible.
+    package internal(set) var layout: FileOptions.Layout?
+    /// The first rows of a single table, and how they were taken.
+    package internal(set) var table: (rows: [[String]], columns: [FileColumn?], headings: Bool)?
+
+    let options: FileOptions
+
+    /// - Parameter inflated: the parts that `Archive.packed` has named, in its order.
+    package init(
+        _ bytes: [UInt8], named name: String, inflated: [[UInt8]] = [], options: FileOptions
+    ) {
+        self.options = options
+        do throws(Unreadable) {
+            guard bytes.count <= Self.bytesMax else { throw Self.tooLarge }
+            let content = Bytes(bytes)
+            if let archive = try Archive(content) {
+                try read(archive.files(inflated), others: archive.others)
+                layout = nil
+            } else {
+                try read(content, named: Text(name))
+            }
+            if lists.isEmpty { throw Remark(.noItems) }
+            if lists.contains(where: { $0.wishes.count > ListLimits.items }) {
+                throw Remark(.tooMany, Text(number: Int64(ListLimits.items)))
+            }
+        } catch {
+            (lists, problem) = ([], error)
+        }
+    }
+
+    static var tooLarge: Unreadable { Remark(.tooLarge, Text(number: Int64(bytesMax >> 20))) }
+
+    private mutating func read(_ files: [Archive.File], others: [Text]) throws(Unreadable) {
+        if files.contains(where: { $0.name == Workbook.index }) {
+            return try read(sheets: Workbook(files).sheets)
+        }
+        let office: [Text] = ["content.xml", "Index/Document.iwa", "xl/workbook.bin"]
+        guard !others.contains(where: office.contains) else { throw Remark(.otherSpreadsheet) }
+        guard !files.isEmpty else { throw Remark(.notText) }
+        for other in others { notice(.partLeftOut, other) }
+        for file in files {
+            let (first, name) = (lists.count, file.name.split("/").last ?? "")
+            do throws(Unreadable) {
+                try read(file.bytes, named: name)
+            } catch {
+                guard error.code == .noItems || error.code == .unknownJSON else {
+                    throw Remark(error.code, row: error.row, error.value.map { Text($0) } ?? name)
+                }
+            }
+            if lists.count == first { notice(.partLeftOut, file.name) }
+            for index in first..<lists.count where lists[index].name == nil {
+                // Todoist adds the project's number in brackets.
+                let title = name.cut(atLast: ".")?.head ?? name
+                let numbered = title.before("]")?.cut(atLast: " [")
+                lists[index].name =
+                    (numbered.flatMap { $0.tail.integer == nil ? nil : $0.head } ?? title).string
+            }
+        }
+        table = nil
+    }
+
+    private mutating func read(_ bytes: Bytes, named name: Text) throws(Unreadable) {
+        // A calendar may fold a line within a character.
+        let raw = Text(bytes: bytes)
+        let whole = raw.hasPrefix("BEGIN:VCALENDAR") ? raw.replacing("\r\n ", with: "") : raw
+        let (decoded, assumed) = try FileEncoding.text(whole.bytes, options.encoding)
+        // Chats put what they write between fences.
+        var fenced = decoded.trimmed.after("```")?.before("```")
+        _ = fenced?.popLine()
+        let text = fenced ?? decoded
+        if let assumed { notice(.encoding, Text(assumed.rawValue)) }
+        guard text.bytes.count(where: { $0 == 10 || $0 == 13 }) <= Self.partsMax else {
+            throw Remark(.tooComplex)
+        }
+        let (start, ending) = (text.trimmed, name.folded.cut(atLast: ".")?.tail)
+        let opening = Text(bytes: start.bytes.prefix(20)).folded
+        guard !start.isEmpty else { throw Remark(.noItems) }
+        if options.layout == nil {
+            if opening.hasPrefix("begin:vcalendar") { return try read(calendar: text) }
+            if ending == "json" || Self.isJSON(start) { return try read(json: text) }
+            if let list = HomeAssistantYAML.json(text) { return try read(json: list.written()) }
+            guard opening.after(any: ["<?xml", "<!doctype", "<html", "{\\rtf", "%pdf"]) == nil
+            else {
+                throw Remark(ending == "xls" ? .otherSpreadsheet : .notText)
+            }
+        }
+        try read(plain: text, named: name.folded, isTable: ending == "csv" || ending == "tsv")
+    }
+
+    private static func isJSON(_ text: Text) -> Bool {
+        let next = text.after(any: ["{", "["])?.trimmed.first
+        return next == "\"" || next == "{" || next == "[" && text.first == "["
+    }
+
+    mutating func notice(_ code: FileNotice, row: Int? = nil, _ value: Text? = nil) {
+        let remark = Remark(code, row: row, value)
+        let known = notices.firstIndex {
+            $0.code == code
+                && (code != .columnLeftOut || Text($0.value ?? "") == Text(remark.value ?? "")
+                    || notices.count >= Self.noticesMax)
+        }
+        if let known { notices[known].count += 1 } else { notices.append(remark) }
+    }
+
+    /// Words that were not understood are not lost.
+    mutating func keep(_ words: Text, under heading: Text, in draft: inout ItemDraft, row: Int?) {
+        draft.add(note: heading.isEmpty ? words : heading + ": " + words)
+        notice(.keptInNote, row: row, words)
+    }
+
+    /// Throws if a list would refuse the item.
+    func wish(_ draft: ItemDraft, row: Int?) throws(Unreadable) -> Wish {
+        let limits: [(String?, Int)] = [
+            (draft.name, ListLimits.nameCharacters), (draft.note, ListLimits.noteCharacters),
+            (draft.category, ListLimits.categoryCharacters),
+            (draft.unit, ListLimits.unitCharacters),
+        ]
+        for case (let text?, let limit) in limits where text.utf8.count > limit {
+            guard text.utf8.count <= ListLimits.valueBytes, text.count <= limit else {
+                throw Remark(.tooLong, row: row, Text(text))
+            }
+        }
+        return Wish(draft)
+    }
+}
+
+extension ItemDraft {
+    mutating func add(note more: Text) {
+        if note == nil { note = "" } else { note?.append("\n") }
+        note?.append(more.string)
+    }
+}

@@ -1,0 +1,107 @@
+internal import ItemRules
+internal import PlainText
+
+/// Finds out what the columns of a table hold: by their headings, or else by their cells.
+enum Headings {
+    private static let rowsAboveMax = 12
+
+    /// Each kind goes to the heading that fits it best.
+    static func columns(_ headings: [Text]) -> [FileColumn?] {
+        var columns = [FileColumn?](repeating: nil, count: headings.count)
+        for column in FileColumn.allCases {
+            let ranks = headings.indices.prefix(100).compactMap { index in
+                columns[index] == nil
+                    ? column.rank(headings[index]).map { (rank: $0, index: index) } : nil
+            }
+            if let best = ranks.min(by: { $0.rank < $1.rank }) { columns[best.index] = column }
+        }
+        return columns
+    }
+
+    /// The row of headings, and how many of them are known.
+    static func find(in grid: Grid) -> (index: Int, known: Int)? {
+        let top = grid.lines.prefix(rowsAboveMax)
+        let known = top.map { line in
+            line.filled.prefix(100).contains { [.number, .date].contains(Cell(of: $0)) }
+                ? [] : columns(line.cells).compactMap { $0 }
+        }
+        if let index = known.firstIndex(where: { $0.count > 1 }) {
+            return (index, known[index].count)
+        }
+        // One word may also be an item. It is a heading if only titles stand above it.
+        for index in top.indices {
+            let (line, below) = (top[index], grid.lines[(index + 1)...].prefix(200))
+            let isWidest = below.allSatisfy {
+                $0.filled.count <= line.cells.count || line.cells.count == 1
+            }
+            if !known[index].isEmpty, isWidest,
+                known[index] == [.name] && (index < 3 || line.filled.count > 1)
+                    || line.filled.count > 1 && hasValues(Array(below))
+            {
+                return (index, 1)
+            }
+            if line.filled.count > 1 { return nil }
+        }
+        return nil
+    }
+
+    enum Cell {
+        case number, date, truth, unit, words
+
+        init(of text: Text) {
+            if text.count > 40 {
+                self = .words
+            } else if CellNumber.isAmount(text) {
+                self = .number
+            } else if CellDate(text) != nil {
+                self = .date
+            } else {
+                self = CellTruth.isWord(text) ? .truth : Amount.isUnit(text) ? .unit : .words
+            }
+        }
+    }
+
+    /// What most cells of each column are. Nil for one that is empty.
+    static func kinds(_ lines: [Grid.Line]) -> [Cell?] {
+        let sample = lines.prefix(200)
+        return (0..<min(100, sample.reduce(0) { max($0, $1.cells.count) })).map { column in
+            let cells = sample.map { $0[column] }.filter { !$0.isEmpty }.map(Cell.init)
+            let kind = [Cell.number, .date, .truth, .unit].first { kind in
+                2 * cells.count { $0 == kind } >= cells.count
+            }
+            return cells.isEmpty ? nil : kind ?? .words
+        }
+    }
+
+    /// Whether a column has amounts, dates or ticks, and not only in a few rows.
+    static func hasValues(_ lines: [Grid.Line]) -> Bool {
+        let sample = lines.prefix(200)
+        return kinds(lines).enumerated().contains { column, kind in
+            kind != nil && kind != .words && kind != .unit
+                && 4 * sample.count { !$0[column].isEmpty } >= sample.count
+        }
+    }
+
+    /// Without headings, a kind is taken only if one column alone has it.
+    static func guess(_ lines: [Grid.Line]) -> [FileColumn?] {
+        var kinds = kinds(lines)
+        if let first = kinds.firstIndex(of: .number), lines.count > 2,
+            lines.indices.allSatisfy({ lines[$0][first].integer == Int64($0 + 1) }),
+            first == 0
+        {
+            kinds[first] = nil  // it numbers the rows
+        }
+        let name = kinds.firstIndex(of: .words)
+        return kinds.indices.map { index in
+            guard index != name else { return .name }
+            guard kinds.count(where: { $0 == kinds[index] }) == 1 else { return nil }
+            return switch kinds[index] {
+            case .number: .target
+            case .date: .due
+            case .truth: .checked
+            case .unit: .unit
+            default: nil
+            }
+        }
+    }
+}

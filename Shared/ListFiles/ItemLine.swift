@@ -1,0 +1,138 @@
+package import ItemRules
+internal import ListCRDT
+package import PlainText
+
+/// An item in one line, as exports have it behind the box:
+///
+///     pears (0 of 2 kg) #Fruit @ana, due 2027-03-19, every week – firm ones
+///
+/// A line that begins with a backslash is literal: no amount is looked for in its name, and each
+/// further backslash keeps the sign behind it from meaning anything.
+package enum ItemLine {
+    package static func words(_ draft: ItemDraft, assignee: String?) -> Text {
+        words(draft, assignee: assignee) { $0 }
+    }
+
+    private static func words(_ draft: ItemDraft, assignee: String?, _ escaped: (Text) -> Text)
+        -> Text
+    {
+        let part = { (text: String?) in Text(text ?? "").nonEmpty }
+        let count = draft.target.map { Text(number: draft.acquired) + " of " + Text(number: $0) }
+        var line = escaped(Text(draft.name))
+        if let amount = [count ?? "", escaped(Text(draft.unit ?? ""))].phrase.nonEmpty {
+            line += " (" + amount + ")"
+        }
+        if let category = part(draft.category) { line += " #" + escaped(category) }
+        if let assignee = part(assignee) { line += " @" + assignee }
+        if let due = draft.due { line += ", due " + Text(due.text) }
+        if let repetition = draft.repetition { line += ", " + Text(repetition.words) }
+        if let note = part(draft.note) { line += " – " + escaped(note) }
+        return line
+    }
+
+    /// The plainest line that is read as the same item again.
+    ///
+    /// - Parameter asTyped: tries “2 kg pears” first.
+    static func written(_ draft: ItemDraft, assignee: String?, asTyped: Bool) -> Text {
+        var typed = draft
+        if let amount = draft.said.amount, draft.target ?? 0 > 0 {
+            (typed.name, typed.target, typed.unit) = (
+                [amount.words, Text(draft.name)].phrase.string, nil, nil
+            )
+        }
+        var meant = draft
+        if meant.target == nil, meant.unit?.isEmpty == false { meant.target = 0 }
+        let lines = [
+            words(typed, assignee: assignee), words(draft, assignee: assignee),
+            words(meant, assignee: assignee),
+        ]
+        let plain = lines.dropFirst(asTyped ? 0 : 1).first { line in
+            line.lines.count == 1 && line == line.trimmed
+                && isSame(read(line, isOurs: true).draft, draft)
+        }
+        return plain ?? "\\" + words(meant, assignee: assignee, escaped)
+    }
+
+    private static func isSame(_ read: ItemDraft, _ draft: ItemDraft) -> Bool {
+        let texts = { (draft: ItemDraft) -> [Text] in
+            let amount = Counted(draft.target ?? 0, draft.unit, acquired: draft.acquired).fine
+            return [
+                draft.name, amount.unit, draft.note, draft.category, draft.due?.text,
+                draft.repetition?.text,
+                String(amount.target), String(amount.acquired),
+            ].map { Text($0 ?? "") }
+        }
+        return texts(read) == texts(draft)
+    }
+
+    private static func escaped(_ text: Text) -> Text {
+        var result = text.lines.phrase
+        for sign in ["\\", "#", "@", "(", "–"] as [Text] {
+            result = result.replacing(sign, with: "\\" + sign)
+        }
+        return result.replacing(", ", with: ",\\ ")
+    }
+
+    /// - Parameter isOurs: whether the file is known to be an export. In another, “call @mum” is a name.
+    static func read(_ line: Text, isOurs: Bool) -> (draft: ItemDraft, assignee: Text?) {
+        let literal = line.after("\\")
+        let plain = { (text: Text) in
+            literal == nil
+                ? text : text.split("\\\\").map { $0.replacing("\\", with: "") }.joined("\\")
+        }
+        var (rest, details) = (literal ?? line, ItemDraft(name: ""))
+        // Not “butter – 250 g”.
+        if let (head, note) = rest.cut(at: " – "), literal != nil || !CellNumber.isAmount(note) {
+            (rest, details.note) = (head, plain(note).string)
+        }
+        if let (head, span) = rest.cut(atLast: ", every "),
+            let found = Repetition(typed: span.string)
+        {
+            (rest, details.repetition) = (head, found)
+        }
+        if let (head, date) = rest.cut(atLast: ", due "), let found = CivilDate(date.string) {
+            (rest, details.due) = (head, found)
+        }
+        // Obsidian's tasks
+        if let (head, date) = rest.cut(atLast: " 📅 "), literal == nil,
+            let found = CivilDate(date.string)
+        {
+            (rest, details.due) = (head, found)
+        }
+        var assignee: Text?
+        if let (head, name) = rest.cut(atLast: " @"), name.words.count == 1,
+            isOurs || literal != nil || head.cut(atLast: " #")?.tail.first?.isLetter == true
+                || counted(head) != nil
+        {
+            (rest, assignee) = (head, name)
+        }
+        // Not “bug #12”.
+        if let (head, category) = rest.cut(atLast: " #"),
+            literal != nil || category.first?.isLetter == true
+        {
+            (rest, details.category) = (head, plain(category).string)
+        }
+        var draft = literal == nil ? ItemDraft(line: rest) : ItemDraft(name: plain(rest).string)
+        if let (name, acquired, target, unit) = counted(rest) {
+            draft = ItemDraft(
+                name: plain(name).string, target: target > 0 ? target : nil,
+                unit: plain(unit).nonEmpty?.string)
+            draft.acquired = target > 0 ? max(0, acquired) : 0
+        }
+        if Text(draft.name).trimmed.isEmpty { return (ItemDraft(name: line.string), nil) }
+        (draft.note, draft.category) = (details.note, details.category)
+        (draft.due, draft.repetition) = (details.due, details.repetition)
+        return (draft, assignee)
+    }
+
+    private static func counted(_ text: Text) -> (
+        name: Text, acquired: Int64, target: Int64, unit: Text
+    )? {
+        guard let (name, inside) = text.before(")")?.cut(atLast: " ("),
+            let (taken, wanted) = inside.cut(at: " of ")
+        else { return nil }
+        let (count, unit) = wanted.cut(at: " ") ?? (wanted, "")
+        guard let acquired = taken.integer, let target = count.integer else { return nil }
+        return (name, acquired, target, unit)
+    }
+}

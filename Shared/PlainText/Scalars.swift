@@ -1,0 +1,171 @@
+/// Unicode scalars, as far as lists need them. The standard library's tables of their properties
+/// would be larger than the rest of a WebAssembly module.
+extension Unicode.Scalar {
+    /// Also the marks for the direction of writing, which come along when text is copied.
+    @inline(never) package var isSpace: Bool {
+        switch value {
+        case 9...13, 32, 0x85, 0xA0, 0x61C, 0x2000...0x200B, 0x200E, 0x200F, 0x2028...0x202F,
+            0x205F, 0x3000, 0xFEFF:
+            true
+        default: false
+        }
+    }
+
+    /// The value of a Latin, Arabic, Persian or full-width digit.
+    @inline(never) package var digit: Int64? {
+        switch value {
+        case 0x30...0x39, 0x660...0x669, 0x6F0...0x6F9, 0xFF10...0xFF19: Int64(value & 0xF)
+        default: nil
+        }
+    }
+
+    /// Beyond ASCII, whatever is not known to be something else, so also accents and emoji.
+    @inline(never) package var isLetter: Bool {
+        switch value {
+        case 0x41...0x5A, 0x61...0x7A: true
+        case 0..<0xC0, 0xD7, 0xF7, 0x60C, 0x61B, 0x61F, 0x66A...0x66D, 0x2000...0x25FF: false
+        default: digit == nil && !isSpace
+        }
+    }
+
+    /// For Latin, Greek and Cyrillic.
+    var lowered: Unicode.Scalar {
+        let distance: UInt32 =
+            switch value {
+            case 0x41...0x5A, 0xC0...0xD6, 0xD8...0xDE, 0x391...0x3A9, 0x410...0x42F: 0x20
+            case 0x400...0x40F: 0x50
+            case 0x100...0x12F, 0x132...0x137, 0x14A...0x177: 1 - value % 2
+            case 0x139...0x148, 0x179...0x17E: value % 2
+            default: 0
+            }
+        return Unicode.Scalar(value + distance) ?? self
+    }
+
+    /// A small letter of Latin-1 as its base and its accent.
+    var decomposed: (base: Unicode.Scalar, accent: Unicode.Scalar)? {
+        guard 0xE0...0xFF ~= value else { return nil }
+        let base = Self.bases.bytes[Int(value - 0xE0)]
+        guard base != 0x20, let accent = Unicode.Scalar(0x300 + Self.accents[Int(value - 0xE0)])
+        else { return nil }
+        return (Unicode.Scalar(base), accent)
+    }
+
+    private static let bases: Text = "aaaaaa ceeeeiiii nooooo  uuuuy y"
+    private static let accents: [UInt32] = [
+        0, 1, 2, 3, 8, 10, 0, 0x27, 0, 1, 2, 8, 0, 1, 2, 8, 0, 3, 0, 1, 2, 3, 8, 0, 0, 0, 1, 2, 8,
+        1, 0, 8,
+    ]
+}
+
+extension Text {
+    @inline(never) package var first: Unicode.Scalar? {
+        var rest = self
+        return rest.popFirst()
+    }
+
+    @inline(never) package var last: Unicode.Scalar? { Text(bytes: bytes.suffix(lastCount)).first }
+
+    private var lastCount: Int {
+        var length = 1
+        while length < min(4, count), bytes[bytes.endIndex - length] & 0xC0 == 0x80 { length += 1 }
+        return length
+    }
+
+    /// A byte that is not UTF-8 counts as a replacement character.
+    @inline(never) package mutating func popFirst() -> Unicode.Scalar? {
+        guard let lead = bytes.popFirst() else { return nil }
+        guard lead >= 0x80 else { return Unicode.Scalar(lead) }
+        let more = (~lead).leadingZeroBitCount - 1
+        let rest = bytes.prefix(more)
+        guard 1...3 ~= more, rest.count == more, rest.allSatisfy({ $0 & 0xC0 == 0x80 }) else {
+            return "\u{FFFD}"
+        }
+        bytes = bytes.dropFirst(more)
+        let value = rest.reduce(UInt32(lead & (0x3F >> more))) { $0 << 6 | UInt32($1 & 0x3F) }
+        return Unicode.Scalar(value) ?? "\u{FFFD}"
+    }
+
+    /// Takes the scalars at the beginning for which `test` holds.
+    @inline(never) package mutating func pop(while test: (Unicode.Scalar) -> Bool) -> Text {
+        var (next, left) = (self, count)
+        while let scalar = next.popFirst(), test(scalar) { left = next.count }
+        defer { bytes = bytes.suffix(left) }
+        return dropLast(left)
+    }
+
+    @inline(never) package mutating func append(_ scalar: Unicode.Scalar) {
+        guard scalar.value >= 0x80 else { return bytes.append(UInt8(scalar.value)) }
+        UTF8.encode(scalar) { bytes.append($0) }
+    }
+
+    @inline(never) package func contains(where test: (Unicode.Scalar) -> Bool) -> Bool {
+        var rest = self
+        _ = rest.pop { !test($0) }
+        return !rest.isEmpty
+    }
+
+    /// Replaces each scalar, or leaves it out.
+    @inline(never) package func mapped(_ change: (Unicode.Scalar) -> Unicode.Scalar?) -> Text {
+        var (result, rest) = (Text(), self)
+        while let scalar = rest.popFirst() {
+            if let changed = change(scalar) { result.append(changed) }
+        }
+        return result
+    }
+
+    @inline(never) package func trimming(_ test: (Unicode.Scalar) -> Bool) -> Text {
+        var rest = self
+        _ = rest.pop(while: test)
+        while let last = rest.last, test(last) { rest = rest.dropLast(rest.lastCount) }
+        return rest
+    }
+
+    @inline(never) package var trimmed: Text { trimming({ $0.isSpace }) }
+
+    @inline(never) package var words: [Text] {
+        var (words, rest): ([Text], Text) = ([], trimmed)
+        while !rest.isEmpty {
+            words.append(rest.pop { !$0.isSpace })
+            _ = rest.pop(while: { $0.isSpace })
+        }
+        return words
+    }
+
+    /// With single spaces between its words, and none around them.
+    @inline(never) package var squeezed: Text { words.joined(" ") }
+
+    private var isASCII: Bool { bytes.allSatisfy { $0 < 0x80 } }
+
+    @inline(never) package var latinDigits: Text {
+        isASCII
+            ? self
+            : mapped { scalar in scalar.digit.map { Unicode.Scalar(0x30 + UInt8($0)) } ?? scalar }
+    }
+
+    /// In small letters, with accents as scalars of their own. Arabic loses its vowel marks, and
+    /// letters that people write for one another become one.
+    @inline(never) package var caseless: Text {
+        guard bytes.contains(where: { $0 >= 0x80 || 0x41...0x5A ~= $0 }) else { return self }
+        var (result, rest) = (Text(), self)
+        while let scalar = rest.popFirst()?.lowered {
+            switch scalar.value {
+            case 0xDF: result += "ss"
+            case 0x2019: result.append("'")
+            case 0x640, 0x64B...0x655: break
+            case 0x622, 0x623, 0x625: result.append("\u{627}")
+            case 0x629: result.append("\u{647}")
+            case 0x649: result.append("\u{64A}")
+            default:
+                let parts = scalar.decomposed
+                result.append(parts?.base ?? scalar)
+                if let parts { result.append(parts.accent) }
+            }
+        }
+        return result
+    }
+
+    /// Caseless and without accents, to look words up.
+    @inline(never) package var folded: Text {
+        isASCII ? caseless : caseless.mapped { 0x300...0x36F ~= $0.value ? nil : $0 }
+    }
+}

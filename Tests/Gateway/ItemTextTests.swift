@@ -1,0 +1,103 @@
+import Foundation
+import Testing
+
+@Suite("Items as text, and rows, over HTTP")
+struct ItemTextTests {
+    private struct List {
+        let gateway: GatewayHarness
+        let path, token: String
+
+        @discardableResult
+        func add(_ body: String, status: Int = 201) async throws -> [String: Any] {
+            let answer = try await gateway.send("POST", "\(path)/items", body, token: token)
+            #expect(answer.status == status, "\(body.prefix(80))")
+            return answer.json
+        }
+
+        func change(_ row: [String: Any], _ fields: String) async throws {
+            let body = #"{"wishes":\#(row["wishes"] as? [String] ?? []),\#(fields)}"#
+            let answer = try await gateway.send(
+                "PATCH", "\(path)/items/\(row["id"] ?? "")", body, token: token)
+            #expect(answer.status == 200)
+        }
+
+        func rows(today: String = "2027-01-31") async throws -> [[String: Any]] {
+            try await gateway.send("GET", "\(path)?today=\(today)", token: token).array("rows")
+        }
+
+        func shown(today: String = "2027-01-31") async throws -> [String] {
+            try await rows(today: today).map { row in
+                let isDone = row["checked"] as? Bool == true || row["resting"] as? Bool == true
+                return (isDone ? "✓ " : "") + (row["text"] as? String ?? "")
+            }
+        }
+    }
+
+    private func run(_ body: @escaping @Sendable (List) async throws -> Void) async throws {
+        try await GatewayHarness.run { gateway in
+            let (token, _) = try await gateway.register("ada")
+            let made = try await gateway.send(
+                "POST", "/v1/lists", #"{"name":"Food"}"#, token: token)
+            try await body(
+                List(gateway: gateway, path: "/v1/lists/\(made.text("id"))", token: token))
+        }
+    }
+
+    @Test("A text is added as the add box adds it, and a name stays literal")
+    func text() async throws {
+        try await run { list in
+            let oil = try await list.add(#"{"text":"1 l avocado oil"}"#)
+            #expect(oil["name"] as? String == "avocado oil" && oil["unit"] as? String == "l")
+            let recipe = try await list.add(
+                #"{"text":"Sauce:\n- 2 tbsp avocado oil\n- salt\n- Salt"}"#)
+            let rows = (recipe["rows"] as? [[String: Any]])?.map { $0["text"] as? String }
+            #expect(rows == ["1 l + 2 tbsp avocado oil", "salt"])
+            #expect(try await list.add(#"{"name":"7 eggs"}"#)["quantity"] == nil)
+            try await list.add(
+                #"{"name":"jam","checked":true,"quantity":{"target":3,"acquired":1}}"#)
+            try await list.add(#"{"name":"tea","quantity":2}"#)
+            #expect(try await list.shown().dropFirst() == ["salt", "7 eggs", "✓ 3 jam", "2 tea"])
+        }
+    }
+
+    @Test("A text without items, or beyond the limit, adds nothing")
+    func refused() async throws {
+        try await run { list in
+            for text in [
+                " ", #"A:\nB:"#, String(repeating: #"a\n"#, count: 301),
+                #"a\n"# + String(repeating: "b", count: 501),
+            ] {
+                try await list.add(#"{"text":"\#(text)"}"#, status: 422)
+            }
+            #expect(try await list.rows().isEmpty)
+        }
+    }
+
+    @Test("A change of a row reaches the wishes that it names")
+    func rows() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"12 eggs\ntea\n2 eggs"}"#)
+            let seen = try await list.rows()
+            try await list.change(seen[0], #""after":"\#(seen[1]["id"] ?? "")""#)
+            #expect(try await list.shown() == ["tea", "14 eggs"])
+            try await list.add(#"{"text":"3 eggs"}"#)
+            try await list.change(seen[0], #""checked":true"#)
+            #expect(try await list.shown() == ["tea", "✓ 14 eggs", "3 eggs"])
+            try await list.change(seen[0], #""checked":false,"text":"6 duck eggs""#)
+            #expect(try await list.shown() == ["tea", "6 duck eggs", "3 eggs"])
+        }
+    }
+
+    @Test("What repeats rests until it is due, and comes back to the 31st")
+    func resting() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"rent every month","today":"2027-01-31"}"#)
+            let rent = try await list.rows()[0]
+            for _ in 0..<2 { try await list.change(rent, #""checked":true,"today":"2027-01-31""#) }
+            #expect(try await list.shown() == ["✓ rent"])
+            #expect(try await list.shown(today: "2027-02-28") == ["rent"])
+            try await list.change(rent, #""checked":true,"today":"2027-02-28""#)
+            #expect(try await list.rows()[0]["due"] as? String == "2027-03-31")
+        }
+    }
+}

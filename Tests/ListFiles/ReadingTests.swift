@@ -1,0 +1,190 @@
+import Foundation
+import ItemRules
+import Larder
+import ListCRDT
+import ListFiles
+import PlainText
+import Testing
+
+let today = CivilDate(daysSince1970: 20_813)  // 2026-12-26
+let samples = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Imports")
+
+func sample(_ name: String) throws -> [UInt8] {
+    [UInt8](try Data(contentsOf: samples.appending(path: name)))
+}
+
+func read(_ bytes: [UInt8], _ name: String, _ choose: (inout FileOptions) -> Void = { _ in })
+    -> FileReader
+{
+    var options = FileOptions(today: today)
+    choose(&options)
+    return FileReader(file: bytes, named: name, options: options)
+}
+
+@Suite("Reading files")
+struct ReadingTests {
+    /// The items in one line, then the notices; or the problem.
+    private func told(
+        _ text: String, _ name: String, _ choose: (inout FileOptions) -> Void = { _ in }
+    ) -> String {
+        let reader = read(Array(text.utf8), name, choose)
+        if let problem = reader.problem { return "\(problem.code.rawValue) \(problem.row ?? 0)" }
+        let lists = reader.lists.map { list in
+            let items = list.drafts.map {
+                ($0.checked ? "✓" : "") + ItemLine.words($0, assignee: nil).string
+            }
+            return (list.name.map { "\($0): " } ?? "") + items.joined(separator: "; ")
+        }
+        return lists.joined(separator: " / ")
+            + reader.notices.map { " !\($0.code.rawValue)" }.joined()
+    }
+
+    @Test("Each file of Tests/Imports makes its lists, or is refused")
+    func imports() throws {
+        let files = try #require(
+            try JSON(parsing: Text(bytes: Bytes(try sample("expected.json")))).members)
+        #expect(files.count == 27)
+        let refused: [Text: FileProblem] = [
+            "blank.csv": .noItems, "backup-cut.json": .cutOff, "open-quote.csv": .openQuote,
+        ]
+        for (name, expected) in files {
+            let reader = read(try sample(name.string), name.string)
+            let lists = refused[name] == nil ? expected["lists"].elements ?? [] : []
+            #expect(
+                reader.problem?.code == refused[name] && reader.lists.count == lists.count,
+                "\(name.string)")
+            for (list, wanted) in zip(reader.lists, lists) {
+                #expect(wanted["name"].isNull || list.name == wanted["name"].string)
+                let drafts = (wanted["items"].elements ?? []).map { item in
+                    var draft = ItemDraft(
+                        name: "", note: item["note"].string, category: item["category"].string)
+                    draft.say(
+                        item["name"].text ?? "",
+                        Amount(field: item["amount"].written(), unit: item["unit"].text ?? ""))
+                    (draft.checked, draft.due) = (
+                        item["checked"].isTrue, item["due"].string.flatMap { CivilDate($0) }
+                    )
+                    return draft
+                }
+                #expect(list.drafts == drafts, "\(name.string)")
+            }
+        }
+    }
+
+    @Test(
+        "Tables are read as people make them, and nothing is guessed or dropped silently",
+        arguments: [
+            ("Thingy,Quantity\nnails,1\nglue,2", "nails (0 of 1); glue (0 of 2) !columns_guessed"),
+            (
+                "List;Artikel;Menge;Erledigt\rA;Äpfel;2 kg;ja\rB;Milch;1,5 l;\rA;'=x;;",
+                "A: ✓Äpfel (0 of 2 kg); =x / B: Milch (0 of 1500 ml)"
+            ),
+            ("```csv\nItem,Qty\ntea,2\n```\n", "tea (0 of 2)"),
+            ("Foo,Bar\nnails,1", "nails (0 of 1) !columns_guessed"),
+            ("Item,Price\ntea,2", "tea !column_left_out"),
+            ("Item,Qty\n,3\ntea,\nTotal,3", "tea !row_left_out"),
+            ("Item,Qty,Due\nsalt,a pinch,soon", "salt – Qty: a pinch\nDue: soon !kept_in_note"),
+            ("Item,Amount (g)\nrice,\"1,500\"\ntea,2.5", "rice (0 of 1500 g); tea (0 of 2500 mg)"),
+            ("Item,Qty,Unit\nflour,1.5,cups\nlemon,1/2,", "1½ cups flour; ½ lemon"),
+            ("Item;Qty\nrice;1.500", "ambiguous_number 2"),
+            ("Item,Due\na,03/04/2027", "ambiguous_date 2"),
+            ("Item,Due\na,03/04/2027\nb,3/24/27", "a, due 2027-03-04; b, due 2027-03-24"),
+            ("nome;data\na;03/04/2027", "a, due 2027-04-03 !day_first"),
+            (
+                "Aufgabe;Fällig\na;Mo, 3. Mai 2027\nb;3.4.27 18:00\nc;46400",
+                "a, due 2027-05-03; b, due 2027-04-03; c, due 2027-01-13"
+            ),
+            ("الاسم؛الكمية؛تم\nخبز؛٣؛نعم", "✓خبز (0 of 3)"),
+            (",Item\nTRUE,tea\nFALSE,jam\nFALSE,", "✓tea; jam"),
+            ("Item,Qty,Unit\noil,0,5,l", "extra_cells 2"), ("a;b\nc;d", "no_name_column 0"),
+            ("Item,Note\na,\"x\nb,\"y\"", "open_quote 2"),
+            ("Item,Note\n\"Dune\" book,x", "\"Dune\" book – x"),
+            (
+                "2 kg apples,bread,Bread\n\n\"jam, red\"",
+                "apples (0 of 2 kg); bread / jam, red !list_a_line"
+            ),
+            ("Item,Note\na," + String(repeating: "x", count: 10_001), "too_long 2"),
+        ])
+    func tables(text: String, wanted: String) { #expect(told(text, "file.csv") == wanted) }
+
+    @Test("Options say what a file leaves open")
+    func options() {
+        #expect(told("Item;Qty\nrice;1.500", "a.csv") { $0.decimal = .comma } == "rice (0 of 1500)")
+        #expect(told("Item,Due\na,03/04/2027", "a.csv") { $0.dates = .dmy } == "a, due 2027-04-03")
+        #expect(told("a;b\nc;d", "a.csv") { $0.columns = [.note, .name] } == "b – a; d – c")
+        #expect(
+            told("tea, green\njam, red", "a.txt") { $0.layout = .lines } == "tea, green; jam, red")
+    }
+
+    @Test(
+        "Text, calendars and the JSON of other programs are told by their content",
+        arguments: [
+            (
+                "1 onion, diced\n2 carrots, sliced",
+                "onion, diced (0 of 1); carrots, sliced (0 of 2)"
+            ),
+            ("2 kg pears\n[x] tea", "pears (0 of 2 kg); ✓tea"),
+            ("milk\n[x] tea\njam", "milk; ✓tea; jam"),
+            ("Fruit\n  apples\n  pears", "apples #Fruit; pears #Fruit"),
+            (
+                "- [ ] fix bug #12 for @mum\n- [ ] butter – 250 g",
+                "fix bug #12 for @mum; butter (0 of 250 g)"
+            ),
+            (
+                "(A) Call +work rec:2w due:2027-01-05",
+                "Call +work, due 2027-01-05, every 2 weeks – (A)"
+            ),
+            (
+                "TYPE,CONTENT,DATE\nsection,Fruit,\ntask,2 kg apples,every 15th\nnote,ripe,\ntask,* limes,today at 9",
+                "apples (0 of 2 kg) #Fruit, due 2027-01-15, every month – ripe; limes #Fruit, due 2026-12-26 – today at 9 !kept_in_note"
+            ),
+            (
+                "BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VEVENT\nBEGIN:VTODO\nSUMMARY:bi\n ns\nRRULE:FREQ=WEEKLY;INTERVAL=2\nEND:VTODO\nEND:VCALENDAR",
+                "bins, every 2 weeks !row_left_out"
+            ),
+            ("BEGIN:VCALENDAR\nBEGIN:VTODO\nSUMMARY:a", "cut_off 0"),
+            ("[\"2 eggs\", \"\\ud83c\\udf4e\"]", "eggs (0 of 2); 🍎"),
+            (
+                #"{"todo.a":{"items":[{"summary":"tea","status":"completed"},{"summary":"jam","status":"needs_action"}]}}"#,
+                "✓tea; jam"
+            ),
+            (
+                "todo.shop:\n  items:\n    - summary: 'tea: green'\n      status: completed",
+                "shop: ✓tea: green"
+            ),
+            (
+                #"{"name":"M","listItems":[{"quantity":2.0,"food":{"name":"leek"},"label":{"name":"Veg"}}]}"#,
+                "M: leek (0 of 2) #Veg"
+            ),
+            ("{\"a\":\n tru}", "bad_json 2"), ("{\"a\": 1}", "unknown_json 0"),
+            ("\u{0}\u{1}\u{2}\u{0}", "not_text 0"),
+            (String(repeating: "[", count: 9_000), "too_complex 0"),
+        ])
+    func others(text: String, wanted: String) { #expect(told(text, "") == wanted) }
+
+    @Test("Character sets are recognised, and a damaged one is not guessed at")
+    func encodings() {
+        let files: [([UInt8], String?)] = [
+            ([0xCE, 0xC8, 0xD2], "خبز"), ([0x4B, 0x8A, 0x73, 0x65], "Käse"),
+            ([0xFE, 0xFF, 0, 0x4B, 0, 0xE4], "Kä"),
+            (Array("Käse\n".utf8) + [0xE4], nil),
+        ]
+        for (bytes, name) in files {
+            #expect(read(bytes, "a.txt").lists.first?.drafts.first?.name == name)
+        }
+    }
+
+    @Test("A workbook that is damaged, or too large when unpacked, makes nothing")
+    func workbooks() throws {
+        let bytes = try sample("week.xlsx")
+        var (damaged, inflated) = (bytes, bytes)
+        damaged[try #require(Archive.packed(in: bytes).first).range.lowerBound + 20] ^= 1
+        for start in bytes.indices where bytes[start...].starts(with: [0x50, 0x4B, 1, 2]) {
+            inflated[start + 27] = 0x7F
+        }
+        #expect(read(damaged, "a.xlsx").problem?.code == .damaged)
+        #expect(
+            read(inflated, "a.xlsx").problem?.code == .tooLarge
+                && Archive.packed(in: inflated).isEmpty)
+    }
+}
