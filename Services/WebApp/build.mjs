@@ -17,10 +17,10 @@ import { readCatalogues } from "./catalogue/read.mjs";
 const pageBytesMax = 10 * 1460;
 /** What has to come before the log-in form can be used: 0.6 s with slow 4G (1.6 Mbit/s). */
 const logInBytesMax = 120 * 1024;
-/** All that the app starts with, which comes while somebody types: 2 s with slow 4G. */
-const gzippedBytesMax = 400 * 1024;
+/** All that the app starts with, which comes while somebody types: 1.8 s with slow 4G. */
+const gzippedBytesMax = 350 * 1024;
 /** The module for import and export. Only the service worker fetches it before it is needed. */
-const fileFormatsBytesMax = 240 * 1024;
+const fileFormatsBytesMax = 200 * 1024;
 const [wasm, folder] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
 

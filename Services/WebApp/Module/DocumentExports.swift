@@ -10,16 +10,6 @@ import ReplicaCore
 // Comments describe packed bytes as `part · part · …`, which `ByteWriter` writes. Numbers without a
 // size are LEB128. Packing.swift describes `key`, `dot`, `fields` and `operation`.
 
-@_expose(wasm, "larder_alloc") @_cdecl("larder_alloc")
-func alloc(_ count: Int32) -> UnsafeMutableRawPointer {
-    UnsafeMutableRawPointer.allocate(byteCount: max(Int(count), 1), alignment: 1)
-}
-
-@_expose(wasm, "larder_free") @_cdecl("larder_free")
-func free(_ pointer: UnsafeMutableRawPointer) {
-    pointer.deallocate()
-}
-
 @_expose(wasm, "larder_result") @_cdecl("larder_result")
 func result() -> UnsafeMutableRawPointer? {
     memory.result.baseAddress

@@ -84,27 +84,7 @@ enum CallFailure: Error {
     }
 }
 
-@_extern(wasm, module: "host", name: "random")
-private func hostRandom(_ start: UnsafeMutableRawPointer, _ count: Int32)
-
-/// Provides random bytes from the page, which Swift needs to seed its hashes. The C library's own
-/// function would bring in formatted output, a tenth of the module.
-@_cdecl("arc4random_buf")
-func randomBytes(_ start: UnsafeMutableRawPointer, _ count: Int) {
-    hostRandom(start, Int32(count))
-}
-
-/// Discards what a trap would print, because a page has no place for it. The C library's own
-/// function is large.
-@_cdecl("putchar")
-func putchar(_ character: Int32) -> Int32 { character }
-
 nonisolated(unsafe) var memory = Memory()  // guard: there is one thread
-
-/// Copies the bytes that the caller has put into the module's memory.
-func array(_ start: UnsafeRawPointer, _ count: Int32) -> [UInt8] {
-    Array(UnsafeRawBufferPointer(start: start, count: max(Int(count), 0)))
-}
 
 /// Turns a decoding failure into a failure of the call.
 func decoding<Decoded>(_ body: () throws(DecodingFailure) -> Decoded) throws(CallFailure) -> Decoded

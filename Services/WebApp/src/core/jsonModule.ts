@@ -1,11 +1,15 @@
 // Calls a WebAssembly module whose requests and answers are JSON (Services/WebApp/Module/Calls).
 
+type Call = (start: number, jsonCount: number, bytesCount: number) => number;
+
 interface Exports {
     memory: WebAssembly.Memory;
     larder_alloc(count: number): number;
     larder_free(start: number): void;
     larder_result(): number;
-    larder_call(start: number, jsonCount: number, bytesCount: number): number;
+    /** A module has one of the two. */
+    larder_rules?: Call;
+    larder_files: Call;
 }
 
 export class JSONModule {
@@ -33,7 +37,7 @@ export class JSONModule {
         const input = new Uint8Array(exports.memory.buffer, start);
         input.set(json);
         input.set(bytes, json.length);
-        const count = exports.larder_call(start, json.length, bytes.length);
+        const count = (exports.larder_rules ?? exports.larder_files)(start, json.length, bytes.length);
         exports.larder_free(start);
         if (count < 0) throw new Error(`the module does not understand this call of ${call}`);
         const result = exports.larder_result();

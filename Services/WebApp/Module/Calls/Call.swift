@@ -1,0 +1,72 @@
+import ItemRules
+import ListCRDT
+import PlainText
+
+// What the modules of rules and of files share. Each has one function, whose request and answer are
+// JSON. `src/core/rules.ts` and `src/io/files.ts` describe them.
+
+nonisolated(unsafe) private var answered = UnsafeMutableRawBufferPointer(  // guard: one thread
+    start: nil, count: 0)
+
+@_expose(wasm, "larder_result") @_cdecl("larder_result")
+func result() -> UnsafeMutableRawPointer? { answered.baseAddress }
+
+/// Takes a request and the bytes behind it. Returns the length of the answer, which lies at
+/// `larder_result()`, or -1 for a request that it does not understand. The linker keeps one of the
+/// two functions in each module.
+@_cdecl("larder_rules")
+public func callRules(_ start: UnsafeRawPointer, _ jsonCount: Int32, _ bytesCount: Int32) -> Int32 {
+    call(start, jsonCount, bytesCount) { request, _ in ruleAnswer(to: request) }
+}
+
+@_cdecl("larder_files")
+public func callFiles(_ start: UnsafeRawPointer, _ jsonCount: Int32, _ bytesCount: Int32) -> Int32 {
+    call(start, jsonCount, bytesCount, fileAnswer)
+}
+
+private func call(
+    _ start: UnsafeRawPointer, _ jsonCount: Int32, _ bytesCount: Int32,
+    _ respond: (JSON, [UInt8]) -> JSON?
+) -> Int32 {
+    guard let request = try? JSON(parsing: Text(bytes: Bytes(array(start, jsonCount)))),
+        let answer = respond(request, array(start + Int(jsonCount), bytesCount))?.written()
+    else { return -1 }
+    answered.deallocate()
+    answered = .allocate(byteCount: answer.count, alignment: 1)
+    answer.bytes.withBuffer { answered.copyMemory(from: UnsafeRawBufferPointer($0)) }
+    return Int32(answer.count)
+}
+
+extension JSON {
+    var all: [JSON] { elements ?? [] }
+    var date: CivilDate? { string.flatMap { CivilDate($0) } }
+    var identifier: Identifier? { string.flatMap { Identifier(hex: $0) } }
+
+    init(words: Text) { self = words.isEmpty ? .null : .string(words) }
+
+    var draft: ItemDraft {
+        var draft = ItemDraft(
+            name: self["name"].string ?? "", target: self["target"].integer,
+            unit: self["unit"].string, note: self["note"].string, category: self["category"].string)
+        (draft.acquired, draft.checked) = (self["acquired"].integer ?? 0, self["checked"].isTrue)
+        (draft.assignee, draft.due) = (self["assignee"].identifier, self["due"].date)
+        draft.repetition = self["repeat"].string.flatMap { Repetition($0) }
+        (draft.series, draft.origin) = (self["series"].string, self["origin"].string)
+        return draft
+    }
+
+    var wishes: [Wish] { all.map { Wish(id: $0["id"].identifier ?? .zero, $0.draft) } }
+
+    init(draft: ItemDraft, and more: [Member] = []) {
+        let members: [Member] = [
+            ("name", JSON(draft.name)), ("target", JSON(number: draft.target)),
+            ("unit", JSON(draft.unit)), ("checked", JSON(flag: draft.checked)),
+            ("acquired", JSON(number: draft.acquired == 0 ? nil : draft.acquired)),
+            ("note", JSON(draft.note)), ("category", JSON(draft.category)),
+            ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
+            ("repeat", JSON(draft.repetition?.text)), ("series", JSON(draft.series)),
+            ("origin", JSON(draft.origin)),
+        ]
+        self.init(members: members + more)
+    }
+}

@@ -1,0 +1,103 @@
+import ItemRules
+import ListCRDT
+import ListFiles
+import PlainText
+
+func fileAnswer(to request: JSON, _ bytes: [UInt8]) -> JSON? {
+    switch request["call"].text ?? "" {
+    case "bytesMax": return JSON(count: FileReader.bytesMax)
+    case "packed":
+        return .array(
+            Archive.packed(in: bytes).map {
+                JSON(members: [
+                    ("start", JSON(count: $0.range.lowerBound)),
+                    ("count", JSON(count: $0.range.count)),
+                    ("size", JSON(count: $0.size)),
+                ])
+            })
+    case "write":
+        guard let today = request["today"].date, let format: FileFormat = request["format"].choice()
+        else { return nil }
+        return .string(
+            FileWriter(.app, today: today).write(request["lists"].all.map({ $0.list }), as: format))
+    case "read": return request["today"].date.map { read(request, bytes, today: $0) }
+    default: return nil
+    }
+}
+
+/// - Parameter bytes: the file, and behind it what was inflated of it.
+private func read(_ request: JSON, _ bytes: [UInt8], today: CivilDate) -> JSON {
+    var options = FileOptions(today: today)
+    (options.layout, options.encoding) = (request["layout"].choice(), request["encoding"].choice())
+    (options.dates, options.decimal) = (request["dates"].choice(), request["decimal"].choice())
+    options.columns = request["columns"].elements?.map { $0.choice() }
+    options.headings = request["headings"].isNull ? nil : request["headings"].isTrue
+    options.clocksAheadSeconds = Int(clamping: request["clocksAheadSeconds"].integer ?? 0)
+    var (file, inflated): (ArraySlice<UInt8>, [[UInt8]]) = (bytes[...], [])
+    for size in request["inflated"].all.reversed().map({ Int(clamping: $0.integer ?? 0) }) {
+        inflated.append(Array(file.suffix(size)))
+        file = file.dropLast(size)
+    }
+    let reader = FileReader(
+        Array(file), named: request["name"].string ?? "", inflated: inflated.reversed(),
+        options: options)
+    let table = reader.table.map { table in
+        JSON.object([
+            ("rows", .array(table.rows.map { .array($0.map { JSON($0) }) })),
+            ("columns", .array(table.columns.map { JSON($0?.rawValue) })),
+            ("headings", .bool(table.headings)),
+        ])
+    }
+    return JSON(members: [
+        ("lists", .array(reader.lists.map(JSON.init(list:)))),
+        ("notices", .array(reader.notices.map { JSON(remark: $0, $0.code.rawValue) })),
+        ("problem", reader.problem.map { JSON(remark: $0, $0.code.rawValue) } ?? .null),
+        ("layout", JSON(reader.layout?.rawValue)), ("table", table ?? .null),
+    ])
+}
+
+extension JSON {
+    fileprivate init(count: Int?) { self.init(number: count.map { Int64($0) }) }
+
+    fileprivate func choice<Choice: CaseIterable & RawRepresentable<String>>() -> Choice? {
+        Choice.allCases.first { Text($0.rawValue) == text }
+    }
+
+    fileprivate init<Code>(remark: Remark<Code>, _ code: String) {
+        self.init(members: [
+            ("code", JSON(code)), ("row", JSON(count: remark.row)), ("value", JSON(remark.value)),
+            ("count", JSON(count: remark.count)),
+        ])
+    }
+
+    fileprivate var list: FileList {
+        var list = FileList(name: self["name"].string, wishes: self["items"].wishes)
+        (list.template, list.archived) = (self["template"].isTrue, self["archived"].isTrue)
+        (list.pinned, list.trashed) = (self["pinned"].isTrue, self["trashed"].isTrue)
+        list.members = self["members"].all.map {
+            FileList.Member(user: nil, name: $0["name"].string ?? "", role: $0["role"].string ?? "")
+        }
+        list.shops = self["shops"].all.map {
+            ShopView(
+                id: $0["id"].identifier ?? .zero, name: $0["name"].string,
+                aisles: $0["aisles"].all.compactMap({ $0.string }))
+        }
+        return list
+    }
+
+    fileprivate init(list: FileList) {
+        let shops = list.shops.map {
+            JSON(members: [
+                ("id", JSON($0.id.hex)), ("name", JSON($0.name)),
+                ("aisles", .array($0.aisles.map { JSON($0) })),
+            ])
+        }
+        self.init(members: [
+            ("name", JSON(list.name)), ("line", JSON(count: list.line?.number)),
+            ("template", JSON(flag: list.template)), ("archived", JSON(flag: list.archived)),
+            ("pinned", JSON(flag: list.pinned)), ("trashed", JSON(flag: list.trashed)),
+            ("shops", shops.isEmpty ? .null : .array(shops)),
+            ("items", .array(list.wishes.map { JSON(draft: $0.draft) })),
+        ])
+    }
+}
