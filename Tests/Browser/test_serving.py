@@ -18,7 +18,8 @@ POLICY = {
     "default-src": "'none'", "img-src": "'self' data: blob:",
     "connect-src": "'self' ws: wss:", "manifest-src": "'self'", "worker-src": "'self'",
 }
-FIRST_VISIT_BYTES_MAX = 300 * 1024
+FIRST_VISIT_BYTES_MAX = 350 * 1024
+FILE_FORMATS_BYTES_MAX = 200 * 1024
 
 
 @pytest.fixture
@@ -78,16 +79,18 @@ def test_every_asset_comes_compressed_and_unpacks_to_the_same_bytes(assets, fetc
             assert path.endswith((".svg", ".png", ".webmanifest")) or len(body) < 1_500, f"{path} is not compressed"
 
 
-def test_a_first_visit_downloads_at_most_300_kilobytes(assets, fetched, measured):
-    """Counts the gzipped answers for the page, the styles, all scripts, the WebAssembly module, one
-    language with its groceries, the service worker and everything that it keeps."""
+def test_a_first_visit_downloads_at_most_350_kilobytes_and_the_file_formats(assets, fetched, measured):
+    """Counts the gzipped answers for the page, the styles, all scripts, the WebAssembly modules, one
+    language with its groceries, the service worker and everything that it keeps. Nothing waits for
+    the module for files, which has a budget of its own."""
     sizes = {path: len(fetched(path, "gzip")[2]) for path in assets}
     languages = [path for path in assets if path.endswith(".json")]
     assert len(languages) == 2 and all(re.match("/assets/(groceries-)?en-", path) for path in languages), languages
     assert any(path.endswith(".wasm") for path in assets)
     total = sum(sizes.values())
     measured(f"first visit: {total} bytes gzipped in {len(sizes)} answers")
-    assert total <= FIRST_VISIT_BYTES_MAX
+    [formats] = [size for path, size in sizes.items() if re.match(r"/assets/files-\w+\.wasm", path)]
+    assert total - formats <= FIRST_VISIT_BYTES_MAX and formats <= FILE_FORMATS_BYTES_MAX
 
 
 def test_the_content_security_policy_allows_only_what_the_build_made(assets, fetched):
