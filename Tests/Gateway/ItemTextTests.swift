@@ -69,6 +69,7 @@ struct ItemTextTests {
             ] {
                 try await list.add(#"{"text":"\#(text)"}"#, status: 422)
             }
+            try await list.add(#"{"name":"a","target":1,"quantity":-1}"#, status: 422)
             #expect(try await list.rows().isEmpty)
         }
     }

@@ -162,7 +162,7 @@ extension Integration {
                 try await stack.larder("edit", "Chores", "taxes", "--due", "", as: "bob")
                 #expect(try await stack.larder("today", as: "bob").output == "Nothing is due.\n")
                 let shown = try await stack.larder("show", "Chores", as: "bob").output
-                #expect(shown.contains("○ bins @bob, due 2") && shown.contains(", every 2 weeks"))
+                #expect(shown.contains("✓ bins @bob, due 2") && shown.contains(", every 2 weeks"))
 
                 let unknown = try await stack.larder(
                     "add", "Chores", "windows", "--assign", "eve", as: "ana")

@@ -51,9 +51,8 @@ struct NewItemBody: Decodable, Sendable {
 
     /// At least one. Fields of the body go before what a line says.
     func drafts(in list: Document, today: CivilDate) throws -> [ItemDraft] {
-        let wanted =
-            try target.map { try quantity($0, "target", from: 0) }
-            ?? amount.map { try quantity($0.target, "quantity.target", from: 0) }
+        let counted = try amount.map { try quantity($0.target, "quantity.target", from: 0) }
+        let wanted = try target.map { try quantity($0, "target", from: 0) } ?? counted
         let acquired = try quantity(amount?.acquired ?? 0, "quantity.acquired", from: 0)
         let given = try plan.draft(in: list)
         return try typed(today).map { line in
