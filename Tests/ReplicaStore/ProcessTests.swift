@@ -1,4 +1,5 @@
 import Foundation
+import GRDB
 import ListCRDT
 import ReplicaStore
 import TestSupport
@@ -46,28 +47,53 @@ struct ProcessTests {
         #expect(server.document(list)?.context.dotCount == 10)
     }
 
+    /// Keeps an import's second transaction from ending, however late the kill comes.
+    private static let stall = """
+        CREATE TRIGGER stall AFTER INSERT ON document WHEN (SELECT count(*) FROM document) > 510
+        BEGIN
+            SELECT (WITH RECURSIVE ever(n) AS (SELECT 1 UNION ALL SELECT n FROM ever)
+                    SELECT count(*) FROM ever);
+        END
+        """
+
+    /// Whether another connection is in a transaction that writes.
+    private static func isLocked(_ database: Database) throws -> Bool {
+        do {
+            try database.execute(sql: "BEGIN IMMEDIATE; ROLLBACK")
+            return false
+        } catch DatabaseError.SQLITE_BUSY {
+            return true
+        }
+    }
+
     @Test(
         "An import killed in the middle leaves whole lists, and run again makes each exactly once")
     func killed() async throws {
         let server = ModelServer()
         let device = try await Device(server)
         let file = device.folder.path + "/baskets.csv"
-        let text = (0..<9_000).map { "milk \($0),bread,butter" }.joined(separator: "\n")
+        let text = (0..<1_200).map { "milk \($0),bread,butter" }.joined(separator: "\n")
         try text.write(toFile: file, atomically: true, encoding: .utf8)
+        let database = try DatabaseQueue(
+            path: try DataFolder(path: device.folder.path).storePath(of: Device.alice))
+        try await database.write { try $0.execute(sql: Self.stall) }
         let process = try Program.start(["import", file], data: device.folder.path)
-        let deadline = ContinuousClock.now + .seconds(60)
-        while try await device.store.lists().isEmpty, ContinuousClock.now < deadline {
-            await Task.yield()
+        try await eventually(within: .seconds(60), "the first lists are stored") {
+            try await !device.store.lists().isEmpty
+        }
+        try await eventually(within: .seconds(60), "the next transaction has begun") {
+            try await database.writeWithoutTransaction { try Self.isLocked($0) }
         }
         try await process.end(SIGKILL)
+        try await database.write { try $0.execute(sql: "DROP TRIGGER stall") }
         let half = try await device.store.lists()
-        #expect(half.count < 9_000 && half.count % 500 == 0)
+        #expect(half.count == 500)
         #expect(half.allSatisfy { $0.itemCount == 3 && $0.pending == 5 })
         let again = try Program.start(["import", file], data: device.folder.path)
         #expect(try await again.exitStatus(within: .seconds(600)) == 0)
         let lists = try await device.store.lists()
-        #expect(Set(lists.map(\.name)).count == 9_000)
-        #expect(lists.count == 9_000)
+        #expect(Set(lists.map(\.name)).count == 1_200)
+        #expect(lists.count == 1_200)
         #expect(lists.allSatisfy { $0.itemCount == 3 })
     }
 }
