@@ -11,6 +11,9 @@ TEST_PYTHON="$ROOT/.build/python"
 
 # Debug information takes long to compile and link, and images strip it. Symbols stay without it.
 SWIFT_OPTIONS=(-c release -debug-info-format "${LARDER_DEBUG_INFO:-none}")
+# See precompile_cxx_headers. Checked by content, they stay valid if apt replaces them during a build.
+CXX_HEADERS="$ROOT/.build/cxx-headers"
+SWIFT_OPTIONS+=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
 
 # The programs of a deployment: all services in one, the command line, and each service alone.
 PROGRAMS=(larderd larder gateway ring-router storage-replica sync-batcher bridge)
@@ -88,11 +91,24 @@ need_built() { # PROGRAM...
   [ -e "$ROOT/.build/webapp/index.html" ] || die "$ROOT/.build/webapp is missing: scripts/build-webapp makes it"
 }
 
+# The two copies of BoringSSL have 500 files of C++, and much of their time would go into reading the
+# same standard headers. The options are those that SwiftPM gives them; clang refuses a mismatch.
+precompile_cxx_headers() {
+  local resources
+  resources="$(swiftc -print-target-info | grep -oP '"runtimeResourcePath": "\K[^"]+')"
+  # A file with a new date would have all of them compiled again.
+  [ -s "$CXX_HEADERS.h" ] ||
+    printf '#include <%s>\n' algorithm array atomic cstdint iterator memory optional string_view type_traits utility >"$CXX_HEADERS.h"
+  "${CC:-$resources/../../bin/clang}" -x c++-header -std=c++17 -O2 -fblocks -fPIC -fpch-instantiate-templates \
+    -fpch-validate-input-files-content "$CXX_HEADERS.h" -o "$CXX_HEADERS.pch"
+}
+
 swift_build() { # WHAT OPTION...
   local log="$ROOT/.build/build.log"
   mkdir -p "$ROOT/.build"
-  # The compilers are faster with the allocator that the programs link anyway.
-  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so swift build "${SWIFT_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
+  precompile_cxx_headers
+  # The compilers are faster with the allocator that the programs link anyway, and with large pages.
+  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1 swift build "${SWIFT_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
     grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
     die "$1 could not be built; the whole output is in $log"
   }
