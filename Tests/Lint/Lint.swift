@@ -36,6 +36,12 @@ struct SourceFile {
         }
     }
 
+    /// The indices of the lines that contain one of the words, in code or not. It is much faster than
+    /// `code` and regular expressions, which then need to look at these lines only.
+    func indices(mentioning words: [String]) -> [Int] {
+        lines.indices.filter { index in words.contains { strstr(lines[index], $0) != nil } }
+    }
+
     /// The line without its comment and without the contents of string literals.
     func code(_ index: Int) -> String {
         let line = lines[index]
@@ -102,7 +108,7 @@ enum Lint {
     /// Finds calls that end the program, which no input must be able to reach, and detached tasks.
     private static func traps(_ file: SourceFile) -> [Finding] {
         let banned = ["try!", "fatalError(", "preconditionFailure(", " as! ", "Task.detached"]
-        return file.lines.indices.flatMap { index in
+        return file.indices(mentioning: banned).flatMap { index in
             banned.filter(file.code(index).contains).map { word in
                 Finding(
                     file: file.path, line: index + 1,
@@ -114,10 +120,9 @@ enum Lint {
     /// The compiler does not check such declarations. Each must name, in a comment on its line,
     /// what guards the data.
     private static func unguarded(_ file: SourceFile) -> [Finding] {
-        file.lines.indices.compactMap { index in
-            let code = file.code(index)
-            guard code.contains("@unchecked Sendable") || code.contains("nonisolated(unsafe)")
-            else { return nil }
+        let unchecked = ["@unchecked Sendable", "nonisolated(unsafe)"]
+        return file.indices(mentioning: unchecked).compactMap { index in
+            guard unchecked.contains(where: file.code(index).contains) else { return nil }
             return file.lines[index].contains("  // guard: ")
                 ? nil
                 : Finding(file: file.path, line: index + 1, rule: "name the guard on the line")
@@ -156,6 +161,7 @@ enum Lint {
                     file: file.path, line: 1,
                     rule: "\(file.lines.count) lines; at most \(fileLinesMax)"))
         }
+        let heads = Set(file.indices(mentioning: ["func", "init"]))
         var start: (line: Int, indent: Int)?
         for (index, line) in file.lines.enumerated() {
             let indent = line.prefix { $0 == " " }.count
@@ -166,7 +172,7 @@ enum Lint {
                     findings.append(Finding(file: file.path, line: open.line + 1, rule: rule))
                 }
                 start = nil
-            } else if start == nil, line.contains(/\b(func|init)\b.*[({]/),
+            } else if start == nil, heads.contains(index), line.contains(/\b(func|init)\b.*[({]/),
                 !line.contains(/^\s*\/\//)
             {
                 start = (index, indent)
