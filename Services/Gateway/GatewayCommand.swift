@@ -71,6 +71,8 @@ package struct GatewayCommand: AsyncParsableCommand {
         valueName: "number")
     var historyDays = 90
 
+    @OptionGroup var passwords: PasswordOptions
+
     @OptionGroup var provider: ProviderOptions
 
     package init() {}
@@ -102,6 +104,7 @@ package struct GatewayCommand: AsyncParsableCommand {
             parts.requestsPerSecond = userRequests
             parts.registration = registration
             parts.historyDays = historyDays
+            parts.hasher = passwords.hasher(logger: context.logger)
             parts.addTrashJob = { _ = try await trashJobs.add($0) }
             let providerClient = try provider.connect(&parts)
             if !webRoot.isEmpty { parts.app = try WebAppFolder(webRoot).load() }

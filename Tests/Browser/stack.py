@@ -15,7 +15,8 @@ from waiting import eventually
 ROOT = Path(__file__).resolve().parents[2]
 WEB_ROOT = ROOT / ".build" / "webapp"
 # With a worker for each zone, each of them has one copy of every list.
-LAYOUT = {"LARDER_STORAGE_REPLICAS": "3", "LARDER_REGISTRATION": "open", "LARDER_LIVE_ORIGINS": "*", "LARDER_TRUSTED_PROXIES": "127.0.0.1"}
+LAYOUT = {"LARDER_STORAGE_REPLICAS": "3", "LARDER_REGISTRATION": "open", "LARDER_LIVE_ORIGINS": "*", "LARDER_TRUSTED_PROXIES": "127.0.0.1",
+          "LARDER_PASSWORD_COST": "10"}
 
 
 def free_port() -> int:
