@@ -9,6 +9,7 @@ from urllib.parse import quote
 from axe_playwright_python.base import AXE_SCRIPT
 from playwright.sync_api import Page
 
+from rounds import IS_FULL
 from stack import ROOT
 
 PICTURES = ROOT / ".build" / "tests" / "browser" / "looks"
@@ -21,7 +22,8 @@ class Look:
     """A language, a screen, and the themes in which each state is examined."""
     language: str
     screen: dict
-    themes: tuple[str, ...] = ("light", "dark")
+    themes: tuple[str, ...]
+    is_audited: bool = False  # by axe; the other looks differ from these in their words alone
     has_large_text: bool = False
     direction: str = field(init=False)
 
@@ -30,8 +32,8 @@ class Look:
 
 
 LOOKS = {
-    "phone": Look("de", PHONE),
-    "desktop": Look("en", DESKTOP),
+    "phone": Look("de", PHONE, ("light", "dark") if IS_FULL else ("dark",), is_audited=True),
+    "desktop": Look("en", DESKTOP, ("light", "dark") if IS_FULL else ("light",), is_audited=True),
     "Arabic": Look("ar", PHONE, ("dark",)),
     "large text": Look("pt", PHONE, ("light",), has_large_text=True),
 }
@@ -121,7 +123,7 @@ NAMED = {"button", "link", "textbox", "searchbox", "combobox", "checkbox", "radi
 
 
 class Examiner:
-    """Examines one state after another of a page in one look, and takes pictures of them."""
+    """Examines one state after another of a page in one look. The full round takes pictures of them."""
 
     def __init__(self, page: Page, name: str):
         self.page, self.name, self.look = page, name, LOOKS[name]
@@ -147,9 +149,10 @@ class Examiner:
                 page.emulate_media(color_scheme=theme)
             if page.evaluate(LIGHTNESS, theme) != theme:
                 found.append(f"wrong colours for {theme}")
-            if len(look.themes) > 1:  # the other looks differ from these in their words alone
+            if look.is_audited:
                 found += self.violations(AXE_RULES if theme == look.themes[0] else ["color-contrast"])
-            self.take_picture(state, theme)
+            if IS_FULL:
+                self.take_picture(state, theme)
         self.problems += [f"{state}: {problem}" for problem in found]
 
     def nameless(self) -> list[str]:

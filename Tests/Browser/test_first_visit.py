@@ -8,12 +8,13 @@ import statistics
 import pytest
 from device import Device
 from playwright.sync_api import Page, Route, expect
+from rounds import IS_FULL
 from stack import WEB_ROOT
 from waiting import eventually
 
 LOG_IN_BYTES_MAX = 120 * 1024
 PHONE = {"width": 360, "height": 640}
-RUNS = 5
+RUNS = 5 if IS_FULL else 1
 # What TCP sends in its first round trip (RFC 6928). Each further one doubles it.
 INITIAL_WINDOW_BYTES = 14_600
 

@@ -6,6 +6,7 @@ from conftest import HEADLESS
 from home import WORDS, furnish
 from looks import DESKTOP, LOOKS, PHONE, PICTURES, Examiner, write_sheet
 from playwright.sync_api import expect
+from rounds import IS_FULL
 from screens import Tour
 
 SHIFTS = """
@@ -30,7 +31,7 @@ def browser_with_large_text(playwright):
 def test_every_state_fits_its_screen_and_is_accessible(open_device, person, other, request, name):
     """In every screen, dialog and menu: nothing is wider than the screen, no word is cut off, and each
     control is large enough for a finger and has a name that a screen reader can say. Direction and
-    colours fit the language and the theme. axe finds nothing. Pictures of all are put into a sheet."""
+    colours fit the language and the theme. axe finds nothing. The full round puts pictures of all into a sheet."""
     look = LOOKS[name]
     other_browser = {"browser": request.getfixturevalue("browser_with_large_text")} if look.has_large_text else {}
     device = open_device(None, locale=look.language, color_scheme=look.themes[0], **look.screen, **other_browser)
@@ -39,7 +40,8 @@ def test_every_state_fits_its_screen_and_is_accessible(open_device, person, othe
         for state in Tour(device, person, other, look.language).everything():
             examiner.examine(state)
     finally:
-        write_sheet()
+        if IS_FULL:
+            write_sheet()
         print(*examiner.problems, sep="\n")
     assert not examiner.problems, "see what was printed"
 

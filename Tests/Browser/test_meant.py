@@ -159,14 +159,18 @@ def test_a_new_amount_does_not_get_the_unit_of_an_old_one(device, person):
     assert [amount(person, second, name) for name in ("butter", "milk")] == [(2, None), (3, None)]
 
 
-@pytest.mark.parametrize("typed, wanted", [("2 kg", (2, "kg")), ("1.5 l", (1500, "ml")), ("1,5 l", (1500, "ml")), ("4", (4, None))])
-def test_the_editor_takes_an_amount_as_people_type_it(device, person, groceries, typed, wanted):
+def test_the_editor_takes_an_amount_as_people_type_it(device, person):
     """The amount may contain its unit. A fraction is converted to a smaller unit."""
-    device.open_list(groceries)
-    with device.editor("apples") as form:
-        form.get_by_role("textbox", name="Amount").fill(typed)
-        form.get_by_role("button", name="Save", exact=True).click()
-    equals(lambda: amount(person, groceries, "apples"), wanted, "the server has it")
+    amounts = [("apples", "2 kg", (2, "kg")), ("milk", "1.5 l", (1500, "ml")), ("juice", "1,5 l", (1500, "ml")), ("pears", "4", (4, None))]
+    list_id = person.create_list("Groceries")
+    for name, _, _ in amounts:
+        person.add(list_id, name, target=3)
+    device.open_list(list_id)
+    for name, typed, wanted in amounts:
+        with device.editor(name) as form:
+            form.get_by_role("textbox", name="Amount").fill(typed)
+            form.get_by_role("button", name="Save", exact=True).click()
+        equals(lambda: amount(person, list_id, name), wanted, f"the server has {typed}")
 
 
 def test_the_editor_says_what_it_cannot_take(device, person, groceries):

@@ -8,7 +8,7 @@ private let python = ProcessInfo.processInfo.environment["LARDER_TEST_PYTHON"]
 
 extension Integration.BadInputTests {
     private static let requestSeed = 4_711
-    private static let examples = 15
+    private static let examples = rounds(5, full: 15)
 
     @Test(
         "Whatever schemathesis makes of the OpenAPI document is answered as the document says",

@@ -7,10 +7,10 @@ struct DecodingTests {
     #if DEBUG
         private static let mutationCount = 20_000
     #else
-        private static let mutationCount = 1_000_000
+        private static let mutationCount = rounds(200_000, full: 1_000_000)
     #endif
 
-    @Test("A million mutated inputs: no trap, and what decodes is the one form of what it says")
+    @Test("Mutated inputs: no trap, and what decodes is the one form of what it says")
     func mutations() throws {
         let mutationsEach = 200
         forAll(cases: DecodingTests.mutationCount / mutationsEach) { random in

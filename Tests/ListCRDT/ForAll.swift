@@ -25,7 +25,7 @@ func require(_ holds: @autoclosure () throws -> Bool, _ claim: @autoclosure () -
 #if DEBUG
     let caseFactor = 1
 #else
-    let caseFactor = 10
+    let caseFactor = rounds(3, full: 10)
 #endif
 
 /// Tries a property on many random cases, which differ from run to run. Stops at the first that

@@ -194,7 +194,7 @@ struct IncarnationTests {
 
     @Test(
         "Devices edit, lose answers, are cloned and restored; in the end all have the same, and nothing is lost",
-        arguments: 0..<48)
+        arguments: 0..<rounds(UInt64(16), full: 48))
     func storm(seed: UInt64) async throws {
         var random = SeededRandom(seed: seed)
         var devices = [

@@ -199,7 +199,7 @@ struct RestoredServerTests {
 
     @Test(
         "The server is put back again and again: no device loses an item; when all is there again, all have the same",
-        arguments: 0..<32)
+        arguments: 0..<rounds(UInt64(12), full: 32))
     func storm(seed: UInt64) async throws {
         var random = SeededRandom(seed: seed)
         let devices = try await Device.three(server, seed: seed)

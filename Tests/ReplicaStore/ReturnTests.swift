@@ -111,7 +111,7 @@ struct ReturnTests {
 
     @Test(
         "Requests are lost, and most servers put back again and again: in the end all is there, and nothing that was removed",
-        arguments: 0..<32)
+        arguments: 0..<rounds(UInt64(12), full: 32))
     func storm(seed: UInt64) async throws {
         var random = SeededRandom(seed: seed)
         let (losesAnswers, isPutBack) = (seed % 2 == 0, seed % 4 > 0)
