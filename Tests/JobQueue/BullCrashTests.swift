@@ -44,11 +44,22 @@ struct BullCrashTests {
         try await withQueue(time: JobQueue.systemTime) { queue in
             try await queue.send("HSET", queue.queue.keys.meta, "opts.maxLenEvents", "1000000")
             let bull = try Bull(queue)
+            // Bull's worker never finishes this job, so at least one crash hits a job.
+            let held = try await bull.run(
+                "call", #"[["add","greet",{"until":"no such key"}]]"#, as: [String].self)
             _ = try await bull.run("flow", Self.flows, as: [String].self)
             let producer = try bull.start("call", Self.jobs)
-            for _ in 0..<4 {
+            for round in 0..<4 {
                 let theirs = try bull.start("serve", "")
                 try await eventually(within: .seconds(20)) { !theirs.lines.isEmpty }
+                if round == 0 {
+                    try await eventually(within: .seconds(20), "Bull's worker has taken it") {
+                        try await queue.events().contains { event in
+                            let words = event.split(separator: " ")
+                            return words[1] == "active" && words[3] == held[0]
+                        }
+                    }
+                }
                 for lives in [20, 35, 50] {
                     try await withService(worker(queue)) { _ in
                         try await Task.sleep(for: .milliseconds(lives))
