@@ -37,10 +37,31 @@ extension Identifier {
         hashing(Array("larder.replica.\(replica.hex)".utf8), ending: accountEnding)
     }
 
-    /// The document that names all accounts. Its id is made of `larder.directory` and ends like an
-    /// account's.
+    /// The root of the directory, see `DirectoryLayout`. Its id is made of `larder.directory` and ends
+    /// like an account's, as do those of the next three.
     package static let directory = hashing(
         Array("larder.directory".utf8), ending: accountEnding)
+
+    /// The document with the entries of the accounts whose replica ids begin like this one. Its id is
+    /// made of `larder.directory.entries.` and the first 8 hexadecimal digits of the replica id.
+    package static func directoryEntries(of replica: ReplicaID) -> DocumentID {
+        let text = "larder.directory.entries.\(replica.hex.prefix(8))"
+        return hashing(Array(text.utf8), ending: accountEnding)
+    }
+
+    package static func directoryEntries(of user: UserID) -> DocumentID {
+        directoryEntries(of: ReplicaID(of: user, random: 0))
+    }
+
+    /// A node of the trie of names. Its id is made of `larder.directory.names.` and the prefix.
+    package static func directoryNames(_ prefix: String) -> DocumentID {
+        hashing(Array("larder.directory.names.\(prefix)".utf8), ending: accountEnding)
+    }
+
+    /// The accounts beyond the root that were ever made administrators. Its id is made of
+    /// `larder.directory.administrators`.
+    package static let directoryAdministrators = hashing(
+        Array("larder.directory.administrators".utf8), ending: accountEnding)
 
     /// The document that says which account a person of an identity provider uses. Its id is made of
     /// `larder.identity.`, the provider's address, a line feed and its id of the person, and ends

@@ -36,6 +36,14 @@ package struct AccountRecord: Hashable, Sendable {
         identity = head[.identity]?.data.flatMap { DocumentID(bytes: $0) }
     }
 
+    /// The fields of its entry in the directory.
+    package var listing: [FieldChange] {
+        [
+            .set(.username, .string(username)),
+            .set(.createdMilliseconds, .int(Int64(clamping: createdMilliseconds))),
+        ]
+    }
+
     /// The fields that registration writes, in one operation on the head entry.
     package var changes: [FieldChange] {
         [

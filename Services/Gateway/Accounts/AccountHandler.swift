@@ -1,6 +1,7 @@
 internal import Ring
 package import Accounts
 internal import ListCRDT
+package import Logging
 package import Redis
 
 /// Registers people and logs them in. An account is a document on the storage shards, like a list.
@@ -16,13 +17,14 @@ package struct AccountHandler: Sendable {
     /// The time of sessions, tokens and limits, on which all gateways have to agree.
     let now: @Sendable () -> UInt64
     let issuer: AccessTokenIssuer
+    let logger: Logger
     private let devices: KnownDevices
 
     package init(
         library: Library, redis: RedisClient, issuer: AccessTokenIssuer,
         verifier: AccessTokenVerifier, devices: KnownDevices,
         hasher: PasswordHasher = PasswordHasher(), rules: EntryRules,
-        sessions: Sessions, now: @escaping @Sendable () -> UInt64
+        sessions: Sessions, logger: Logger, now: @escaping @Sendable () -> UInt64
     ) {
         self.library = library
         self.issuer = issuer
@@ -31,6 +33,7 @@ package struct AccountHandler: Sendable {
         self.hasher = hasher
         self.rules = rules
         self.sessions = sessions
+        self.logger = logger
         self.now = now
         claims = UsernameClaims(redis: redis)
         limiter = RateLimiter(redis: redis)
@@ -69,8 +72,7 @@ package struct AccountHandler: Sendable {
         // released but runs out by itself, so that nobody else registers the name meanwhile.
         let account = try await found(username, verifier, lost, trace: trace)
         try? await claims.release(claim)
-        // If this fails, the next log-in tries it again.
-        try? await list(account, trace: trace)
+        await listOrReport(account, trace: trace)
         return try await sessions.open(
             user: account.user, username: account.username, at: visit)
     }

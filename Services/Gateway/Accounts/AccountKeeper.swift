@@ -106,12 +106,12 @@ package struct AccountKeeper: Sendable {
 
     /// So there is always somebody who can administrate, as long as others have accounts.
     private func requireAnotherAdministrator(beside user: UserID, trace: UInt64) async throws {
-        let directory = try await library.whole(.directory, .account, trace: trace).document
-        let listed = directory.entries.compactMap { AccountHandler.Listed($0.key, $0.value) }
-        let others = listed.filter { $0.user != user }
-        guard listed.contains(where: { $0.user == user && $0.isAdministrator }), !others.isEmpty
+        let directory = accounts.directory
+        guard try await directory.listed(user, trace: trace)?.isAdministrator == true,
+            try await !directory.hasAdministrator(beside: user, trace: trace)
         else { return }
-        guard others.contains(where: { $0.isAdministrator && !$0.isLocked }) else {
+        let first = try await directory.accounts(after: "", count: 2, trace: trace)
+        if first.contains(where: { $0.user != user }) {
             throw APIError(
                 .lastAdministrator,
                 "This is the only administrator. Make somebody else one first.")
@@ -203,12 +203,7 @@ package struct AccountKeeper: Sendable {
     private func forget(_ person: Caller, _ identity: DocumentID?) async throws {
         try await accounts.endSessions(of: person.user, but: nil)
         if let identity { try await accounts.unlink(identity, from: person) }
-        let key = EntryKey(.items, person.user)
-        _ = try await library.edit(
-            .directory, .account, at: key, reading: .entries([key]), by: person
-        ) { edit in
-            if edit.document.entries[key] != nil { edit.remove(key) }
-        }
+        try await accounts.directory.remove(person.user, by: person)
     }
 
     private func lists(of person: Caller) async throws -> [DocumentID] {

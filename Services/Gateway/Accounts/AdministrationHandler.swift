@@ -9,7 +9,7 @@ struct AdministrationHandler: Sendable {
     static let accountsMax = 100
 
     struct Person: Sendable {
-        let listed: AccountHandler.Listed
+        let listed: Listed
         let listCount: Int
     }
 
@@ -47,17 +47,16 @@ struct AdministrationHandler: Sendable {
 
     /// The accounts whose names come after `name`, sorted by name, and whether there are more.
     func people(after name: String, by caller: Caller) async throws -> ([Person], hasMore: Bool) {
-        let directory = try await library.whole(.directory, .account, trace: caller.trace).document
-        let listed = directory.entries.compactMap { AccountHandler.Listed($0.key, $0.value) }
-            .filter { $0.username > name }.sorted { $0.username < $1.username }
-        var people: [Person] = []
-        for listed in listed.prefix(Self.accountsMax) {
-            people.append(try await person(listed, trace: caller.trace))
-        }
+        let listed = try await accounts.directory.accounts(
+            after: name, count: Self.accountsMax + 1, trace: caller.trace)
+        let people = try await Array(listed.prefix(Self.accountsMax))
+            .concurrentTryMap(atOnce: GatewayLimits.readsAtOnceMax) {
+                try await person($0, trace: caller.trace)
+            }
         return (people, listed.count > people.count)
     }
 
-    private func person(_ listed: AccountHandler.Listed, trace: UInt64) async throws -> Person {
+    private func person(_ listed: Listed, trace: UInt64) async throws -> Person {
         let shelf = try await library.whole(.shelfDocument(listed.user), .shelf, trace: trace)
         return Person(
             listed: listed,
@@ -73,24 +72,13 @@ struct AdministrationHandler: Sendable {
         if try await accounts.listed(account.user, trace: caller.trace) == nil {
             try await accounts.list(account, trace: caller.trace)
         }
-        let key = EntryKey(.items, account.user)
-        let reading = try await library.edit(
-            .directory, .account, at: key, reading: .entries([key]), by: caller
-        ) { edit in
-            let fields = [
-                (Field.locked, change.isLocked), (.administrator, change.isAdministrator),
-            ]
-            let changes = fields.compactMap { field, value in
-                value.map { FieldChange.set(field, .bool($0)) }
-            }
-            if !changes.isEmpty { edit.change(key, changes) }
-        }
+        let listed = try await accounts.directory.change(
+            account.user, isLocked: change.isLocked, isAdministrator: change.isAdministrator,
+            by: caller)
         if change.isLocked == true {
             try await accounts.endSessions(of: account.user, but: nil)
         }
-        guard let listed = AccountHandler.Listed(key, reading.document.entries[key]) else {
-            throw Self.nobody
-        }
+        guard let listed else { throw Self.nobody }
         return try await person(listed, trace: caller.trace)
     }
 

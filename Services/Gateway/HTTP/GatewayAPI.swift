@@ -103,7 +103,7 @@ package struct GatewayAPI: Sendable {
         let accounts = AccountHandler(
             library: library, redis: parts.redis, issuer: await AccessTokenIssuer(parts.key),
             verifier: verifier, devices: KnownDevices(parts.key), hasher: parts.hasher,
-            rules: parts.entryRules, sessions: sessions, now: parts.sharedNow)
+            rules: parts.entryRules, sessions: sessions, logger: parts.logger, now: parts.sharedNow)
         syncs = SyncEndpoint(
             authenticator: authenticator,
             handler: SyncHandler(

@@ -63,7 +63,7 @@ final class LegacyReplicas: Sendable {
 
     /// Adds a claim, unless its account has an earlier one or the id is of today's form.
     private func record(_ claim: Claim, _ replica: ReplicaID, _ caller: Caller) async throws {
-        guard try await !namesAnAccount(replica, caller) else { return }
+        if try await Directory(library: library).hasOwner(of: replica, askedBy: caller) { return }
         let key = EntryKey(.items, claim.user)
         let time = Int64(clamping: claim.atMilliseconds)
         _ = try await library.edit(
@@ -72,14 +72,6 @@ final class LegacyReplicas: Sendable {
             guard time < Self.firstUse(edit.document.entries[key]) else { return }
             edit.change(key, [.set(.createdMilliseconds, .int(time))])
             library.rates.wrote(edit.delta, by: caller.user, now: edit.now)
-        }
-    }
-
-    private func namesAnAccount(_ replica: ReplicaID, _ caller: Caller) async throws -> Bool {
-        let directory = try await library.whole(.directory, .account, trace: caller.trace)
-        library.rates.charge(caller.user, bytes: directory.weight)
-        return directory.document.entries.keys.contains {
-            $0.collection == .items && replica.belongs(to: $0.id)
         }
     }
 

@@ -1,0 +1,31 @@
+package import ListCRDT
+
+/// An account as the directory has it.
+package struct Listed: Sendable {
+    package let user: UserID
+    package let username: String
+    let createdMilliseconds: UInt64
+    package let isAdministrator, isLocked: Bool
+
+    /// An account may have an entry in the root and one beyond it, because gateways of 0.2.0 know
+    /// only the root. Of each field the later value counts.
+    init?(_ user: UserID, entries: Entry?...) {
+        var shown = Fields()
+        for case let entry? in entries { _ = shown.merge(entry.shown) }
+        guard let username = shown[.username]?.text else { return nil }
+        self.user = user
+        self.username = username
+        createdMilliseconds = shown[.createdMilliseconds]?.integer.map { UInt64(clamping: $0) } ?? 0
+        isAdministrator = shown[.administrator]?.truth == true
+        isLocked = shown[.locked]?.truth == true
+    }
+
+    /// The accounts that a document of the directory has entries of.
+    static func all(in document: Document) -> [Listed] {
+        document.entries.compactMap {
+            $0.key.collection == .items ? Listed($0.key.id, entries: $0.value) : nil
+        }
+    }
+
+    var name: NameTrie.Name { NameTrie.Name(text: username, user: user) }
+}
