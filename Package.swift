@@ -300,8 +300,8 @@ let package = Package(
                 "Bridge",
                 [
                     "Accounts", "Bridge", "Bus", "ListCRDT", "Observability", "Redis", "Ring",
-                    "SocketIO", "TestSupport", "ZeroMQ", argumentParser, logging, nioCore,
-                    nioWebSocket,
+                    "SocketIO", "SyncBatcher", "TestSupport", "ZeroMQ", argumentParser, logging,
+                    nioCore, nioWebSocket,
                 ]),
             tests(
                 "Gateway",
@@ -365,7 +365,7 @@ let package = Package(
             .executableTarget(
                 name: "larder-bench",
                 dependencies: [
-                    "Abuse", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis",
+                    "Abuse", "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", "ZeroMQ",
                     argumentParser, logging, nioCore, nioHTTP1, nioPosix,
                 ], path: "Tests/Load", exclude: ["README.md", "peers"], swiftSettings: settings),

@@ -48,6 +48,13 @@ package struct BridgeCommand: AsyncParsableCommand {
     var changesAddress = ""
 
     @Option(
+        variable: "LARDER_CHANGES_SECURITY",
+        help:
+            "curve: only sync-batchers may publish, encrypted, unless one of 0.2.0 runs; plain: anybody may, in the clear.",
+        valueName: "mode")
+    var changesSecurity = ChangeInlet.Security.curve
+
+    @Option(
         variable: "LARDER_VERIFYING_KEY",
         help: "File with the public key of access tokens; if empty the signing key's file is read.",
         valueName: "file")
@@ -88,15 +95,21 @@ package struct BridgeCommand: AsyncParsableCommand {
                 verifier: verifier,
                 logger: context.logger)
             let changes = changesAddress.isEmpty ? subscriber.endpoint : changesAddress
-            let address = Instance.bridgeAddress(
-                live: publicURL.isEmpty
-                    ? "ws://\(HostPort(host: listen.host, port: server.port))/v1/live" : publicURL,
-                changes: changes)
-            let door = door(port: server.port, changes: changes)
-            return bus.named(bus.presence(door: door) { address }) + [
+            let inlet = ChangeInlet(
+                subscriber: subscriber, hub: hub, endpoint: changes, security: changesSecurity,
+                logger: context.logger
+            ) { try await Instances(redis: bus.redis).live() }
+            let live =
+                publicURL.isEmpty
+                ? "ws://\(HostPort(host: listen.host, port: server.port))/v1/live" : publicURL
+            let announcer = bus.presence(door: door(port: server.port, changes: changes)) {
+                Instance.bridgeAddress(live: live, changes: try await inlet.address())
+            }
+            return bus.named(announcer) + [
                 NamedService("request-client", requestClient),
                 NamedService("subscriber", subscriber),
                 NamedService("open", presence), NamedService("hub", hub),
+                NamedService("inlet", inlet),
                 NamedService("ended-sessions", endings),
                 NamedService("server", server),
             ]

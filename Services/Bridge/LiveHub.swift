@@ -8,8 +8,8 @@ import Synchronization
 package import ZeroMQ
 
 /// Knows which sessions follow which documents, and passes each change on to them. At intervals it
-/// also sends them the current context of their documents, after checking that they may still
-/// follow them.
+/// also sends them the context of their documents. It reads a document again only if there is news
+/// of it or a reason for doubt, see `FollowedDocument`.
 package final class LiveHub: Service {
     /// Bytes that may wait for all devices together. Beyond this, devices with more than
     /// `bytesSpared` waiting are disconnected. They sync when they connect again.
@@ -19,10 +19,19 @@ package final class LiveHub: Service {
     /// Documents whose current state is read at the same time.
     private static let digestsAtOnceMax = 16
 
+    /// How long changes may go on being lost after a sign of it, while connections are made anew.
+    private static let doubtTime = Duration.seconds(5)
+
     private struct Follows {
-        var sessions: [DocumentID: [ObjectIdentifier: LiveSession]] = [:]
-        /// How many followed documents each partition has.
-        var partitions: [Partition: Int] = [:]
+        var documents: [DocumentID: FollowedDocument] = [:]
+        var subscriptions: Subscriptions
+        var doubtedUntil: ContinuousClock.Instant
+    }
+
+    private enum Check {
+        /// News waits for the roles.
+        case held(DocumentID)
+        case membersChanged(DocumentID)
     }
 
     let access: LiveAccess
@@ -30,15 +39,23 @@ package final class LiveHub: Service {
     package let connected = ConnectedSessions()
     /// Whether tokens can be checked by the clock that all services share.
     let isClockSet: @Sendable () -> Bool
+    let now: @Sendable () -> ContinuousClock.Instant
     private let subscriber: ZeroMQSubscriber
     private let logger: Logger
-    private let follows = Mutex(Follows())
+    private let follows: Mutex<Follows>
+    private let checks = AsyncStream.makeStream(of: Check.self)
+    private let received = Counter(label: "larder_live_changes_received_total")
+    private let passed = Counter(label: "larder_live_changes_passed_total")
+    private let rereads = Counter(label: "larder_live_rereads_total")
     private let bytesWaiting = Atomic(0)
 
     package init(
         subscriber: ZeroMQSubscriber, access: LiveAccess, presence: PresenceExchange,
-        logger: Logger, isClockSet: @escaping @Sendable () -> Bool = { true }
+        logger: Logger, isClockSet: @escaping @Sendable () -> Bool = { true },
+        now: @escaping @Sendable () -> ContinuousClock.Instant = { .now }
     ) {
+        self.now = now
+        follows = Mutex(Follows(subscriptions: Subscriptions(subscriber), doubtedUntil: now()))
         self.isClockSet = isClockSet
         self.subscriber = subscriber
         self.access = access
@@ -46,35 +63,40 @@ package final class LiveHub: Service {
         self.logger = logger
     }
 
+    package func subscribe(by topics: ChangeTopics) {
+        follows.withLock { follows in
+            let documents = follows.documents.keys
+            follows.subscriptions.use(topics, for: documents)
+        }
+    }
+
+    /// Changes may have been lost, so the next digests are all read from the shards.
+    package func doubt() { follows.withLock { $0.doubtedUntil = now() + Self.doubtTime } }
+
     func follow(_ document: DocumentID, _ session: LiveSession) {
-        let partition = Partition(of: document)
-        let isFirst = follows.withLock { follows in
-            if follows.sessions[document] == nil {
-                follows.partitions[partition, default: 0] += 1
+        follows.withLock { follows in
+            if follows.documents[document] == nil {
+                follows.documents[document] = FollowedDocument(now: now())
+                follows.subscriptions.add(document)
                 presence.follow(document)
             }
-            follows.sessions[document, default: [:]][ObjectIdentifier(session)] = session
-            return follows.partitions[partition] == 1
-        }
-        if isFirst, !subscriber.subscribe(prefix: LiveChange.topic(of: partition)) {
-            logger.error(
-                "Not subscribed: too many subscriptions", metadata: ["partition": "\(partition)"])
+            follows.documents[document]?.sessions[ObjectIdentifier(session)] = session
         }
     }
 
     func unfollow(_ document: DocumentID, _ session: LiveSession) {
-        let partition = Partition(of: document)
-        let isLast = follows.withLock { follows in
-            guard follows.sessions[document]?.removeValue(forKey: ObjectIdentifier(session)) != nil,
-                follows.sessions[document]?.isEmpty == true
-            else { return false }
-            follows.sessions[document] = nil
+        follows.withLock { follows in
+            follows.documents[document]?.sessions[ObjectIdentifier(session)] = nil
+            guard follows.documents[document]?.sessions.isEmpty == true else { return }
+            follows.documents[document] = nil
+            follows.subscriptions.remove(document)
             presence.unfollow(document)
-            let left = (follows.partitions[partition] ?? 1) - 1
-            follows.partitions[partition] = left == 0 ? nil : left
-            return left == 0
         }
-        if isLast { subscriber.unsubscribe(prefix: LiveChange.topic(of: partition)) }
+    }
+
+    /// Notes operations that a follower is told of, so that no digest falls behind them.
+    func note(_ dots: Context, of document: DocumentID) {
+        follows.withLock { $0.documents[document]?.noteChange(dots, now: now()) }
     }
 
     /// Whether a device has to be disconnected because too much is waiting for all devices
@@ -88,50 +110,64 @@ package final class LiveHub: Service {
     }
 
     private func followers(of document: DocumentID) -> [LiveSession] {
-        follows.withLock { $0.sessions[document].map { Array($0.values) } ?? [] }
+        follows.withLock { $0.documents[document].map { Array($0.sessions.values) } ?? [] }
     }
 
     package func run() async {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { tasks in
-                tasks.addTask { await self.tellDigests() }
+                tasks.addTask {
+                    while (try? await Task.sleep(for: Self.digestInterval)) != nil {
+                        await self.tellDigests()
+                    }
+                }
                 tasks.addTask { await self.tellPresence() }
-                for await frames in self.subscriber.messages { self.pass(frames, in: &tasks) }
+                tasks.addTask { await self.runChecks() }
+                for await frames in self.subscriber.messages { self.pass(frames) }
                 tasks.cancelAll()
             }
         }
     }
 
-    private func pass(_ frames: [[UInt8]], in tasks: inout DiscardingTaskGroup) {
+    // MARK: - News
+
+    /// Tells the followers of a document something, at once if their roles were read lately, and
+    /// otherwise after reading them. News of one document keeps its order.
+    func tell(of document: DocumentID, size: Int, _ telling: @escaping FollowedDocument.Telling) {
+        switch follows.withLock({ $0.documents[document]?.offer(telling, size: size, now: now()) })
+        {
+        case .tell(let sessions): telling(sessions)
+        case .read: checks.continuation.yield(.held(document))
+        case .wait, nil: break
+        }
+    }
+
+    package func pass(_ frames: [[UInt8]]) {
+        received.increment()
         do throws(DecodingFailure) {
             let change = try LiveChange(frames: frames)
-            let sessions = followers(of: change.document)
             let size = frames.reduce(0) { $0 + $1.count }
-            let text = ChangeText(change)
-            for session in sessions { session.pass(change, text, size: size) }
-            // Loose dots may end the versions of a member.
-            let touchesMembers = change.delta.touches(.members) || !change.delta.loose.isEmpty
-            if !sessions.isEmpty, touchesMembers {
-                tasks.addTask { await self.authoriseAgain(change.document) }
-            }
-            Counter(label: "larder_live_changes_passed_total").increment(by: sessions.count)
+            tell(of: change.document, size: size) { self.pass(change, size: size, to: $0) }
         } catch { logger.warning("A change cannot be decoded", metadata: ["error": "\(error)"]) }
     }
 
-    /// Checks the followers again after a list's members have changed. If the list cannot be read,
-    /// all of them have to follow it anew: that is better than sending changes to someone who was
-    /// removed.
-    private func authoriseAgain(_ document: DocumentID) async {
-        let lookup = await access.lookup(document)
-        for session in followers(of: document) { session.authoriseAgain(document, lookup) }
+    private func pass(_ change: LiveChange, size: Int, to sessions: [LiveSession]) {
+        note(change.dots, of: change.document)
+        let text = ChangeText(change)
+        for session in sessions { session.pass(change, text, size: size) }
+        // Loose dots may end the versions of a member.
+        if change.delta.touches(.members) || !change.delta.loose.isEmpty {
+            checks.continuation.yield(.membersChanged(change.document))
+        }
+        passed.increment(by: sessions.count)
     }
 
     private func tellPresence() async {
         while let tells = await presence.nextTells() {
-            for tell in tells {
-                let text = LiveFrames.presence(tell.list, tell.people)
-                for session in followers(of: tell.list) {
-                    session.tellPresence(of: tell.list, text)
+            for open in tells {
+                let text = LiveFrames.presence(open.list, open.people)
+                tell(of: open.list, size: text.utf8.count) { sessions in
+                    for session in sessions { session.tellPresence(of: open.list, text) }
                 }
             }
             guard (try? await ServiceThread.shared.sleep(for: PresenceExchange.pause)) != nil else {
@@ -140,26 +176,71 @@ package final class LiveHub: Service {
         }
     }
 
-    /// Sends digests. Each document is read only once, however many devices follow it.
-    private func tellDigests() async {
-        while (try? await Task.sleep(for: Self.digestInterval)) != nil {
-            let followed = follows.withLock { Array($0.sessions.keys) }
-            await withTaskGroup(of: Void.self) { tasks in
-                for (number, document) in followed.enumerated() {
-                    if number >= Self.digestsAtOnceMax { await tasks.next() }
-                    tasks.addTask { await self.tellDigest(of: document) }
-                }
+    // MARK: - Reading again
+
+    /// Reads the roles that news waits for, until the task is cancelled.
+    package func runChecks() async {
+        await withDiscardingTaskGroup { tasks in
+            for await check in checks.stream { tasks.addTask { await self.run(check) } }
+        }
+    }
+
+    private func run(_ check: Check) async {
+        switch check {
+        case .held(let document):
+            await reread(document)
+            while let held = follows.withLock({ $0.documents[document]?.takeHeld() }) {
+                let sessions = followers(of: document)
+                for telling in held { telling(sessions) }
+            }
+        case .membersChanged(let document):
+            // If the list cannot be read, all have to follow it anew: that is better than sending
+            // changes to someone who was removed.
+            guard await !reread(document) else { return }
+            for session in followers(of: document) {
+                session.authoriseAgain(document, .unreachable)
+            }
+        }
+    }
+
+    /// Reads a document's context and roles, and ends the follows of those who have none. Returns
+    /// false if it cannot be read at the moment.
+    @discardableResult
+    private func reread(_ document: DocumentID) async -> Bool {
+        rereads.increment()
+        let begunAt = now()
+        let lookup = await access.lookup(document)
+        let isAnswered = lookup != .unreachable
+        if isAnswered {
+            for session in followers(of: document) { session.authoriseAgain(document, lookup) }
+        }
+        // Only now: news must not pass while somebody without a role still follows.
+        let context: Context? = if case .found(let access) = lookup { access.context } else { nil }
+        follows.withLock { $0.documents[document]?.noteRead(begunAt: begunAt, context: context) }
+        return isAnswered
+    }
+
+    /// Sends a digest of each document. One that is due, or that somebody has open, is read first,
+    /// once for all its followers.
+    package func tellDigests() async {
+        let followed = follows.withLock { Array($0.documents.keys) }
+        await withTaskGroup(of: Void.self) { tasks in
+            for (number, document) in followed.enumerated() {
+                if number >= Self.digestsAtOnceMax { await tasks.next() }
+                tasks.addTask { await self.tellDigest(of: document) }
             }
         }
     }
 
     private func tellDigest(of document: DocumentID) async {
-        let lookup = await access.lookup(document)
-        // The document cannot be read at the moment. Its followers keep their access until it can.
-        if case .unreachable = lookup { return }
-        for session in followers(of: document) where session.authoriseAgain(document, lookup) {
-            guard case .found(let access) = lookup else { continue }
-            session.say(LiveFrames.digest(document, access.context))
+        let isDue = follows.withLock {
+            $0.documents[document]?.isDue(now: now(), doubtedUntil: $0.doubtedUntil) == true
         }
+        if isDue || !presence.people(of: document).isEmpty {
+            guard await reread(document) else { return }
+        }
+        guard let context = follows.withLock({ $0.documents[document]?.context }) else { return }
+        let text = LiveFrames.digest(document, context)
+        for session in followers(of: document) { session.tellDigest(of: document, text) }
     }
 }

@@ -151,6 +151,7 @@ extension LiveSession {
     private func outcome(_ document: DocumentID, _ finding: LiveAccess.Finding) -> Outcome {
         switch finding {
         case .granted(let role, let context, let delta):
+            hub.note(context, of: document)
             return .granted(
                 document,
                 .init(
@@ -235,7 +236,10 @@ extension LiveSession {
             return hub.presence.open(number, person, state.open.filter(state.follows))
         }
         for tell in tells {
-            tellPresence(of: tell.list, LiveFrames.presence(tell.list, tell.people))
+            let text = LiveFrames.presence(tell.list, tell.people)
+            hub.tell(of: tell.list, size: text.utf8.count) { _ in
+                self.tellPresence(of: tell.list, text)
+            }
         }
     }
 

@@ -89,6 +89,10 @@ package final class LiveSession: Sendable {
         signal.raise()
     }
 
+    func tellDigest(of document: DocumentID, _ text: String) {
+        if state.withLock({ $0.follows(document) }) { say(text) }
+    }
+
     /// Says which documents are followed, and sends their changes from now on, those that were held
     /// back first. Leaves out those of which the follow has ended meanwhile: the device has been
     /// told so, and would otherwise wait for changes that never come.

@@ -3,22 +3,21 @@ import Logging
 import Observability
 import Redis
 import ServiceLifecycle
-import ZeroMQ
 
-/// Keeps the publisher connected to every bridge that is up.
+/// Keeps the publishers connected to every bridge that is up.
 struct BridgeWatch: Service {
     private static let interval = Duration.seconds(1)
 
     let redis: RedisClient
-    let publisher: ZeroMQPublisher
+    let bridges: Bridges
     let logger: Logger
 
     func run() async {
         await cancelWhenGracefulShutdown {
             repeat {
                 do {
-                    let bridges = try await Instances(redis: redis).live(role: "bridge")
-                    publisher.setEndpoints(bridges.compactMap(\.changesEndpoint))
+                    let live = try await Instances(redis: redis).live(role: "bridge")
+                    bridges.connect(to: live.compactMap(\.changesEndpoint))
                 } catch {
                     logger.debug("Bridges could not be looked up", metadata: ["error": "\(error)"])
                 }

@@ -5,20 +5,19 @@ package import Logging
 import Metrics
 import Redis
 import Ring
-package import ZeroMQ
 
 /// Announces committed changes: to bridges by ZeroMQ, and to people and caches by Redis streams.
 package struct ChangePublisher: Sendable {
     private let sender: BusSender
-    private let publisher: ZeroMQPublisher
+    private let bridges: Bridges
     private let logger: Logger
     private let dropped = Counter(label: "larder_live_changes_dropped_total")
     private let untold = Counter(label: "larder_stream_changes_dropped_total")
     private let legacy = LegacyBatches()
 
-    package init(sender: BusSender, publisher: ZeroMQPublisher, logger: Logger) {
+    package init(sender: BusSender, bridges: Bridges, logger: Logger) {
         self.sender = sender
-        self.publisher = publisher
+        self.bridges = bridges
         self.logger = logger
     }
 
@@ -43,8 +42,8 @@ package struct ChangePublisher: Sendable {
     }
 
     private func announce(_ changes: [LiveChange]) {
-        let taken = publisher.publish(all: changes.map(\.frames))
-        if taken < changes.count { dropped.increment(by: changes.count - taken) }
+        let lost = bridges.publish(changes)
+        if lost > 0 { dropped.increment(by: lost) }
         // One command at a time: a change for which there is no room is counted and does not affect
         // the others.
         for change in changes where !sender.post(commands(of: change)) { untold.increment() }

@@ -28,9 +28,9 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
         try await ServiceRuntime.run(role: "sync-batcher", options: common) { context in
             legacy.warn(context.logger)
             let bus = try BusServices(context, redisURL: common.redisURL.text)
-            let publisher = try ZeroMQPublisher(logger: context.logger)
+            let bridges = try Bridges(logger: context.logger)
             let changes = ChangePublisher(
-                sender: bus.sender, publisher: publisher, logger: context.logger)
+                sender: bus.sender, bridges: bridges, logger: context.logger)
             var options = WorkerOptions(
                 name: context.identity.instance, batchMax: batchJobs, inFlightMax: 2 * batchJobs)
             options.lockDuration = .seconds(15)
@@ -40,11 +40,12 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
                 options: options,
                 logger: context.logger
             ) { changes.handle($0) }
-            return bus.named() + [
-                NamedService("publisher", publisher),
+            return bus.named(bus.presence { bridges.address }) + [
+                NamedService("publisher", bridges.encrypted),
+                NamedService("plain-publisher", bridges.plain),
                 NamedService(
                     "bridges",
-                    BridgeWatch(redis: bus.redis, publisher: publisher, logger: context.logger)),
+                    BridgeWatch(redis: bus.redis, bridges: bridges, logger: context.logger)),
                 NamedService("worker", worker),
             ]
         }

@@ -24,14 +24,23 @@ package struct CurveKeyPair: Sendable, Equatable {
 
     package static var isCurveSupported: Bool { zmq_has("curve") == 1 }
 
+    /// The text of a key's 32 bytes.
+    static func text(ofKey bytes: [UInt8]) -> String? {
+        var characters = [CChar](repeating: 0, count: 41)
+        guard bytes.count == 32, zmq_z85_encode(&characters, bytes, bytes.count) != nil else {
+            return nil
+        }
+        return text(characters)
+    }
+
     private static func text(_ characters: [CChar]) -> String {
         String(decoding: characters.prefix(40).map(UInt8.init(bitPattern:)), as: UTF8.self)
     }
 }
 
 /// The part that a socket plays in an encrypted connection.
-package enum CurveRole: Sendable {
-    /// For sockets that bind. Accepts every client that knows the server's public key.
+enum CurveRole: Sendable {
+    /// For sockets that bind. Accepts the clients that the context's `Doorkeeper` admits.
     case server(CurveKeyPair)
     /// For sockets that connect. Accepts only the server whose public key this is.
     case client(CurveKeyPair, serverPublicKey: String)

@@ -20,6 +20,15 @@ final class Socket: @unchecked Sendable {  // guard: one thread at a time uses i
     enum Kind {
         case publisher
         case subscriber
+        case doorkeeper
+
+        fileprivate var type: Int32 {
+            switch self {
+            case .publisher: ZMQ_PUB
+            case .subscriber: ZMQ_SUB
+            case .doorkeeper: ZMQ_ROUTER
+            }
+        }
     }
 
     enum SendOutcome {
@@ -35,7 +44,7 @@ final class Socket: @unchecked Sendable {  // guard: one thread at a time uses i
     init(_ kind: Kind, in context: ZeroMQContext, highWaterMark: Int, curve: CurveRole?)
         throws(ZeroMQError)
     {
-        guard let raw = zmq_socket(context.raw, kind == .publisher ? ZMQ_PUB : ZMQ_SUB) else {
+        guard let raw = zmq_socket(context.raw, kind.type) else {
             throw .unavailable(lastErrorText())
         }
         self.raw = raw
@@ -109,6 +118,7 @@ extension Socket {
         switch role {
         case .server(let keys):
             try set(ZMQ_CURVE_SERVER, 1)
+            try set(Array("larder".utf8), for: ZMQ_ZAP_DOMAIN)
             try set(keys, serverPublicKey: nil)
         case .client(let keys, let serverPublicKey):
             try set(keys, serverPublicKey: serverPublicKey)

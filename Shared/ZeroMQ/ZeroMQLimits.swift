@@ -10,7 +10,6 @@ package enum ZeroMQLimits {
     package static let frameBytes = 4 << 20
     package static let framesInMessage = 16
     package static let endpoints = 256
-    package static let subscriptions = 1_024
 
     /// How long a closed socket still tries to send what it holds.
     static let lingerMilliseconds: Int32 = 300

@@ -28,7 +28,7 @@ package final class ZeroMQPublisher: Service {
     private let logger: Logger
     private let highWaterMark: Int
     private let queueMessagesMax: Int
-    private let curve: CurveRole?
+    private let keys: CurveKeyPair?
     private let wakeUp: WakeUp
     private let state = Mutex(State())
     private let dropped = Atomic(0)
@@ -36,14 +36,15 @@ package final class ZeroMQPublisher: Service {
 
     /// - Parameter highWaterMark: how many messages may wait for one slow or absent subscriber.
     ///   Further ones are not sent to it.
+    /// - Parameter keys: its own, for subscribers whose `ZeroMQAddress` has a key.
     package init(
         logger: Logger, highWaterMark: Int = ZeroMQLimits.highWaterMarkMessages,
-        queueMessagesMax: Int = ZeroMQLimits.queueMessages, curve: CurveRole? = nil
+        queueMessagesMax: Int = ZeroMQLimits.queueMessages, keys: CurveKeyPair? = nil
     ) throws(ZeroMQError) {
         self.logger = logger
         self.highWaterMark = max(1, highWaterMark)
         self.queueMessagesMax = queueMessagesMax
-        self.curve = curve
+        self.keys = keys
         wakeUp = try WakeUp()
     }
 
@@ -132,14 +133,22 @@ extension ZeroMQPublisher {
         sockets.removeAll { !endpoints.contains($0.endpoint) }
         for endpoint in endpoints where !sockets.contains(where: { $0.endpoint == endpoint }) {
             do {
+                let address = ZeroMQAddress(endpoint)
                 let socket = try Socket(
-                    .publisher, in: context, highWaterMark: highWaterMark, curve: curve)
-                try socket.connect(endpoint)
+                    .publisher, in: context, highWaterMark: highWaterMark,
+                    curve: role(towards: address))
+                try socket.connect(address.endpoint)
                 sockets.append((endpoint, socket))
             } catch {
                 logger.warning("cannot publish to \(endpoint)", metadata: ["reason": "\(error)"])
             }
         }
+    }
+
+    private func role(towards address: ZeroMQAddress) throws(ZeroMQError) -> CurveRole? {
+        guard let key = address.key else { return nil }
+        guard let keys else { throw .misuse("the subscriber encrypts, and this publisher cannot") }
+        return .client(keys, serverPublicKey: key)
     }
 
     private func send(_ message: [[UInt8]], to sockets: [(endpoint: String, socket: Socket)]) {

@@ -8,11 +8,26 @@ import Synchronization
 /// Received messages wait in a buffer of limited size. While it is full, new ones are dropped and
 /// counted.
 package final class ZeroMQSubscriber: Service {
+    private struct Rebinding {
+        let keys: CurveKeyPair?
+        let done: CheckedContinuation<Bool, Never>
+    }
+
     private struct State {
-        var socket: Socket?
+        var listener: Listener?
         var prefixes: Set<String> = []
+        /// Prefixes that the socket has yet to subscribe to (true) or to give up.
+        var changes: [String: Bool] = [:]
+        var admitted: Set<String> = []
+        var rebindings: [Rebinding] = []
+        var failure: ZeroMQError?
         var isStarted = false
         var isStopping = false
+
+        /// libzmq counts subscriptions, so a change that undoes a waiting one only takes that back.
+        mutating func note(_ prefix: String, _ isWanted: Bool) {
+            if changes.removeValue(forKey: prefix) == nil { changes[prefix] = isWanted }
+        }
     }
 
     /// The address for publishers to connect to, with the port that was chosen.
@@ -20,30 +35,37 @@ package final class ZeroMQSubscriber: Service {
     /// The received messages, each as its frames, in order of arrival. For a single reader. Ends
     /// when `run()` returns.
     package let messages: AsyncStream<[[UInt8]]>
+    /// The public key of each publisher that makes an encrypted connection, admitted or not. For a
+    /// single reader.
+    package let arrivals: AsyncStream<String>
 
     private let logger: Logger
+    private let highWaterMark: Int
     private let buffer: AsyncStream<[[UInt8]]>.Continuation
+    private let arrived: AsyncStream<String>.Continuation
     private let wakeUp: WakeUp
     private let state: Mutex<State>
     private let dropped = Atomic(0)
     private let malformed = Atomic(0)
 
-    /// Binds the address at once. Messages are received only after `run()` was called.
+    /// Binds the address at once, without encryption. Messages are received only after `run()` was
+    /// called.
     /// - Parameter address: `tcp://127.0.0.1:*` chooses a free port.
     package init(
         bind address: String, logger: Logger,
         highWaterMark: Int = ZeroMQLimits.highWaterMarkMessages,
-        bufferMessagesMax: Int = ZeroMQLimits.bufferMessages, curve: CurveRole? = nil
+        bufferMessagesMax: Int = ZeroMQLimits.bufferMessages
     ) throws(ZeroMQError) {
-        let socket = try Socket(
-            .subscriber, in: ZeroMQContext(), highWaterMark: max(1, highWaterMark), curve: curve)
-        try socket.bind(address)
-        endpoint = try socket.lastEndpoint()
+        self.highWaterMark = max(1, highWaterMark)
+        let listener = try Listener(bind: address, highWaterMark: self.highWaterMark, keys: nil)
+        endpoint = try listener.socket.lastEndpoint()
         wakeUp = try WakeUp()
-        state = Mutex(State(socket: socket))
+        state = Mutex(State(listener: listener))
         self.logger = logger
         (messages, buffer) = AsyncStream.makeStream(
             bufferingPolicy: .bufferingOldest(bufferMessagesMax))
+        (arrivals, arrived) = AsyncStream.makeStream(
+            bufferingPolicy: .bufferingNewest(ZeroMQLimits.endpoints))
     }
 
     /// Messages dropped because the buffer was full.
@@ -53,27 +75,37 @@ package final class ZeroMQSubscriber: Service {
     package var malformedCount: Int { malformed.load(ordering: .relaxed) }
 
     /// Subscribes to messages whose first frame begins with `prefix`. This takes effect shortly
-    /// after the call. False means that there are too many subscriptions.
-    @discardableResult
-    package func subscribe(prefix: String) -> Bool {
-        let isAccepted = state.withLock { state in
-            guard state.prefixes.count < ZeroMQLimits.subscriptions else {
-                return state.prefixes.contains(prefix)
-            }
-            state.prefixes.insert(prefix)
-            return true
-        }
+    /// after the call.
+    package func subscribe(prefix: String) {
+        state.withLock { if $0.prefixes.insert(prefix).inserted { $0.note(prefix, true) } }
         wakeUp.signal()
-        return isAccepted
     }
 
     package func unsubscribe(prefix: String) {
-        state.withLock { _ = $0.prefixes.remove(prefix) }
+        state.withLock { if $0.prefixes.remove(prefix) != nil { $0.note(prefix, false) } }
+        wakeUp.signal()
+    }
+
+    /// Ends all connections, and binds the address anew. With keys, connections are encrypted and
+    /// only admitted publishers get through. Waits for `run()`, and returns false if that has ended.
+    package func rebind(keys: CurveKeyPair?) async -> Bool {
+        await withCheckedContinuation { done in
+            let isTaken = state.withLock { state in
+                if !state.isStopping { state.rebindings.append(Rebinding(keys: keys, done: done)) }
+                return !state.isStopping
+            }
+            if isTaken { wakeUp.signal() } else { done.resume(returning: false) }
+        }
+    }
+
+    /// Sets the public keys of the publishers that may make encrypted connections from now on.
+    package func admit(_ keys: Set<String>) {
+        state.withLock { $0.admitted = keys }
         wakeUp.signal()
     }
 
     /// Receives messages until graceful shutdown or cancellation, then closes the socket and ends
-    /// `messages`. May be called only once.
+    /// `messages`. May be called only once. Throws if the address cannot be bound anew.
     package func run() async throws {
         let isFirst = state.withLock { state in
             defer { state.isStarted = true }
@@ -81,46 +113,63 @@ package final class ZeroMQSubscriber: Service {
         }
         guard isFirst else { throw ZeroMQError.misuse("a subscriber runs once") }
         await withTaskCancellationOrGracefulShutdownHandler {
-            await onOwnThread(named: "zmq-subscriber") { self.work() }
+            await onOwnThread(named: "zmq-subscriber") {
+                do throws(ZeroMQError) { try self.work() } catch {
+                    self.state.withLock { ($0.failure, $0.isStopping) = (error, true) }
+                }
+            }
         } onCancelOrGracefulShutdown: {
             self.state.withLock { $0.isStopping = true }
             self.wakeUp.signal()
         }
         buffer.finish()
+        arrived.finish()
+        let (left, failure) = state.withLock { ($0.rebindings, $0.failure) }
+        for rebinding in left { rebinding.done.resume(returning: false) }
+        if let failure { throw failure }
     }
 }
 
 // MARK: - On the socket's thread
 extension ZeroMQSubscriber {
-    /// Takes over the only reference to the socket, so that the socket is closed and its address
-    /// free again when this returns.
-    private func work() {
-        let taken = state.withLock { state in
-            defer { state.socket = nil }
-            return state.socket
-        }
-        guard let socket = taken else { return }
-        var subscribed: Set<String> = []
+    /// Takes over the only reference to the listener, so that its address is free again when this
+    /// returns.
+    private func work() throws(ZeroMQError) {
+        var listener = state.withLock { $0.listener.take() }
         while true {
-            let (prefixes, isStopping) = state.withLock { ($0.prefixes, $0.isStopping) }
+            let (rebinding, isStopping) = state.withLock { ($0.rebindings.first, $0.isStopping) }
             if isStopping { return }
-            if prefixes != subscribed { change(&subscribed, to: prefixes, on: socket) }
-            if !receive(from: socket) { wakeUp.wait(for: [socket]) }
+            guard let rebinding else {
+                if !serve(&listener) { wakeUp.wait(for: listener?.sockets ?? []) }
+                continue
+            }
+            listener = nil
+            listener = try Listener(
+                bind: endpoint, highWaterMark: highWaterMark, keys: rebinding.keys)
+            state.withLock { state in
+                state.changes = Dictionary(uniqueKeysWithValues: state.prefixes.map { ($0, true) })
+                state.rebindings.removeFirst()
+            }
+            rebinding.done.resume(returning: true)
         }
     }
 
-    private func change(
-        _ subscribed: inout Set<String>, to prefixes: Set<String>, on socket: Socket
-    ) {
-        do {
-            for prefix in prefixes.subtracting(subscribed).sorted() { try socket.subscribe(prefix) }
-            for prefix in subscribed.subtracting(prefixes).sorted() {
-                try socket.unsubscribe(prefix)
-            }
-        } catch {
-            logger.error("a subscription was refused", metadata: ["reason": "\(error)"])
+    /// Does what there is to do. False if no message has arrived.
+    private func serve(_ listener: inout Listener?) -> Bool {
+        guard let socket = listener?.socket else { return false }
+        let (changes, admitted) = state.withLock { state in
+            defer { state.changes = [:] }
+            return (state.changes, state.admitted)
         }
-        subscribed = prefixes
+        for (prefix, isWanted) in changes {
+            do {
+                if isWanted { try socket.subscribe(prefix) } else { try socket.unsubscribe(prefix) }
+            } catch {
+                logger.error("a subscription was refused", metadata: ["reason": "\(error)"])
+            }
+        }
+        for key in listener?.doorkeeper?.admit(admitted) ?? [] { arrived.yield(key) }
+        return receive(from: socket)
     }
 
     /// Reads messages that have arrived, at most `receivedInTurn`. False if there were none.

@@ -7,6 +7,7 @@ import NIOCore
 import NIOWebSocket
 import Redis
 import Ring
+import Synchronization
 import ZeroMQ
 
 /// A bridge without a network: the test is the device, and says what the shards answer.
@@ -15,16 +16,19 @@ struct QuietBridge {
 
     private let key = SigningKey.generate()
     let hub: LiveHub
+    let subscriber: ZeroMQSubscriber
+    let time = ManualTime()
 
     init(read: @escaping LiveAccess.Read = { _, _ in ReadResult(.unreachable) }) throws {
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let redis = RedisClient(
             try RedisConfiguration(url: "redis://127.0.0.1:1"), name: "test", logger: logger)
+        subscriber = try ZeroMQSubscriber(bind: "tcp://127.0.0.1:*", logger: logger)
         hub = LiveHub(
-            subscriber: try ZeroMQSubscriber(bind: "tcp://127.0.0.1:*", logger: logger),
+            subscriber: subscriber,
             access: LiveAccess(read: read),
             presence: PresenceExchange(redis: redis, instance: "bridge-1", logger: logger),
-            logger: logger)
+            logger: logger, now: { [time] in time.now })
     }
 
     func session(_ form: LiveForm = .plain) async -> LiveSession {
@@ -64,6 +68,15 @@ struct QuietBridge {
             try await body(&device)
         }
     }
+}
+
+/// A clock that moves only when the test says so.
+final class ManualTime: Sendable {
+    private let instant = Mutex(ContinuousClock.now)
+
+    var now: ContinuousClock.Instant { instant.withLock { $0 } }
+
+    func pass(_ duration: Duration) { instant.withLock { $0 += duration } }
 }
 
 /// The device's end of a live connection.

@@ -32,6 +32,7 @@ struct BroadcastSection: Section {
         var layout = Stack.Layout.measured
         let endpoint = "tcp://127.0.0.1:\(try LoopbackPort.free())"
         layout.environment["LARDER_CHANGES_BIND"] = endpoint
+        layout.environment["LARDER_CHANGES_SECURITY"] = "plain"
         var lanes: [Lane] = []
         try await Stack.run(layout) { stack in
             let publisher = try ZeroMQPublisher(logger: Logger(label: "bench"))

@@ -90,16 +90,16 @@ struct ChangePublisherTests {
         let redis = RedisClient(
             try RedisConfiguration(url: server.url), name: "test", logger: quiet)
         let sender = BusSender(redis: redis, instance: "batcher", logger: quiet)
-        let publisher = try ZeroMQPublisher(logger: quiet)
+        let bridges = try Bridges(logger: quiet)
         let bridge = try ZeroMQSubscriber(bind: "tcp://127.0.0.1:*", logger: quiet)
         bridge.subscribe(prefix: LiveChange.topic(of: Partition(of: Self.list)))
-        publisher.setEndpoints([bridge.endpoint])
-        let changes = ChangePublisher(sender: sender, publisher: publisher, logger: quiet)
+        bridges.connect(to: [bridge.endpoint])
+        let changes = ChangePublisher(sender: sender, bridges: bridges, logger: quiet)
         let queue = try JobQueue(redis: redis, name: SyncJob.queue)
         let worker = JobWorker(
             queue: queue, options: WorkerOptions(name: "batcher"), logger: quiet
         ) { changes.handle($0) }
-        let services: [any Service] = [redis, sender, publisher, bridge, worker]
+        let services: [any Service] = [redis, sender, bridges.plain, bridge, worker]
         let group = ServiceGroup(services: services, logger: quiet)
         try await withThrowingTaskGroup(of: Void.self) { tasks in
             tasks.addTask { try await group.run() }

@@ -9,11 +9,10 @@ let quiet = Logger(label: "zeromq tests") { _ in SwiftLogNoOpLogHandler() }
 let loopback = "tcp://127.0.0.1:*"
 
 func subscriber(
-    bind address: String = loopback, to prefixes: [String] = [""], bufferMessagesMax: Int = 1_000,
-    curve: CurveRole? = nil
+    bind address: String = loopback, to prefixes: [String] = [""], bufferMessagesMax: Int = 1_000
 ) throws -> ZeroMQSubscriber {
     let subscriber = try ZeroMQSubscriber(
-        bind: address, logger: quiet, bufferMessagesMax: bufferMessagesMax, curve: curve)
+        bind: address, logger: quiet, bufferMessagesMax: bufferMessagesMax)
     for prefix in prefixes { subscriber.subscribe(prefix: prefix) }
     return subscriber
 }
@@ -279,10 +278,27 @@ struct ZeroMQTests {
         #expect(
             !publisher.publish([[UInt8]](repeating: [1], count: ZeroMQLimits.framesInMessage + 1)))
         #expect(publisher.droppedCount == 2)
-        let subscriber = try subscriber()
-        #expect(
-            (0..<ZeroMQLimits.subscriptions).map { subscriber.subscribe(prefix: "\($0)") }.contains(
-                false))
+    }
+
+    @Test("Of 20,000 subscriptions each holds, and one that was given up does not")
+    func manySubscriptions() async throws {
+        let subscriber = try subscriber(to: (10_000..<30_000).map { "\($0)" })
+        let publisher = try ZeroMQPublisher(logger: quiet)
+        publisher.setEndpoints([subscriber.endpoint])
+        try await running([subscriber, publisher]) {
+            let inbox = Inbox(subscriber)
+            for text in ["10000", "29999"] {
+                try await publish(text, with: publisher, until: inbox)
+            }
+            subscriber.unsubscribe(prefix: "20000")
+            subscriber.subscribe(prefix: "20000")
+            subscriber.unsubscribe(prefix: "20000")
+            subscriber.subscribe(prefix: "first")
+            try await publish("first", with: publisher, until: inbox)
+            publisher.publish(message("20000"))
+            try await publish("20001", with: publisher, until: inbox)
+            #expect(!inbox.texts.contains("20000"))
+        }
     }
 }
 

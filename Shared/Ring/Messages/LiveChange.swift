@@ -31,7 +31,16 @@ package struct LiveChange: Sendable, Equatable {
         self.delta = delta
     }
 
-    /// The topic that bridges subscribe to, for example `p/007`. It has a fixed width because
+    /// The topic of a document on encrypted connections, for example `d/3fa90c17`. It has 32 bits
+    /// made of the id, because libzmq takes memory for each character of each subscription. So a
+    /// few documents share a topic.
+    package static func topic(of document: DocumentID) -> String {
+        let mixed =
+            (document.high &* 0x9E37_79B9_7F4A_7C15 &+ document.low) &* 0x9E37_79B9_7F4A_7C15
+        return "d/" + String(mixed >> 32 | 1 << 32, radix: 16).dropFirst()
+    }
+
+    /// The topic on plain connections, for example `p/007`. It has a fixed width because
     /// ZeroMQ compares subscriptions with the beginning of a topic.
     package static func topic(of partition: Partition) -> String {
         let digits = String(partition.number)
