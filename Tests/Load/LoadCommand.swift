@@ -9,7 +9,7 @@ struct LoadCommand: AsyncParsableCommand {
     static var sections: [any Section.Type] {
         [
             ThroughputSection.self, APISection.self, LiveSection.self, BroadcastSection.self,
-            GrowthSection.self,
+            FollowingSection.self, AccountsSection.self, GrowthSection.self,
             ShardsSection.self, CostSection.self, HealingSection.self, AbuseSection.self,
             JobsSection.self,
             DocumentSection.self,
