@@ -114,7 +114,7 @@ struct DirectoryTests {
             #expect(try await names() == all.sorted())
             reads.append(ring.reads.count * 100 / size)
         }
-        #expect(2 * reads[1] <= 3 * reads[0] && reads[1] < 150, "reads a page: \(reads)")
+        #expect(2 * reads[1] <= 3 * reads[0] && reads[1] < 160, "reads a page: \(reads)")
         let root = try #require(ring.document(.directory))
         #expect((400...600).contains(root.entries.count))
         for after in ["person1", "person10~", "9", "zzz", "é"] {

@@ -24,14 +24,17 @@ struct AccountsSection: Section {
                 try await compare("a log-in", few, many, &copy) { server, _ in
                     _ = try await Person.loggedIn("latecomer", at: server.stack)
                 }
-                try await compare("a page of 100 accounts", few, many, &copy, page)
+                // Caches would otherwise favour the few, whose pages would come up again and again.
+                for what in ["a page of 100 accounts", "the same page again"] {
+                    try await compare(what, few, many, &copy, page)
+                }
             }
         }
         copy.note(
             section: title,
             """
             Two deployments take turns. Their accounts are written straight to the ring, but the one that logs in \
-            registers last. Pages begin all over the alphabet, and each is checked. CPU is that of all services, Redis and Postgres.
+            registers last. They have no lists. Pages begin all over the alphabet, and each is checked. CPU is that of all services, Redis and Postgres.
             """)
     }
 
@@ -50,7 +53,7 @@ struct AccountsSection: Section {
     }
 
     private static func page(_ server: Server, at share: Double) async throws {
-        let place = Int(share * Double(server.names.count - 101))
+        let place = Int(share * Double(server.names.count))
         let answer = try await server.administrator.send(
             "GET", "/v1/admin/users?after=\(server.names[place])")
         let names = (answer.json["users"] as? [[String: Any]])?.map { $0["username"] as? String }
@@ -64,10 +67,10 @@ struct AccountsSection: Section {
         _ what: String, _ few: Server, _ many: Server, _ report: inout Report,
         _ request: (Server, Double) async throws -> Void
     ) async throws {
-        // Fewer than the rate limits allow at once.
-        let (turns, requests) = (5, 10)
+        // So many pages of 1,000 accounts have none in common.
+        let (turns, requests) = (3, 3)
         var times: [[Double]] = [[], []]
-        var cpu: [[Double]] = [[], []]
+        var cpu = [0.0, 0.0]
         for turn in 0..<turns {
             for (index, server) in [few, many].enumerated() {
                 let before = cpuSeconds(server.stack)
@@ -77,14 +80,14 @@ struct AccountsSection: Section {
                         server, Double(number * turns + turn) / Double(turns * requests))
                     times[index].append((.now - start) / .milliseconds(1))
                 }
-                cpu[index].append((cpuSeconds(server.stack) - before) * 1e3 / Double(requests))
+                cpu[index] += (cpuSeconds(server.stack) - before) * 1e3 / Double(turns * requests)
             }
         }
-        for (label, values) in [("time", times), ("CPU", cpu)] {
+        for (label, values) in [("median time", times.map(\.median)), ("mean CPU", cpu)] {
             report.add(
-                section: title, label: "\(what) among \(many.names.count), median \(label)",
-                value: values[1].median, unit: "ms",
-                peer: Peer("among \(few.names.count)", values[0].median), goal: .atMostOfPeer(1.5))
+                section: title, label: "\(what) among \(many.names.count), \(label)",
+                value: values[1], unit: "ms",
+                peer: Peer("among \(few.names.count)", values[0]), goal: .atMostOfPeer(1.5))
         }
     }
 

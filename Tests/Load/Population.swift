@@ -13,7 +13,7 @@ struct Population {
     private static let replica = ReplicaID(rawValue: 1 << 63)
     private static let syllables = "an be cla da el fi go ha is jo ka li ma no pe ro sa ti ul vi"
         .split(separator: " ")
-    private static let writesAtOnce = 200
+    private static let writesAtOnce = 1_000
 
     private(set) var names: [String] = []
     private var documents: [DocumentID: Document] = [:]

@@ -10,7 +10,7 @@ struct NameTrie: Sendable {
         let user: UserID
     }
 
-    private struct Node {
+    private struct Node: Sendable {
         var names: [Name] = []
         var children: [String] = []
 
@@ -75,13 +75,17 @@ struct NameTrie: Sendable {
             .directoryNames(prefix), .account, at: key, reading: .whole, by: caller, change)
     }
 
-    /// Goes through the names after one, and reads a node only when its turn has come.
+    /// Goes through the names after one, and reads the nodes as their turn comes.
     struct Cursor {
+        private static let nodesAtOnce = 8
+
         private let library: Library
         private let after: String
         /// Both are in descending order.
         private var names: [Name]
         private var unread: [String]
+        /// Nodes that were read before their turn.
+        private var ahead: [String: Node] = [:]
 
         /// - Parameter others: names from elsewhere, which are sorted in.
         init(_ trie: NameTrie, after: String, among others: some Sequence<Name>) {
@@ -92,14 +96,30 @@ struct NameTrie: Sendable {
         mutating func next(trace: UInt64) async throws -> Name? {
             // No name in or below a node comes before the node's prefix.
             while let prefix = unread.last, names.last.map({ prefix <= $0.text }) ?? true {
-                let read = try await library.whole(.directoryNames(prefix), .account, trace: trace)
-                let node = Node(read.document)
+                guard let node = ahead.removeValue(forKey: prefix) else {
+                    try await read(from: prefix, trace: trace)
+                    continue
+                }
                 unread.removeLast()
                 unread += node.children.filter { $0 > after || after.hasPrefix($0) }.sorted(by: >)
                 names += node.names.filter { $0.text > after }
                 names.sort { $0.text > $1.text }
             }
             return names.popLast()
+        }
+
+        /// Reads a node together with those that are likely to follow, because reads at the same
+        /// time cost little more than one: the way down to `after`, or else the node's siblings.
+        private mutating func read(from prefix: String, trace: UInt64) async throws {
+            let likely =
+                after.hasPrefix(prefix)
+                ? (1..<Self.nodesAtOnce).map { String(after.prefix(prefix.count + $0)) }
+                : unread.suffix(Self.nodesAtOnce).filter { $0.count == prefix.count }
+            let prefixes = Set(likely + [prefix]).filter { ahead[$0] == nil }.sorted()
+            let nodes = try await prefixes.concurrentTryMap(atOnce: Self.nodesAtOnce) { [library] in
+                Node(try await library.whole(.directoryNames($0), .account, trace: trace).document)
+            }
+            for (prefix, node) in zip(prefixes, nodes) { ahead[prefix] = node }
         }
     }
 }

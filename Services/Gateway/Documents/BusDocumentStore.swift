@@ -1,3 +1,4 @@
+internal import Accounts
 package import Bus
 package import ListCRDT
 internal import Metrics
@@ -40,6 +41,8 @@ package struct BusDocumentStore: DocumentStore {
         case .access, .context: return 0
         case .missing, .operations, .entries, .history:
             if let known = room.weight(of: document) { return known }
+            // Gateways write these themselves and keep them light, but 0.2.0 filled the directory.
+            if question.kind == .account, document != .directory { return 0 }
             return await ask(document, ReadPayload(question.kind, .context), trace).weight
         }
     }
