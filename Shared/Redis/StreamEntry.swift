@@ -29,6 +29,13 @@ package struct StreamEntry: Sendable {
         return "\(parts[0])-\(sequence &+ 1)"
     }
 
+    /// The highest id that can precede `id`, if any can.
+    static func predecessor(of id: String) -> String? {
+        let parts = id.split(separator: "-").compactMap { UInt64($0) }
+        guard parts.count == 2, parts != [0, 0] else { return nil }
+        return "\(parts[1] == 0 ? parts[0] - 1 : parts[0])-\(parts[1] &- 1)"
+    }
+
     /// A field's value if it is valid UTF-8.
     package func text(_ name: String) -> String? {
         self[name].flatMap { String(validating: $0, as: UTF8.self) }

@@ -5,7 +5,8 @@ internal import Synchronization
 /// entry. It is for one caller at a time.
 ///
 /// After a lost connection it continues behind the last entry that it returned, unless what
-/// followed has been removed from the stream meanwhile.
+/// followed has been removed from the stream meanwhile. If the stream has gone back to before that
+/// entry, as after a failover, it begins again with the oldest.
 package final class StreamTail: Sendable {
     package enum Start: Sendable {
         /// Entries added after the first call of `next()` or `prepare()`.
@@ -44,14 +45,18 @@ package final class StreamTail: Sendable {
     /// only server errors that waiting does not cure.
     package func next() async throws(RedisError) -> [StreamEntry]? {
         var block = StreamWait.firstBlock
+        var wasCutOff = false
         while !StreamWait.isOver {
             do throws(RedisError) {
+                if wasCutOff { try await rewindIfAhead() }
+                wasCutOff = false
                 let reply = StreamReply(ofRead: try await read(after: try await position(), block))
                 block = StreamWait.laterBlock
                 guard let last = reply.lastID else { continue }
                 lastID.withLock { $0 = last }
                 return reply.entries
             } catch {
+                wasCutOff = true
                 guard try await StreamWait.mayGoOn(after: error) else { return nil }
             }
         }
@@ -75,6 +80,14 @@ package final class StreamTail: Sendable {
         let id = StreamReply(newest).lastID ?? "0-0"
         lastID.withLock { $0 = id }
         return id
+    }
+
+    /// A server whose clock is behind its predecessor's gives ids that this reader has passed.
+    private func rewindIfAhead() async throws(RedisError) {
+        guard let before = lastID.withLock({ $0 }).flatMap(StreamEntry.predecessor) else { return }
+        let found = try await connection.send(
+            RedisCommand("XREAD", "COUNT", 1, "STREAMS", .string(stream), .string(before)))
+        if found.isNull { lastID.withLock { $0 = "0-0" } }
     }
 
     private func read(after id: String, _ block: Duration) async throws(RedisError) -> RedisValue {

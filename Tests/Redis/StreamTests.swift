@@ -210,6 +210,28 @@ struct StreamTailTests {
             #expect(try await next.value?.map(\.number) == ["2"])
         }
     }
+
+    @Test("Misses nothing on a successor that lacks its last entry and whose clock is behind")
+    func successorBehind() async throws {
+        let server = try await RedisServer.started()
+        try await withClient(of: server) { client in
+            let tail = StreamTail(client, stream: "s", from: .after("0"))
+            _ = try await client.send(RedisCommand("XADD", "s", "9000000000000-0", "number", "1"))
+            #expect(try await tail.next()?.map(\.number) == ["1"])
+            let next = Task { try await tail.next() }
+            defer { next.cancel() }
+            try await eventually("blocked") { try await blockedClients(client) == 1 }
+            try await server.kill()
+            try await server.start()
+            try await eventually("written") { (try? await client.add(2...2)) != nil }
+            let limit = Task {
+                try await Task.sleep(for: .seconds(20))
+                next.cancel()
+            }
+            defer { limit.cancel() }
+            #expect(try await next.value?.first?.number == "2")
+        }
+    }
 }
 
 extension StreamEntry {
