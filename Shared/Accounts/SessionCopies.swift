@@ -23,7 +23,7 @@ struct SessionCopy: Sendable {
 /// use nothing else, so both can serve side by side. The copies also outlast a restore of the shards.
 struct SessionCopies: Sendable {
     /// About how many keys Redis examines in one step of a scan.
-    private static let pageKeys: Int64 = 500
+    private static let pageKeys = 500
 
     let redis: RedisClient
 
@@ -32,7 +32,7 @@ struct SessionCopies: Sendable {
         async throws(SessionError) -> [Identifier: SessionCopy]
     {
         let arguments = [.string(user?.hex ?? "")] + families.map { RedisArgument.string($0.hex) }
-        let rows = try await run(SessionScripts.read, arguments).array ?? []
+        let rows = try await run(SessionScripts.read, families, of: user, arguments).array ?? []
         return Dictionary(rows.compactMap { Self.copy($0.array ?? [], now: now) }) { $1 }
     }
 
@@ -73,13 +73,13 @@ struct SessionCopies: Sendable {
         async throws(SessionError)
     {
         guard let session = state.open else {
-            _ = try await run(SessionScripts.copyEnd, [.string(family.hex)])
+            _ = try await run(SessionScripts.copyEnd, [family], [.string(family.hex)])
             return
         }
         let (tokens, last) = (session.tokens, session.last)
         let left = session.expiresMilliseconds - min(now, session.expiresMilliseconds)
         _ = try await run(
-            SessionScripts.copy,
+            SessionScripts.copy, [family], of: session.user,
             [
                 .string(family.hex), .bytes(read?.secret ?? []), .string(session.user.hex),
                 .int(Int64(clamping: last.atMilliseconds)), .int(Int64(clamping: left)),
@@ -93,38 +93,40 @@ struct SessionCopies: Sendable {
     }
 
     func end(_ family: Identifier) async throws(SessionError) {
-        _ = try await run(SessionScripts.end, [.string(family.hex)])
+        _ = try await run(SessionScripts.end, [family], [.string(family.hex)])
     }
 
     /// Returns the sessions that have ended.
     func endAll(of user: UserID, but kept: Identifier?) async throws(SessionError) -> [Identifier] {
         let arguments: [RedisArgument] = [.string(user.hex), .string(kept?.hex ?? "")]
-        let ended = try await run(SessionScripts.endAll, arguments).array ?? []
+        let ended = try await run(SessionScripts.endAll, [], of: user, arguments).array ?? []
         return ended.compactMap { $0.string.flatMap { Identifier(hex: $0) } }
     }
 
     /// Some of the sessions, and where the next ones are.
-    func scan(from cursor: String?) async throws(SessionError) -> (
-        families: [Identifier], next: String?
+    func scan(from cursor: ScanCursor) async throws(SessionError) -> (
+        families: [Identifier], next: ScanCursor?
     ) {
-        let scan = RedisCommand(
-            "SCAN", .string(cursor ?? "0"), "MATCH", "larder:session:*", "COUNT",
-            .int(Self.pageKeys))
-        let page: [RedisValue]
-        do { page = try await redis.send(scan).array ?? [] } catch { throw .unavailable(error) }
-        let keys = (page.last?.array ?? []).compactMap(\.string)
-        return (
-            keys.compactMap { Identifier(hex: String($0.suffix(32))) },
-            page.first?.string.flatMap { $0 == "0" ? nil : $0 }
-        )
+        let pattern = redis.storedName(of: SessionScripts.key(ofSession: "*"))
+        do {
+            let (keys, next) = try await redis.scan(
+                from: cursor, matching: pattern, count: Self.pageKeys, type: nil)
+            return (keys.compactMap { Identifier(hex: String($0.suffix(32))) }, next)
+        } catch {
+            throw .unavailable(error)
+        }
     }
 
-    private func run(_ script: RedisScript, _ arguments: [RedisArgument])
-        async throws(SessionError) -> RedisValue
-    {
+    private func run(
+        _ script: RedisScript, _ families: [Identifier], of user: UserID? = nil,
+        _ arguments: [RedisArgument]
+    ) async throws(SessionError) -> RedisValue {
+        let keys =
+            [EndedSessions.stream] + families.map { SessionScripts.key(ofSession: $0.hex) }
+            + (user.map { [SessionScripts.key(ofPerson: $0.hex)] } ?? [])
         do {
             return try await redis.run(
-                script, keys: [], arguments: SessionScripts.commonArguments + arguments)
+                script, keys: keys, arguments: SessionScripts.commonArguments + arguments)
         } catch {
             throw .unavailable(error)
         }

@@ -9,20 +9,28 @@ import Redis
 /// - `larder:sessions:<user>:cut`, set when all sessions of a person but one were ended: the one
 ///   that was kept. Version 0.1.0 did not list sessions, and its other ones count as ended then.
 /// - `larder:sessions-ended`, a stream, see `EndedSessions`.
+///
+/// The first key of every script is that stream, and the others are those of the sessions and the
+/// person that the caller knows of. Keys that a script learns from these begin like the stream's,
+/// so in a cluster they share its slot.
 enum SessionScripts {
+    static func key(ofSession family: String) -> String { "larder:session:\(family)" }
+    static func key(ofPerson user: String) -> String { "larder:sessions:\(user)" }
+
     /// Every script begins with these functions, and with the same two arguments: how many
     /// milliseconds a session lives after its last use, and an access token after its session.
     private static let common = """
         local lifetime, tokens = ARGV[1], tonumber(ARGV[2])
-        local function key(family) return 'larder:session:' .. family end
-        local function index(user) return 'larder:sessions:' .. user end
+        local ended = KEYS[1]
+        local base = string.match(ended, '.*:')
+        local function key(family) return base .. 'session:' .. family end
+        local function index(user) return base .. 'sessions:' .. user end
         local function finish(family)
             local user = redis.call('HGET', key(family), 'user')
             if user then redis.call('ZREM', index(user), family) end
             redis.call('DEL', key(family))
             redis.call('HSET', key(family), 'secret', '')
             redis.call('PEXPIRE', key(family), lifetime)
-            local ended = 'larder:sessions-ended'
             local id = redis.call('XADD', ended, '*', 'session', family)
             redis.call('XTRIM', ended, 'MINID', '~', string.format('%.0f', tonumber(string.match(id, '%d+')) - tokens))
             redis.call('PEXPIRE', ended, tokens)

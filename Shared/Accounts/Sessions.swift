@@ -106,14 +106,14 @@ package struct Sessions: Sendable {
     /// Takes into the ring what only Redis knows: what gateways of 0.1.0 and 0.2.0 did. Returns how
     /// many sessions that were. O(keys in Redis).
     package func adoptAll(now: @Sendable () -> UInt64) async throws(SessionError) -> Int {
-        var (cursor, count): (String?, Int) = (nil, 0)
-        repeat {
-            let page = try await copies.scan(from: cursor)
+        var (cursor, count): (ScanCursor?, Int) = (ScanCursor(), 0)
+        while let from = cursor {
+            let page = try await copies.scan(from: from)
             let news = try await copies.read(page.families, now: now()).filter { !$1.isOfRing }
             for family in news.keys.sorted() { try await change(family, now: now()) { _ in } }
             count += news.count
             cursor = page.next
-        } while cursor != nil
+        }
         return count
     }
 

@@ -11,7 +11,7 @@ package struct BusServices: Sendable {
     private let context: ServiceContext
 
     package init(_ context: ServiceContext, redisURL: String) throws {
-        let configuration = try RedisConfiguration(url: redisURL)
+        let configuration = try RedisConfiguration.ofLarder(url: redisURL)
         redis = RedisClient(configuration, name: context.identity.instance, logger: context.logger)
         sender = BusSender(
             redis: redis, instance: context.identity.instance, logger: context.logger)

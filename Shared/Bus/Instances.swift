@@ -75,7 +75,8 @@ package struct Instances: Sendable {
 
     /// Returns the running instances sorted by name, and removes dead ones from the list.
     package func live() async throws(RedisError) -> [Instance] {
-        let rows = try await redis.poll(lua: Self.listing).array ?? []
+        let keys = [Keys.instances, Keys.alive("")]
+        let rows = try await redis.poll(lua: Self.listing, keys: keys).array ?? []
         return rows.compactMap { Instance(row: $0.array ?? []) }.sorted { $0.name < $1.name }
     }
 
@@ -83,15 +84,16 @@ package struct Instances: Sendable {
         try await live().filter { $0.role == role }
     }
 
+    /// The second key is how the instances' own keys begin, which share its slot.
     private static let listing = """
-        local all, rows = redis.call('HGETALL', '\(Keys.instances)'), {}
+        local all, rows = redis.call('HGETALL', KEYS[1]), {}
         for place = 1, #all, 2 do
-            local alive = '\(Keys.alive(""))' .. all[place]
+            local alive = KEYS[2] .. all[place]
             local marks = redis.call('MGET', alive, alive .. ':door')
             if marks[1] then
                 rows[#rows + 1] = {all[place], all[place + 1], marks[1], marks[2]}
             else
-                redis.pcall('HDEL', '\(Keys.instances)', all[place])
+                redis.pcall('HDEL', KEYS[1], all[place])
             end
         end
         return rows

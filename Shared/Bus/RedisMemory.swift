@@ -28,23 +28,26 @@ package struct RedisMemory: Sendable {
         limitBytes > 0 ? Double(usedBytes) / Double(limitBytes) : 0
     }
 
+    /// Of a cluster: the fullest primary, and the policy of any that evicts.
     package static func read(_ redis: RedisClient) async throws(RedisError) -> RedisMemory {
-        let info = try await redis.info("memory")
-        var memory = RedisMemory(
-            usedBytes: info["used_memory"].flatMap { Int64($0) } ?? 0,
-            limitBytes: info["maxmemory"].flatMap { Int64($0) } ?? 0)
-        memory.policy = info["maxmemory_policy"] ?? safePolicy
+        let infos = try await redis.sendToEach(RedisCommand("INFO", "memory")).map(\.facts)
+        let all = infos.map { info in
+            RedisMemory(
+                usedBytes: info["used_memory"].flatMap { Int64($0) } ?? 0,
+                limitBytes: info["maxmemory"].flatMap { Int64($0) } ?? 0)
+        }
+        var memory =
+            all.max { ($0.fullness, $0.usedBytes) < ($1.fullness, $1.usedBytes) }
+            ?? RedisMemory(usedBytes: 0, limitBytes: 0)
+        memory.policy =
+            infos.compactMap { $0["maxmemory_policy"] }.first { $0 != safePolicy } ?? safePolicy
         return memory
     }
 }
 
 extension RedisClient {
-    /// A section of `INFO`.
+    /// A section of `INFO`. In a cluster, that of one primary.
     package func info(_ section: String) async throws(RedisError) -> [String: String] {
-        let text = try await send(RedisCommand("INFO", .string(section))).string ?? ""
-        return text.split(whereSeparator: \.isNewline).reduce(into: [:]) { info, line in
-            let parts = line.split(separator: ":", maxSplits: 1)
-            if parts.count == 2 { info[String(parts[0])] = String(parts[1]) }
-        }
+        try await send(RedisCommand("INFO", .string(section))).facts
     }
 }

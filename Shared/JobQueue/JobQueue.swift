@@ -34,7 +34,9 @@ package struct JobQueue: Sendable {
         redis: RedisClient, name: String, events: Events = .all, bytesMax: Int = 64 << 20,
         now: @escaping @Sendable () -> UInt64 = Self.systemTime
     ) throws(JobQueueError) {
-        guard let keys = QueueKeys(queue: name) else { throw .invalidQueueName(name) }
+        guard let keys = QueueKeys(queue: name, isInCluster: redis.isCluster) else {
+            throw .invalidQueueName(name)
+        }
         self.keys = keys
         self.redis = redis
         self.events = events

@@ -1,17 +1,21 @@
 internal import Foundation
 
-/// The Redis keys of one queue, in the layout of BullMQ v5. All begin with `bull:<queue>:`.
+/// The Redis keys of one queue, in the layout of BullMQ v5. All begin with `bull:<queue>:`. In a
+/// cluster the name stands in braces, so that they share a slot.
 package struct QueueKeys: Sendable, Hashable {
     package let queue: String
     /// The beginning of all keys, including the last colon. A job's key is `base` followed by its
     /// id.
     package let base: String
+    /// The name that Bull's clients give the queue.
+    private let storedName: String
 
     /// Nil if the name is empty or contains `:`, which separates the parts of a key.
-    package init?(queue: String) {
+    package init?(queue: String, isInCluster: Bool = false) {
         guard !queue.isEmpty, !queue.contains(":") else { return nil }
         self.queue = queue
-        base = "bull:\(queue):"
+        storedName = isInCluster ? "{\(queue)}" : queue
+        base = "bull:\(storedName):"
     }
 
     package var wait: String { base + "wait" }
@@ -36,7 +40,7 @@ package struct QueueKeys: Sendable, Hashable {
 
     /// The name of a worker's connection. Bull's dashboards count connections with such names.
     package func clientName(worker: String) -> String {
-        "bull:\(Data(queue.utf8).base64EncodedString()):w:\(worker)"
+        "bull:\(Data(storedName.utf8).base64EncodedString()):w:\(worker)"
     }
 
     /// The keys passed to every script, in the order in which `Lua.keys` names them.

@@ -1,20 +1,17 @@
-internal import NIOCore
-internal import ServiceLifecycle
-
 /// A connection that belongs to one caller. When the caller's task is cancelled or its service
 /// shuts down gracefully, a running command ends at once, on the server too.
 package final class DedicatedConnection: Sendable {
-    private let connection: KeptConnection
+    private let lane: Lane
     private let client: RedisClient
     private let answerMax: Duration
 
-    init(_ connection: KeptConnection, client: RedisClient, answerMax: Duration) {
-        self.connection = connection
+    init(_ lane: Lane, client: RedisClient, answerMax: Duration) {
+        self.lane = lane
         self.client = client
         self.answerMax = answerMax
     }
 
-    deinit { client.release(connection) }
+    deinit { client.release(lane) }
 
     package nonisolated(nonsending) func send(_ command: RedisCommand) async throws(RedisError)
         -> RedisValue
@@ -41,23 +38,17 @@ package final class DedicatedConnection: Sendable {
     ) async throws(RedisError) -> RedisValue {
         let evaluation = try await client.command(script, keys, arguments)
         let answers = try await perform(.many([command, evaluation]), upTo: upTo).array ?? []
-        if let failure = answers.lazy.compactMap(\.failure).first {
-            // The server has restarted, and knows no scripts any more.
-            if failure.code == "NOSCRIPT" { script.forget() }
-            throw failure
+        // The server has restarted or is another one, and does not know the script.
+        if answers.last?.failure?.code == "NOSCRIPT" {
+            return try await send(try await client.commandAfterLoss(of: script, keys, arguments))
         }
+        if let failure = answers.lazy.compactMap(\.failure).first { throw failure }
         return answers.last ?? .null
     }
 
     private nonisolated(nonsending) func perform(
         _ payload: Request.Payload, upTo: Duration
     ) async throws(RedisError) -> RedisValue {
-        let request = connection.makeRequest(payload, answerMax: upTo + answerMax)
-        let answer = await withGracefulShutdownHandler {
-            await connection.perform(request)
-        } onGracefulShutdown: { [connection] in
-            connection.cancel(request)
-        }
-        return try answer.get()
+        try await lane.perform(payload, answerMax: upTo + answerMax)
     }
 }

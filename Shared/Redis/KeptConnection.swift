@@ -298,7 +298,7 @@ extension KeptConnection {
         let handler = handler
         life.value.stop = nil
         life.value.phase = .stopped
-        handler?.end(.dropped("the client was stopped"))
+        handler?.end(.dropped("the connection was given up"))
         let waiting = outbox.withLock { outbox in
             outbox.trouble = "stopped"
             return outbox.takeAll()

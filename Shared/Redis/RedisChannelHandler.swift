@@ -157,6 +157,10 @@ final class RedisChannelHandler: ChannelInboundHandler {
 
     private func greeted(_ reply: RedisValue) {
         if case .error(let message) = reply { return end(.greetingFailed(message)) }
+        // Only `ROLE` is answered with an array.
+        if let role = reply.array?.first?.string, role != "master" {
+            return end(.lost("it is not the primary"))
+        }
         greetingLeft -= 1
         guard greetingLeft == 0 else { return }
         greeting?.cancel()

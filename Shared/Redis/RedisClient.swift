@@ -2,8 +2,8 @@ package import Logging
 internal import ServiceLifecycle
 internal import Synchronization
 
-/// A client of one Redis server. All callers share one connection; commands that block get
-/// dedicated connections.
+/// A client of one Redis server, of the primary that sentinels name, or of a cluster. All callers
+/// share one connection to each primary; commands that block get dedicated connections.
 ///
 /// Connections are open while `run()` runs, and are reopened when they are lost. A command sent
 /// before `run()` waits as it would while the server is away.
@@ -11,13 +11,14 @@ package final class RedisClient: Service {
     private struct Dedicated {
         enum Phase { case before, running, stopped }
         var phase = Phase.before
-        var connections: [ObjectIdentifier: KeptConnection] = [:]
+        var lanes: [ObjectIdentifier: Lane] = [:]
     }
 
-    private let configuration: RedisConfiguration
+    let configuration: RedisConfiguration
     private let name: String
     private let logger: Logger
-    private let shared: KeptConnection
+    let finder: NodeFinder?
+    let shared: Lane
     private let dedicated = Mutex(Dedicated())
     private let reconnectedAt = Mutex<ContinuousClock.Instant?>(nil)
     let repeatedReads = RepeatedReads()
@@ -28,27 +29,35 @@ package final class RedisClient: Service {
         self.configuration = configuration
         self.name = name
         self.logger = logger
-        shared = KeptConnection(
-            configuration, name: name, dropsWhenCancelled: false, logger: logger)
+        finder = NodeFinder(configuration, logger: logger)
+        shared = Lane(configuration, finder: finder, name: name, isDedicated: false, logger: logger)
     }
+
+    private var lanes: [Lane] { [shared] + dedicated.withLock { $0.lanes.values.map(\.self) } }
 
     /// On graceful shutdown, returns when pending commands are answered, after `drainMax` at the
     /// latest. When cancelled, returns at once.
     package func run() async throws {
-        let early = dedicated.withLock { dedicated in
-            dedicated.phase = .running
-            return Array(dedicated.connections.values)
-        }
-        shared.onReadOnly { [weak self] in self?.reconnect() }
-        for connection in [shared] + early { connection.start() }
+        dedicated.withLock { $0.phase = .running }
+        shared.start { [weak self] in self?.reconnect() }
+        for lane in lanes.dropFirst() { lane.start() }
+        async let _ = findPrimaries()
         let graceful = (try? await gracefulShutdown()) != nil
         let all = dedicated.withLock { dedicated in
-            defer { dedicated.connections = [:] }
+            defer { dedicated.lanes = [:] }
             dedicated.phase = .stopped
-            return Array(dedicated.connections.values)
+            return Array(dedicated.lanes.values)
         }
-        for connection in all { await connection.stop(drainMax: .zero) }
+        for lane in all { await lane.stop(drainMax: .zero) }
         await shared.stop(drainMax: graceful ? configuration.limits.drainMax : .zero)
+    }
+
+    private func findPrimaries() async {
+        await finder?.run {
+            shared.trouble != nil
+        } changed: { former, present in
+            for lane in lanes { lane.follow(from: former, to: present) }
+        }
     }
 
     /// After a failover, the server's name leads to another one, while open connections stay with the
@@ -65,9 +74,7 @@ package final class RedisClient: Service {
         logger.warning(
             "Redis is a read-only replica: connecting anew",
             metadata: ["redis": "\(configuration.address)"])
-        for connection in [shared] + dedicated.withLock({ Array($0.connections.values) }) {
-            connection.drop("Redis has become a replica")
-        }
+        for lane in lanes { lane.drop("Redis has become a replica") }
     }
 
     /// Runs the client for as long as `body` runs. For programs without a service group, such as a
@@ -95,19 +102,20 @@ package final class RedisClient: Service {
     package nonisolated(nonsending) func send(_ command: RedisCommand) async throws(RedisError)
         -> RedisValue
     {
-        try await shared.perform(
-            shared.makeRequest(.one(command), answerMax: configuration.limits.answerMax)
-        ).get()
+        try await shared.perform(.one(command), answerMax: configuration.limits.answerMax)
     }
 
     /// Sends all commands in one write and returns their replies in the same order. Error replies
     /// are not thrown: they stand among the others as `.error`.
+    ///
+    /// A cluster keeps the order of execution only within a slot. A command without a key goes to
+    /// the node of the next key.
     package nonisolated(nonsending) func pipeline(
         _ commands: [RedisCommand]
     ) async throws(RedisError) -> [RedisValue] {
         if commands.isEmpty { return [] }
-        let request = shared.makeRequest(.many(commands), answerMax: configuration.limits.answerMax)
-        return try await shared.perform(request).get().array ?? []
+        let answerMax = configuration.limits.answerMax
+        return try await shared.perform(.many(commands), answerMax: answerMax).array ?? []
     }
 
     /// Opens a connection of its own for commands that block, or that must not wait behind others.
@@ -116,25 +124,19 @@ package final class RedisClient: Service {
     package func dedicatedConnection(named purpose: String, clientName: String? = nil)
         -> DedicatedConnection
     {
-        let connection = KeptConnection(
-            configuration, name: clientName ?? "\(name):\(purpose)", dropsWhenCancelled: true,
-            logger: logger)
+        let lane = Lane(
+            configuration, finder: finder, name: clientName ?? "\(name):\(purpose)",
+            isDedicated: true, logger: logger)
         let phase = dedicated.withLock { dedicated in
-            if dedicated.phase != .stopped {
-                dedicated.connections[ObjectIdentifier(connection)] = connection
-            }
+            if dedicated.phase != .stopped { dedicated.lanes[ObjectIdentifier(lane)] = lane }
             return dedicated.phase
         }
-        if phase == .running { connection.start() }
-        if phase == .stopped { connection.close() }
-        return DedicatedConnection(
-            connection, client: self, answerMax: configuration.limits.answerMax)
+        if phase == .running { lane.start() }
+        if phase == .stopped { lane.close() }
+        return DedicatedConnection(lane, client: self, answerMax: configuration.limits.answerMax)
     }
 
-    func release(_ connection: KeptConnection) {
-        let known = dedicated.withLock {
-            $0.connections.removeValue(forKey: ObjectIdentifier(connection))
-        }
-        if known != nil { connection.close() }
+    func release(_ lane: Lane) {
+        dedicated.withLock { $0.lanes.removeValue(forKey: ObjectIdentifier(lane)) }?.close()
     }
 }

@@ -1,4 +1,3 @@
-internal import Foundation
 internal import NIOCore
 internal import NIOSSL
 
@@ -10,6 +9,13 @@ package struct RedisConfiguration: Sendable {
     package var password: String?
     package var database = 0
     package var limits = RedisLimits()
+    /// With sentinels or a cluster, `host` and `port` are those of the first that is named.
+    package var topology = RedisTopology.single
+    /// The name under which a cluster stores a key. Keys that are used together need a common hash
+    /// tag there. It must return a name unchanged that it has returned before.
+    package var nameInCluster: @Sendable (String) -> String = { $0 }
+    /// Whether a connection is given up unless its server calls itself a primary.
+    private var wantsPrimary = false
     private var tls: NIOSSLContext?
 
     package init(host: String = "127.0.0.1", port: Int = 6379) {
@@ -17,28 +23,24 @@ package struct RedisConfiguration: Sendable {
         self.port = port
     }
 
-    /// Reads `redis://[[user]:password@]host[:port][/database]`, or `rediss://` for TLS. With TLS,
+    /// Reads `redis://[[user]:password@]host[:port][/database]`,
+    /// `redis+sentinel://[[user]:password@]host[:port],…/name[/database]` or
+    /// `redis+cluster://[[user]:password@]host[:port],…`, each with `rediss` for TLS. Then
     /// `?ca=FILE` names a PEM file of certificate authorities to trust instead of the system's.
     package init(url text: String) throws(RedisConfigurationError) {
-        guard let url = URLComponents(string: text), let host = url.host, !host.isEmpty,
-            let scheme = url.scheme, ["redis", "rediss"].contains(scheme)
-        else {
-            throw RedisConfigurationError(
-                "a Redis address looks like redis://user:password@host:6379/0 (or rediss:// for TLS)"
-            )
-        }
-        self.init(host: host.trimmingCharacters(in: ["[", "]"]), port: url.port ?? 6379)
-        user = url.user.flatMap { $0.isEmpty ? nil : $0 }
-        password = url.password
-        let path = url.path.drop { $0 == "/" }
-        guard let database = path.isEmpty ? 0 : Int(path), database >= 0 else {
-            throw RedisConfigurationError(
-                "the path of a Redis address is the number of a database, not “\(path)”")
-        }
-        self.database = database
-        if scheme == "rediss" {
-            try useTLS(authorities: url.queryItems?.first { $0.name == "ca" }?.value)
-        }
+        let url = try RedisURL(text)
+        self.init(host: url.endpoints[0].host, port: url.endpoints[0].port)
+        (user, password, database) = (url.user, url.password, url.database)
+        topology =
+            switch url.kind {
+            case .single: .single
+            case .cluster: .cluster(url.endpoints)
+            case .sentinel:
+                .sentinel(
+                    url.endpoints, name: url.name, user: url["sentinel_username"],
+                    password: url["sentinel_password"])
+            }
+        if url.isSecure { try useTLS(authorities: url["ca"]) }
     }
 
     /// `authorities` names a PEM file of certificate authorities to trust; nil means the system's.
@@ -65,6 +67,33 @@ package struct RedisConfigurationError: Error, Sendable, CustomStringConvertible
 }
 
 extension RedisConfiguration {
+    var isCluster: Bool { if case .cluster = topology { true } else { false } }
+
+    /// The servers that the address names.
+    var seeds: [RedisEndpoint] {
+        switch topology {
+        case .single: [RedisEndpoint(host: host, port: port)]
+        case .sentinel(let seeds, _, _, _), .cluster(let seeds): seeds
+        }
+    }
+
+    /// For a connection to one of the servers that hold the data.
+    func forPrimary(_ endpoint: RedisEndpoint) -> RedisConfiguration {
+        var one = self
+        (one.host, one.port, one.topology) = (endpoint.host, endpoint.port, .single)
+        if case .sentinel = topology { one.wantsPrimary = true }
+        return one
+    }
+
+    /// For a connection on which a sentinel or a node is asked where the primaries are.
+    func forAsking(_ endpoint: RedisEndpoint) -> RedisConfiguration {
+        var one = forPrimary(endpoint)
+        if case .sentinel(_, _, let user, let password) = topology {
+            (one.user, one.password, one.database, one.wantsPrimary) = (user, password, 0, false)
+        }
+        return one
+    }
+
     /// The commands that log in on each new connection. The final PING fails while the server is
     /// still loading its data, so such a server is not used yet.
     func greeting(name: String) -> [RedisCommand] {
@@ -78,6 +107,7 @@ extension RedisConfiguration {
         if database != 0 { commands.append(RedisCommand("SELECT", .int(Int64(database)))) }
         let plain = String(name.map { $0.isASCII && ("!"..."~").contains($0) ? $0 : "_" })
         if !name.isEmpty { commands.append(RedisCommand("CLIENT", "SETNAME", .string(plain))) }
+        if wantsPrimary { commands.append(RedisCommand("ROLE")) }
         return commands + [RedisCommand("PING")]
     }
 

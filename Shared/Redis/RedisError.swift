@@ -46,6 +46,8 @@ extension RedisError: CustomStringConvertible {
         case .notSent(let why): "not sent to Redis: \(why)"
         case .indefinite(let why): "sent to Redis, but not answered: \(why)"
         case .writesRefused(let message): "Redis takes no writes at present: \(message)"
+        case .server(let message) where code == "MOVED":
+            "Redis is a cluster, whose address begins with redis+cluster://: \(message)"
         case .server(let message): "Redis answered: \(message)"
         case .refused(let why): "Redis refuses this program: \(why)"
         case .closed: "the Redis client was stopped"

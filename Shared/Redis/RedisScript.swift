@@ -15,22 +15,29 @@ package final class RedisScript: Sendable {
     var knownDigest: String? { digest.withLock { $0 } }
 
     func learn(_ digest: String) { self.digest.withLock { $0 = digest } }
-
-    func forget() { digest.withLock { $0 = nil } }
 }
 
 extension RedisClient {
     /// Runs a script in one round trip. It takes a second one to load the script if the server does
-    /// not know it, which is so the first time and after a restart.
+    /// not know it, which is so the first time and after a restart. In a cluster all keys must
+    /// share a slot.
     package nonisolated(nonsending) func run(
         _ script: RedisScript, keys: [String], arguments: [RedisArgument] = []
     ) async throws(RedisError) -> RedisValue {
         do {
             return try await send(try await command(script, keys, arguments))
         } catch  where error.code == "NOSCRIPT" {
-            script.forget()
-            return try await send(try await command(script, keys, arguments))
+            return try await send(try await commandAfterLoss(of: script, keys, arguments))
         }
+    }
+
+    /// The command that runs a script which the server does not know. A cluster gets the source with
+    /// it, because only then do both surely reach the same node.
+    nonisolated(nonsending) func commandAfterLoss(
+        of script: RedisScript, _ keys: [String], _ arguments: [RedisArgument]
+    ) async throws(RedisError) -> RedisCommand {
+        if isCluster { return .evaluate("EVAL", script.source, keys, arguments) }
+        return .evaluate("EVALSHA", try await digest(of: script), keys, arguments)
     }
 
     /// The command that runs a script. Loads the script first if no server has been given it yet.
@@ -39,7 +46,7 @@ extension RedisClient {
     ) async throws(RedisError) -> RedisCommand {
         let digest =
             if let known = script.knownDigest { known } else { try await digest(of: script) }
-        return .evaluate(digest, keys, arguments)
+        return .evaluate("EVALSHA", digest, keys, arguments)
     }
 
     /// Loads scripts in advance, so that their first runs are not slower.
@@ -61,9 +68,9 @@ extension RedisClient {
 
 extension RedisCommand {
     fileprivate static func evaluate(
-        _ digest: String, _ keys: [String], _ arguments: [RedisArgument]
+        _ name: String, _ script: String, _ keys: [String], _ arguments: [RedisArgument]
     ) -> RedisCommand {
-        let head: [RedisArgument] = [.string(digest), .int(Int64(keys.count))]
-        return RedisCommand("EVALSHA", arguments: head + keys.map(RedisArgument.string) + arguments)
+        let head: [RedisArgument] = [.string(script), .int(Int64(keys.count))]
+        return RedisCommand(name, arguments: head + keys.map(RedisArgument.string) + arguments)
     }
 }

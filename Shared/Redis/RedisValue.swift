@@ -45,5 +45,13 @@ extension RedisValue {
         return Dictionary(pairs) { $1 }
     }
 
+    /// The reply to `INFO` or `CLUSTER INFO`.
+    package var facts: [String: String] {
+        (string ?? "").split(whereSeparator: \.isNewline).reduce(into: [:]) { facts, line in
+            let parts = line.split(separator: ":", maxSplits: 1)
+            if parts.count == 2 { facts[String(parts[0])] = String(parts[1]) }
+        }
+    }
+
     package var isNull: Bool { self == .null }
 }

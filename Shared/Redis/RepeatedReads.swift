@@ -41,35 +41,43 @@ final class RepeatedReads: Sendable {
 /// hundred bytes together, whatever its size. Hosted servers charge for traffic.
 extension RedisClient {
     /// - Parameter body: Lua that returns the value, and has no arguments.
-    package func poll(lua body: String) async throws(RedisError) -> RedisValue {
-        var known = repeatedReads.known(body)
-        let reply = try await run(known.script, keys: [], arguments: [.string(known.tag)])
+    /// - Parameter keys: its `KEYS`. A cluster needs them with each call. For another server they
+    ///   become part of the script, which saves traffic, and the right to write them.
+    package func poll(lua body: String, keys: [String]) async throws(RedisError) -> RedisValue {
+        let names = keys.map { RedisArgument.string($0).lua }.joined(separator: ",")
+        let source = isCluster ? "-- \(names)\n\(body)" : "local KEYS = {\(names)} \(body)"
+        var known = repeatedReads.known(source)
+        let reply = try await run(
+            known.script, keys: isCluster ? keys : [], arguments: [.string(known.tag)])
         if let news = reply.array, news.count == 2, let tag = news[0].string {
             (known.tag, known.value) = (tag, news[1])
-            repeatedReads.keep(known, for: body)
+            repeatedReads.keep(known, for: source)
         }
         return known.value
     }
 
-    /// Like `pipeline`: error replies stand among the others.
+    /// Like `pipeline`: error replies stand among the others. In a cluster all keys must share a
+    /// slot.
     package func poll(_ commands: [RedisCommand]) async throws(RedisError) -> [RedisValue] {
+        var keys: [String] = []
         let calls = commands.map { command in
-            let words = ([.string(command.name)] + command.arguments).map(\.lua)
-            return "redis.pcall(\(words.joined(separator: ",")))"
+            let places = command.keyPlaces
+            let words = command.arguments.enumerated().map { place, argument in
+                guard places.contains(place), case .string(let key) = argument else {
+                    return argument.lua
+                }
+                keys.append(key)
+                return "KEYS[\(keys.count)]"
+            }
+            let name = RedisArgument.string(command.name).lua
+            return "redis.pcall(\(([name] + words).joined(separator: ",")))"
         }
-        return try await poll(lua: "return {\(calls.joined(separator: ","))}").array ?? []
+        let body = "return {\(calls.joined(separator: ","))}"
+        return try await poll(lua: body, keys: keys).array ?? []
     }
 }
 
 extension RedisArgument {
     /// A Lua string, in which no byte can end the string.
-    fileprivate var lua: String {
-        let bytes =
-            switch self {
-            case .string(let text): Array(text.utf8)
-            case .int(let number): Array(String(number).utf8)
-            case .bytes(let bytes): bytes
-            }
-        return "'\(bytes.map { "\\\($0)" }.joined())'"
-    }
+    fileprivate var lua: String { "'\(bytes.map { "\\\($0)" }.joined())'" }
 }

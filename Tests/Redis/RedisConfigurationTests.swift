@@ -17,11 +17,33 @@ struct RedisConfigurationTests {
         #expect(!full.address.contains("p@ss"))
     }
 
+    @Test("Names sentinels or a cluster in the forms of other clients")
+    func topologies() throws {
+        let hosts = [RedisEndpoint(host: "a", port: 26379), RedisEndpoint(host: "::1", port: 7)]
+        for url in [
+            "redis+sentinel://u:p%2C@a,[::1]:7/main/2", "redis-sentinel://u:p%2C@a,[::1]:7/2#main",
+            "rediss+sentinel://u:p,@a:26379,[::1]:7/main/2",
+        ] {
+            let read = try RedisConfiguration(url: url)
+            #expect(read.topology == .sentinel(hosts, name: "main", user: nil, password: nil))
+            #expect((read.user, read.password, read.database) == ("u", "p,", 2))
+        }
+        let guarded = "redis+sentinel://a,[::1]:7/main?sentinel_username=s&sentinel_password=t"
+        #expect(
+            try RedisConfiguration(url: guarded).topology
+                == .sentinel(hosts, name: "main", user: "s", password: "t"))
+        for url in ["redis+cluster://a:26379,[::1]:7", "rediss-cluster://:p@a:26379,[::1]:7/0"] {
+            #expect(try RedisConfiguration(url: url).topology == .cluster(hosts))
+        }
+    }
+
     @Test(
         "Is refused in words when it is not one",
         arguments: [
             "", "127.0.0.1:6379", "http://h", "redis://", "redis://h/first", "redis://h/-1",
-            "rediss://h?ca=/absent.pem",
+            "rediss://h?ca=/absent.pem", "redis://a,b", "redis://h:70000", "redis+sentinel://a,b",
+            "redis+sentinel://a,/main", "redis+sentinel://a/main/first", "redis+cluster://a/1",
+            "redis+sentinel://a/main?sentinelPassword=t", "redis+ring://a",
         ])
     func refused(url: String) {
         #expect(throws: RedisConfigurationError.self) { try RedisConfiguration(url: url) }

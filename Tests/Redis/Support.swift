@@ -7,7 +7,14 @@ func withClient<Output: Sendable>(
     of server: RedisServer, limits: RedisLimits = .patient, connected: Bool = true,
     _ body: @Sendable (RedisClient) async throws -> Output
 ) async throws -> Output {
-    let client = try makeClient(of: server, limits: limits)
+    try await withClient(at: server.url, limits: limits, connected: connected, body)
+}
+
+func withClient<Output: Sendable>(
+    at url: String, limits: RedisLimits = .patient, connected: Bool = true,
+    _ body: @Sendable (RedisClient) async throws -> Output
+) async throws -> Output {
+    let client = try makeClient(at: url, limits: limits)
     return try await client.whileRunning {
         if connected { try await eventually("connected") { client.trouble == nil } }
         return try await body(client)
@@ -15,7 +22,11 @@ func withClient<Output: Sendable>(
 }
 
 func makeClient(of server: RedisServer, limits: RedisLimits = .patient) throws -> RedisClient {
-    var configuration = try RedisConfiguration(url: server.url)
+    try makeClient(at: server.url, limits: limits)
+}
+
+private func makeClient(at url: String, limits: RedisLimits) throws -> RedisClient {
+    var configuration = try RedisConfiguration(url: url)
     configuration.limits = limits
     return RedisClient(
         configuration, name: "test",

@@ -28,10 +28,11 @@ struct CheckRoutes: Sendable {
                     bridges: instances.filter { $0.role == "bridge" }, trace: call.trace)
                 let servers = ServerChecks(
                     instances, try await InstanceFacts.read(of: instances, redis), now: probe.now())
+                let failover = try await redis.failoverReadiness().map { [Check.failover($0)] }
                 return .json(
                     Report(
                         address: address.of(call), nowMilliseconds: probe.now(),
-                        checks: [servers.services] + probed + servers.settings))
+                        checks: [servers.services] + probed + servers.settings + (failover ?? [])))
             }
         ]
     }

@@ -24,7 +24,7 @@ struct RedisOptions: ParsableArguments {
     {
         let quiet = Logger(label: "larder") { _ in SwiftLogNoOpLogHandler() }
         let redis = RedisClient(
-            try RedisConfiguration(url: redisURL.text), name: "larder-operator", logger: quiet)
+            try .ofLarder(url: redisURL.text), name: "larder-operator", logger: quiet)
         return try await redis.whileRunning {
             do { return try await body(redis) } catch let error as RedisError {
                 throw DeviceError.tryAgain("redis", "Redis at \(redisURL): \(error)")

@@ -34,6 +34,7 @@ struct TailCommand: AsyncParsableCommand {
 /// Reads all of Larder's Redis streams as one, sorted by time.
 struct TailStreams: Sendable {
     private static let lookInterval = Duration.seconds(2)
+    private static let idlePause = Duration.milliseconds(100)
     private static let batchMax: Int64 = 500
 
     let redis: RedisClient
@@ -41,15 +42,18 @@ struct TailStreams: Sendable {
 
     private func names() async throws -> [String] {
         var names: Set<String> = []
-        var cursor = "0"
-        repeat {
-            let reply = try await redis.send(
-                RedisCommand(
-                    "SCAN", .string(cursor), "MATCH", "larder:*", "COUNT", 1000, "TYPE", "stream"))
-            cursor = reply.array?.first?.string ?? "0"
-            names.formUnion((reply.array?.last?.array ?? []).compactMap(\.string))
-        } while cursor != "0"
-        return names.filter { $0.hasPrefix(prefix) }.sorted()
+        var cursor: ScanCursor? = ScanCursor()
+        while let from = cursor {
+            let page = try await redis.scan(
+                from: from, matching: "larder:*", count: 1_000, type: "stream")
+            names.formUnion(page.keys.map(Keys.plain))
+            cursor = page.next
+        }
+        // Operators may not read every stream: not that of ended sessions.
+        let found = names.filter { $0.hasPrefix(prefix) }.sorted()
+        let trials = try await redis.pipeline(
+            found.map { RedisCommand("XRANGE", .string($0), 0, 0) })
+        return zip(found, trials).filter { $1.failure?.code != "NOPERM" }.map(\.0)
     }
 
     func past() async throws -> [(stream: String, entry: StreamEntry)] {
@@ -61,9 +65,9 @@ struct TailStreams: Sendable {
         return all.sorted { ($0.entry.order, $0.stream) < ($1.entry.order, $1.stream) }
     }
 
-    /// Shows new entries as they arrive, also those of streams that are created meanwhile.
+    /// Shows new entries as they arrive, also those of streams that are created meanwhile. It
+    /// polls, because no blocking read spans the slots of a cluster.
     func follow(_ show: (String, StreamEntry) -> Void) async throws {
-        let connection = redis.dedicatedConnection(named: "tail")
         var positions: [String: String] = [:]
         var isFirst = true
         var lookAt = ContinuousClock.now
@@ -75,21 +79,17 @@ struct TailStreams: Sendable {
                 isFirst = false
                 lookAt = .now + Self.lookInterval
             }
-            guard !positions.isEmpty else {
-                try await Task.sleep(for: .milliseconds(200))
-                continue
-            }
-            let known = positions.sorted { $0.key < $1.key }
-            let reply = try await connection.blocking(
-                RedisCommand(
-                    "XREAD",
-                    arguments: ["COUNT", .int(Self.batchMax), "BLOCK", 1000, "STREAMS"]
-                        + known.map { .string($0.key) } + known.map { .string($0.value) }),
-                upTo: .seconds(1))
+            let known = Array(positions)
+            let replies = try await redis.pipeline(
+                known.map { name, id in
+                    RedisCommand(
+                        "XREAD", "COUNT", .int(Self.batchMax), "STREAMS", .string(name), .string(id)
+                    )
+                })
             var batch: [(stream: String, entry: StreamEntry)] = []
-            for part in reply.array ?? [] {
-                guard let name = part.array?.first?.string else { continue }
-                let entries = StreamEntry.list(part.array?.last)
+            for (name, reply) in zip(known.map(\.key), replies) {
+                if let failure = reply.failure { throw failure }
+                let entries = StreamEntry.list(reply.array?.first?.array?.last)
                 if let last = entries.last { positions[name] = last.id }
                 batch += entries.map { (name, $0) }
             }
@@ -98,6 +98,7 @@ struct TailStreams: Sendable {
             }) {
                 show(name, entry)
             }
+            if batch.isEmpty { try await Task.sleep(for: Self.idlePause) }
         }
     }
 

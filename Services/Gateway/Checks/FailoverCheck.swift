@@ -1,0 +1,30 @@
+internal import Bus
+package import Redis
+
+extension Check {
+    /// Judges a Redis with sentinels, or a cluster. Lacking redundancy stops nothing yet, so it is
+    /// a warning.
+    package static func failover(_ readiness: FailoverReadiness) -> Check {
+        let primaries = readiness.replicas.map { (name: "\($0)", replicas: $1) }
+            .sorted { $0.name < $1.name }
+        if let obstacle = readiness.obstacle {
+            return .warning(
+                "failover", "Redis cannot fail over: \(obstacle).",
+                "Start the sentinels or nodes that are missing.")
+        }
+        let alone = primaries.filter { $0.replicas == 0 }.map(\.name)
+        guard alone.isEmpty else {
+            return .warning(
+                "failover", "No working replica follows the Redis at \(alone.listed).",
+                "Start one. Until then, nothing syncs while that server is down.")
+        }
+        guard readiness.silent.isEmpty else {
+            return .warning(
+                "failover",
+                "No sentinel answers at \(readiness.silent.map(\.description).listed).",
+                "Start it, or correct LARDER_REDIS_URL.")
+        }
+        let told = primaries.map { "\($0.name) (\($0.replicas))" }.listed
+        return .ok("failover", "Every Redis primary has replicas: \(told).")
+    }
+}

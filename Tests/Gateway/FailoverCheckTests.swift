@@ -1,0 +1,22 @@
+import Gateway
+import Redis
+import Testing
+
+@Suite("The check of a Redis that fails over")
+struct FailoverCheckTests {
+    private let (a, b) = (RedisEndpoint(host: "a", port: 1), RedisEndpoint(host: "b", port: 2))
+
+    @Test("It is content only if every primary would be replaced, and names what is missing")
+    func judges() {
+        let cases: [(FailoverReadiness, Check.State, String)] = [
+            (.init(replicas: [a: 1, b: 2]), .ok, "a:1 (1) and b:2 (2)"),
+            (.init(replicas: [a: 1, b: 0]), .warning, "follows the Redis at b:2."),
+            (.init(replicas: [a: 2], silent: [b]), .warning, "No sentinel answers at b:2."),
+            (.init(replicas: [a: 2], silent: [b], obstacle: "no quorum"), .warning, "no quorum"),
+        ]
+        for (readiness, state, finding) in cases {
+            let check = Check.failover(readiness)
+            #expect(check.state == state && check.finding.contains(finding), "\(check)")
+        }
+    }
+}
