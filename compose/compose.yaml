@@ -61,32 +61,114 @@ x-postgres: &postgres
     interval: 30s
     timeout: 3s
 
+x-redis: &redis
+  <<: *safe
+  image: localhost/larder-servers:${LARDER_SERVERS_VERSION:-latest}
+  user: redis
+  stop_grace_period: 30s
+  tmpfs: [/tmp]
+  healthcheck:
+    test: REDISCLI_AUTH=$$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep -q PONG
+    interval: 30s
+    timeout: 3s
+
+x-redis-environment: &redis-environment
+  LARDER_REDIS_MEMORY: ${LARDER_REDIS_MEMORY:-512mb}
+  LARDER_REDIS_GATEWAY_PASSWORD: ${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_RING_ROUTER_PASSWORD: ${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_STORAGE_REPLICA_PASSWORD: ${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_PASSWORD: ${LARDER_REDIS_PASSWORD:-}
+  LARDER_REDIS_FORMER_PASSWORDS: ${LARDER_REDIS_FORMER_PASSWORDS:-}
+
+x-member-environment: &member-environment
+  LARDER_REDIS_NODES: redis-1:6379 redis-2:6379 redis-3:6379
+  LARDER_REDIS_SENTINELS: sentinel-1:26379 sentinel-2:26379 sentinel-3:26379
+  LARDER_REDIS_PEER_PASSWORD: ${LARDER_REDIS_PEER_PASSWORD:-}
+  LARDER_REDIS_FAILOVER_MILLISECONDS: ${LARDER_REDIS_FAILOVER_MILLISECONDS:-3000}
+
+x-node-environment: &node-environment
+  LARDER_REDIS_NODES: cluster-1:6379 cluster-2:6379 cluster-3:6379 cluster-4:6379 cluster-5:6379 cluster-6:6379
+  LARDER_REDIS_PEER_PASSWORD: ${LARDER_REDIS_PEER_PASSWORD:-}
+  LARDER_REDIS_FAILOVER_MILLISECONDS: ${LARDER_REDIS_FAILOVER_MILLISECONDS:-3000}
+
+x-member: &member
+  <<: *redis
+  profiles: [sentinel]
+  command: larder-redis-group member
+
+x-sentinel: &sentinel
+  <<: *redis
+  profiles: [sentinel]
+  command: larder-redis-group sentinel
+  healthcheck:
+    test: redis-cli -e -p 26379 sentinel ckquorum larder
+    interval: 30s
+    timeout: 3s
+
+x-node: &node
+  <<: *redis
+  profiles: [cluster]
+  command: larder-redis-group node
+
 services:
-  # compose/up starts none if LARDER_REDIS_URL names another.
+  # compose/up starts none if LARDER_REDIS_URL names another, or LARDER_REDIS_MODE is set.
   redis:
-    <<: *safe
-    image: localhost/larder-servers:${LARDER_SERVERS_VERSION:-latest}
+    <<: *redis
     build: {context: servers, dockerfile: ../Containerfile.servers}
     command: larder-redis
-    user: redis
-    environment:
-      LARDER_REDIS_MEMORY: ${LARDER_REDIS_MEMORY:-512mb}
-      LARDER_REDIS_GATEWAY_PASSWORD: ${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}
-      LARDER_REDIS_RING_ROUTER_PASSWORD: ${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}
-      LARDER_REDIS_STORAGE_REPLICA_PASSWORD: ${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}
-      LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}
-      LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}
-      LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}
-      LARDER_REDIS_PASSWORD: ${LARDER_REDIS_PASSWORD:-}
-      LARDER_REDIS_FORMER_PASSWORDS: ${LARDER_REDIS_FORMER_PASSWORDS:-}
-    stop_grace_period: 30s
-    tmpfs: [/tmp]
+    environment: *redis-environment
     volumes: ["redis:/var/lib/larder/redis"]
-    healthcheck:
-      test: REDISCLI_AUTH=$$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep -q PONG
-      interval: 30s
-      timeout: 3s
     deploy: {mode: replicated, replicas: "${LARDER_RUN_REDIS:-1}"}
+
+  # A Redis that fails over (redis.md). compose/up turns on the profile that LARDER_REDIS_MODE names.
+  redis-1:
+    <<: *member
+    environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-1:6379"}
+    volumes: ["redis-1:/var/lib/larder/redis"]
+  redis-2:
+    <<: *member
+    environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-2:6379"}
+    volumes: ["redis-2:/var/lib/larder/redis"]
+  redis-3:
+    <<: *member
+    environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-3:6379"}
+    volumes: ["redis-3:/var/lib/larder/redis"]
+  sentinel-1:
+    <<: *sentinel
+    environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-1:26379"}
+  sentinel-2:
+    <<: *sentinel
+    environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-2:26379"}
+  sentinel-3:
+    <<: *sentinel
+    environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-3:26379"}
+  cluster-1:
+    <<: *node
+    environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-1:6379"}
+    volumes: ["cluster-1:/var/lib/larder/redis"]
+  cluster-2:
+    <<: *node
+    environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-2:6379"}
+    volumes: ["cluster-2:/var/lib/larder/redis"]
+  cluster-3:
+    <<: *node
+    environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-3:6379"}
+    volumes: ["cluster-3:/var/lib/larder/redis"]
+  cluster-4:
+    <<: *node
+    environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-4:6379"}
+    volumes: ["cluster-4:/var/lib/larder/redis"]
+  cluster-5:
+    <<: *node
+    environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-5:6379"}
+    volumes: ["cluster-5:/var/lib/larder/redis"]
+  cluster-6:
+    <<: *node
+    environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-6:6379"}
+    volumes: ["cluster-6:/var/lib/larder/redis"]
 
   # compose/up starts none for a zone whose Postgres is elsewhere (LARDER_POSTGRES_URLS, or
   # LARDER_POSTGRES_Z1 and so on).
@@ -109,7 +191,7 @@ services:
     command: larderd storage-replica
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://storage-replica:${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}@redis:6379}
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://storage-replica:${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
       LARDER_RING_SHARDS: ${LARDER_RING_SHARDS:-6}
       LARDER_CACHE_MEGABYTES: ${LARDER_CACHE_MEGABYTES:-128}
       LARDER_HISTORY_DAYS: ${LARDER_HISTORY_DAYS:-90}
@@ -123,7 +205,7 @@ services:
     command: larderd ring-router
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://ring-router:${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}@redis:6379}
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://ring-router:${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
     deploy:
       mode: replicated
       replicas: ${LARDER_RING_ROUTERS:-1}
@@ -133,7 +215,7 @@ services:
     command: larderd sync-batcher
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://sync-batcher:${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}@redis:6379}
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://sync-batcher:${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
     deploy:
       mode: replicated
       replicas: ${LARDER_SYNC_BATCHERS:-1}
@@ -148,7 +230,7 @@ services:
     labels: *domain
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://gateway:${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}@redis:6379}
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://gateway:${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
       LARDER_LISTEN: 0.0.0.0:8080
       LARDER_WEB_ROOT: /opt/larder/webapp
       LARDER_PUBLIC_URL: ${LARDER_PUBLIC_URL:-}
@@ -178,7 +260,7 @@ services:
     user: larder-bridge
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://bridge:${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}@redis:6379}
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://bridge:${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
       LARDER_LIVE_LISTEN: 0.0.0.0:8081
       LARDER_LIVE_URL: ${LARDER_LIVE_URL:-}
       LARDER_LIVE_ORIGINS: ${LARDER_LIVE_ORIGINS:-}
@@ -224,7 +306,7 @@ services:
     user: root
     cap_add: [CHOWN, DAC_OVERRIDE]
     environment:
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-redis://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@redis:6379}
+      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
       LARDER_POSTGRES_URLS: *postgres-urls
       LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
       LARDER_BACKUP_HOURS: ${LARDER_BACKUP_HOURS:-24}
@@ -241,6 +323,15 @@ services:
 
 volumes:
   redis:
+  redis-1:
+  redis-2:
+  redis-3:
+  cluster-1:
+  cluster-2:
+  cluster-3:
+  cluster-4:
+  cluster-5:
+  cluster-6:
   postgres-z1:
   postgres-z2:
   postgres-z3:

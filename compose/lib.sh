@@ -6,7 +6,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 # The services that may have any number of containers.
 PROGRAMS=(storage-replica ring-router sync-batcher gateway bridge backup)
 ZONES=(z1 z2 z3)
-SERVERS=(redis "${ZONES[@]/#/postgres-}")
+REDIS_SERVERS=(redis redis-{1..3} sentinel-{1..3} cluster-{1..6})
+SERVERS=("${REDIS_SERVERS[@]}" "${ZONES[@]/#/postgres-}")
 
 # It holds passwords, so nobody but the owner may read it.
 touch .env
@@ -25,11 +26,26 @@ PROJECT="$(setting COMPOSE_PROJECT_NAME larder)"
 # Prints where the Postgres of a zone is: the name of a service here, or another host.
 postgres_of() { setting "LARDER_POSTGRES_${1^^}" "postgres-$1"; } # ZONE
 
+# Prints which Redis runs here: single, sentinel, cluster, or nothing.
+redis_mode() { [ -n "$(setting LARDER_REDIS_URL)" ] || setting LARDER_REDIS_MODE single; }
+
+# Sets the two parts of the address of the Redis that runs here, as compose.yaml uses them.
+set_redis_address() {
+  case "$(redis_mode)" in
+    sentinel) LARDER_REDIS_SCHEME=redis+sentinel LARDER_REDIS_HOSTS=sentinel-1,sentinel-2,sentinel-3/larder ;;
+    cluster) LARDER_REDIS_SCHEME=redis+cluster LARDER_REDIS_HOSTS=cluster-1,cluster-2,cluster-3,cluster-4,cluster-5,cluster-6 ;;
+    *) LARDER_REDIS_SCHEME=redis LARDER_REDIS_HOSTS=redis:6379 ;;
+  esac
+  export LARDER_REDIS_SCHEME LARDER_REDIS_HOSTS
+}
+
 # Whether the settings ask for a service that is not a program.
 is_wanted() { # SERVICE
   case "$1" in
     caddy) [ -n "$(setting LARDER_DOMAIN)" ] ;;
-    redis) [ -z "$(setting LARDER_REDIS_URL)" ] ;;
+    redis) [ "$(redis_mode)" = single ] ;;
+    redis-* | sentinel-*) [ "$(redis_mode)" = sentinel ] ;;
+    cluster-*) [ "$(redis_mode)" = cluster ] ;;
     postgres-*) [[ -z "$(setting LARDER_POSTGRES_URLS)" && "$(postgres_of "${1#postgres-}")" = "$1" ]] ;;
     *) return 1 ;;
   esac
@@ -46,14 +62,16 @@ compose() (
   for name in "${!ENV_VALUES[@]}"; do
     [[ ! "$name" =~ ^LARDER_[A-Z0-9_]+$ ]] || export "$name=${!name-${ENV_VALUES[$name]}}"
   done
-  for server in "${SERVERS[@]}"; do
+  for server in redis "${ZONES[@]/#/postgres-}"; do
     name="${server//-/_}"
     is_wanted "$server" || export "LARDER_RUN_${name^^}=0"
   done
-  if is_wanted caddy; then
-    COMPOSE_PROFILES="$(setting COMPOSE_PROFILES)"
-    export COMPOSE_PROFILES="https${COMPOSE_PROFILES:+,$COMPOSE_PROFILES}"
-  fi
+  set_redis_address
+  profiles="$(setting COMPOSE_PROFILES)"
+  for pair in caddy=https sentinel-1=sentinel cluster-1=cluster; do
+    ! is_wanted "${pair%=*}" || profiles="${pair#*=}${profiles:+,$profiles}"
+  done
+  [ -z "$profiles" ] || export COMPOSE_PROFILES="$profiles"
   command=(docker compose)
   [ "$ENGINE" = docker ] || command=(podman-compose)
   "${command[@]}" -p "$PROJECT" "$@"
@@ -117,7 +135,8 @@ larder() {
   container="$(containers $service | sed -n 1p)"
   [ -n "$container" ] || die "no $service is running: compose/up starts what is missing"
   if [ -t 0 ] && [ -t 1 ]; then terminal=(-it); fi
-  LARDER_REDIS_URL="$(setting LARDER_REDIS_URL "redis://operator:$(setting LARDER_REDIS_OPERATOR_PASSWORD)@redis:6379")" \
+  set_redis_address
+  LARDER_REDIS_URL="$(setting LARDER_REDIS_URL "$LARDER_REDIS_SCHEME://operator:$(setting LARDER_REDIS_OPERATOR_PASSWORD)@$LARDER_REDIS_HOSTS")" \
     "$ENGINE" exec "${terminal[@]}" -e LARDER_REDIS_URL "$container" larder "$@"
 }
 

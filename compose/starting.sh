@@ -11,6 +11,8 @@ prepare() {
     [[ ! "$(setting "$name")" =~ $own ]] ||
       die "$name in .env names ${BASH_REMATCH[2]}, which in a container is that container: use this machine's address in your network"
   done
+  [[ "$(redis_mode)" =~ ^(single|sentinel|cluster|)$ ]] ||
+    die "LARDER_REDIS_MODE is single, sentinel or cluster, not $(redis_mode)"
   need_engine
   said="$("$ENGINE" ps 2>&1)" || die "$ENGINE does not answer: $said"
   said="$(compose version 2>&1)" || die "docker compose, or podman-compose 1.5 or later, is needed: $said"
@@ -38,7 +40,8 @@ probe() { # SERVICE CONTAINER
   local check
   # shellcheck disable=SC2016 # the container's shell expands it
   case "$1" in
-    redis) check='REDISCLI_AUTH=$LARDER_REDIS_OPERATOR_PASSWORD redis-cli -e --user operator ping' ;;
+    redis | redis-* | cluster-*) check='REDISCLI_AUTH=$LARDER_REDIS_OPERATOR_PASSWORD redis-cli -e --user operator ping' ;;
+    sentinel-*) check='redis-cli -e -p 26379 ping' ;;
     postgres-*) check='pg_isready -h 127.0.0.1' ;;
     caddy) check='larder-caddy --check' ;;
     backup) check=true ;; # it waits for the others by itself

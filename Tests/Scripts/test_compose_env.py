@@ -121,12 +121,16 @@ def test_passwords_are_added_to_a_file_without_a_last_newline_and_given_ones_sta
         ("", "redis postgres-z1 postgres-z2"),
         ("LARDER_POSTGRES_Z2=postgres-z1\r\n", "redis postgres-z1"),
         ("LARDER_REDIS_URL=redis://other\n", "postgres-z1 postgres-z2"),
+        ("LARDER_REDIS_MODE=sentinel", "redis-1 sentinel-1 postgres-z1 postgres-z2"),
+        ("LARDER_REDIS_MODE=cluster", "cluster-1 postgres-z1 postgres-z2"),
+        ("LARDER_REDIS_MODE=cluster\nLARDER_REDIS_URL=redis://other", "postgres-z1 postgres-z2"),
         ("LARDER_POSTGRES_URLS=postgresql://other\nLARDER_DOMAIN=nas.test", "redis caddy"),
     ],
 )
 def test_the_settings_choose_the_servers(folder, text, servers):
     write(folder, text)
-    asked = call(folder, "wanted", "redis", "postgres-z1", "postgres-z2", "caddy")
+    redis = ["redis", "redis-1", "sentinel-1", "cluster-1"]
+    asked = call(folder, "wanted", *redis, "postgres-z1", "postgres-z2", "caddy")
     assert asked.split() == servers.split()
 
 
@@ -135,6 +139,7 @@ def test_the_settings_choose_the_servers(folder, text, servers):
     [
         ("LARDER_REDIS_URL=redis://:secret@localhost:6379", "names localhost"),
         ("LARDER_POSTGRES_URLS=z1=postgresql://127.0.0.1/larder", "names 127.0.0.1"),
+        ("LARDER_REDIS_MODE=clustered", "single, sentinel or cluster, not clustered"),
         ("LARDER_WAIT_SECONDS=soon", "not a number of seconds"),
         ("LARDER_REDIS_URL=redis://localhost.example.org", "false does not answer"),
     ],
