@@ -76,7 +76,7 @@ extension Faults {
     }
 
     /// Waits until devices and the script have had edits confirmed.
-    private static func goOn(_ stage: Stage) async throws {
+    static func goOn(_ stage: Stage) async throws {
         let (edits, rounds) = (stage.pulse.counts.acknowledged, await stage.script.rounds)
         try await eventually(within: .seconds(60), "edits are confirmed") {
             await stage.script.rounds >= rounds + 3

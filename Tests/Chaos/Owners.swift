@@ -24,7 +24,8 @@ final class Owners: Sendable {
     /// The instance that owns each shard. Nil if there is none.
     func now() async throws -> [ShardID: String?] {
         // Each line is like `1) "storage-replica-4f3a"` or `2) (nil)`.
-        let lines = try await stack.askRedis(["--no-raw", "MGET"] + shards.map(Keys.lease))
+        let leases = shards.map { stack.storedName(of: Keys.lease($0)) }
+        let lines = try await stack.askRedis(["--no-raw", "MGET"] + leases)
             .split(separator: "\n")
         guard lines.count == shards.count else { throw TestSupportError("\(lines)") }
         let killed = killed.withLock { $0 }

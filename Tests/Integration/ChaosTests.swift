@@ -1,4 +1,5 @@
 import Chaos
+import TestStack
 import TestSupport
 import Testing
 
@@ -22,6 +23,45 @@ extension Integration {
                         "scripts/chaos --brief --seed \(seed): \(trial.fault): \(trial.violations)")
                     #expect(trial.acknowledged > 0 && trial.skipped == nil)
                 }
+            }
+        }
+
+        @Test(
+            "A cluster fails over to an older state: nothing is lost, nobody is logged out, operators' commands work"
+        )
+        func failover() async throws {
+            let seed = UInt64.random(in: 1..<100_000)
+            var layout = Stage.Layout()
+            layout.stack.redisGroup = .cluster
+            try await Stage.run(layout, seed: seed) { stage in
+                let trial = try await Inspector(stage, patience: .brief).attempt(
+                    Faults.briefFailover)
+                print(Report.line(trial))
+                #expect(
+                    trial.isWell && trial.acknowledged > 0,
+                    "scripts/chaos --redis cluster --brief --seed \(seed): \(trial.violations)")
+                try await operate(stage.stack)
+            }
+        }
+
+        private func operate(_ stack: Stack) async throws {
+            let group = try #require(stack.redisGroup)
+            var holders: Set<Int> = []
+            let past = try await stack.larder("tail", "--past")
+            #expect(past.status == 0, "\(past.errors)")
+            for shard in 1...stack.layout.shards {
+                holders.insert(try await group.primary(of: "larder:shard:s\(shard)"))
+                #expect(past.output.contains("→ shard s\(shard)"))
+            }
+            #expect(holders.count == 3)
+            #expect(try await stack.askRedis("EXISTS", "bull:{sync}:id") == "1")
+            #expect(try await stack.larder("jobs", "pause", "trash").status == 0)
+            #expect(try await stack.askRedis("HGET", "bull:{trash}:meta", "paused") == "1")
+            #expect(try await stack.larder("ring", "status").output.contains("storage-replica-"))
+            try await eventually(within: .seconds(60), every: .seconds(1), "the doctor is content")
+            {
+                let doctor = try await stack.larder("doctor")
+                return doctor.status == 0 && doctor.output.contains(/ok +failover/)
             }
         }
 

@@ -1,3 +1,4 @@
+import Bus
 import TestStack
 import TestSupport
 import Testing
@@ -18,6 +19,8 @@ extension Integration {
             ("sync-batcher", "HSET larder:placement epoch 9"),
             ("storage-replica", "DEL larder:session:1"),
             ("ring-router", "LRANGE bull:sync:wait 0 1"),
+            ("bridge", "HGETALL larder:{sessions}:session:1"),
+            ("gateway", "SET larder:{ring}:lease:s1 gateway-1"),
         ]
 
         @Test(
@@ -36,6 +39,25 @@ extension Integration {
                 #expect(answer.hasPrefix("NOPERM"), "\(user): \(command): \(answer)")
             }
             #expect(try await RedisUsers.ask(redis, ["PING"], as: "gateway") == "PONG")
+            let script = ["EVAL", "return redis.call('DEL', KEYS[1])", "1", "larder:placement"]
+            let answer = try await RedisUsers.ask(redis, script, as: "gateway")
+            #expect(answer.contains("can't access"), "\(answer)")
+        }
+
+        @Test("Who may use a key may use it in the same way under its name in a cluster")
+        func inCluster() async throws {
+            var tagged = 0
+            for line in try await RedisUsers.lines() {
+                let rules = line.split { " ()".contains($0) }.map(String.init)
+                for rule in rules where !rule.hasSuffix("~larder:*") {
+                    guard let key = rule.firstRange(of: "larder:").map({ rule[$0.lowerBound...] })
+                    else { continue }
+                    let twin = rule.replacing(key, with: Keys.inCluster(String(key)))
+                    #expect(rules.contains(twin), "\(rules[1]) lacks \(twin)")
+                    if twin != rule { tagged += 1 }
+                }
+            }
+            #expect(tagged > 0)
         }
     }
 }

@@ -8,7 +8,10 @@ extension Stack {
         let list = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "alarming-lines.txt")
         let texts = try String(contentsOf: list, encoding: .utf8).split(separator: "\n")
-        for (name, log) in [("redis", redis.log)] + layout.services.map({ ($0, log(of: $0)) }) {
+        let servers = redisGroup.map { $0.nodes.map($0.log) } ?? [redis.log]
+        for (name, log) in servers.map({ ("redis", $0) })
+            + layout.services.map({ ($0, log(of: $0)) })
+        {
             for text in texts {
                 guard let found = log.range(of: text, options: .literal) else { continue }
                 throw TestSupportError("\(name) has logged: \(log[log.lineRange(for: found)])")

@@ -12,6 +12,14 @@ package enum RedisUsers {
 
     package static func password(of user: String) -> String { "password-of-\(user)" }
 
+    /// The variables from which the users are made.
+    static var passwords: [String: String] {
+        names.reduce(into: [:]) { passwords, name in
+            let variable = name.uppercased().replacing("-", with: "_")
+            passwords["LARDER_REDIS_\(variable)_PASSWORD"] = password(of: name)
+        }
+    }
+
     /// Sends a command to a Redis that has these users, and returns what redis-cli prints, errors
     /// included. Without `user` it runs as the tests' own user, who may do everything.
     package static func ask(_ redis: RedisServer, _ words: [String], as user: String? = nil)
@@ -26,13 +34,9 @@ package enum RedisUsers {
     /// The users' lines for redis.conf.
     package static func lines() async throws -> [String] {
         let project = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
-        let passwords = names.map { name in
-            let variable = name.uppercased().replacing("-", with: "_")
-            return ("LARDER_REDIS_\(variable)_PASSWORD", password(of: name))
-        }
         let users = try await CommandResult.of(
             project.appending(path: "compose/servers/larder-redis-users").path, [],
-            environment: Dictionary(uniqueKeysWithValues: passwords))
+            environment: passwords)
         guard users.status == 0 else {
             throw TestSupportError("no users for Redis: \(users.errors)")
         }

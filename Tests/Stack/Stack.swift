@@ -14,6 +14,8 @@ package final class Stack: Sendable {
         package var routers = 1
         package var bridges = 1
         package var redis = RedisServer.Options(appendOnly: true, memoryMegabytes: 512)
+        /// A Redis that fails over, in place of the single one.
+        package var redisGroup: RedisGroup.Kind?
         /// More settings for each Postgres.
         package var postgres = ["max_connections": "200"]
         /// More environment variables for every service.
@@ -38,7 +40,9 @@ package final class Stack: Sendable {
     }
 
     package let layout: Layout
+    /// It does not run if there is a `redisGroup`.
     package let redis: RedisServer
+    package let redisGroup: RedisGroup?
     package let zones: [PostgresServer]
     package let directory: TemporaryDirectory
     package let gatewayPort: Int
@@ -57,7 +61,13 @@ package final class Stack: Sendable {
         self.layout = layout
         var options = layout.redis
         options.users = try await RedisUsers.lines()
-        redis = try await RedisServer.started(options)
+        redis = try RedisServer(options)
+        if let kind = layout.redisGroup {
+            redisGroup = try await RedisGroup.started(kind, passwords: RedisUsers.passwords)
+        } else {
+            redisGroup = nil
+            try await redis.start()
+        }
         var zones: [PostgresServer] = []
         for _ in 0..<layout.zones {
             zones.append(try await PostgresServer.started(.init(settings: layout.postgres)))
@@ -127,7 +137,9 @@ package final class Stack: Sendable {
 
     /// The address of Redis, with the name and password of a service's own user.
     package func redisURL(of user: String) -> String {
-        redis.url(as: user, password: RedisUsers.password(of: user))
+        let password = RedisUsers.password(of: user)
+        return redisGroup?.url(as: user, password: password)
+            ?? redis.url(as: user, password: password)
     }
 
     /// The environment of an operator.
@@ -173,6 +185,7 @@ package final class Stack: Sendable {
     package func stop() async {
         for name in layout.others.reversed() + layout.replicas { try? await end(name, SIGTERM) }
         try? await redis.stop()
+        try? await redisGroup?.stop()
         for zone in zones { try? await zone.stop() }
     }
 
@@ -202,7 +215,8 @@ package final class Stack: Sendable {
     package func askRedis(_ words: String...) async throws -> String { try await askRedis(words) }
 
     package func askRedis(_ words: [String]) async throws -> String {
-        try await RedisUsers.ask(redis, words)
+        guard let group = redisGroup else { return try await RedisUsers.ask(redis, words) }
+        return try await group.ask(group.primary(of: ""), words)
     }
 
     /// Runs the command line, `larder`, and waits for its end.

@@ -28,6 +28,8 @@ struct ChaosCommand: AsyncParsableCommand {
     @Option(help: "Edits a second, of all devices together.") var edits = 500.0
     @Option(help: "Runs a broken variant, and ends well when the checker sees it.") var broken:
         Broken?
+    @Option(help: "Runs a Redis that fails over, and makes it do so in place of the other faults.")
+    var redis: RedisGroup.Kind?
     @Flag(inversion: .prefixedNo, help: "Each fault alone, first.") var alone = true
     @Flag(help: "A few faults, for a minute: the round of scripts/test.") var brief = false
     @Flag(help: "Shows the names of the faults.") var list = false
@@ -36,7 +38,8 @@ struct ChaosCommand: AsyncParsableCommand {
         var dice = SeededRandom(seed: seed)
         var layout = Stage.Layout()
         layout.editsPerSecond = edits
-        if list { return Faults.all(layout.stack, using: &dice).forEach { say($0.name) } }
+        layout.stack.redisGroup = redis
+        if list { return all(layout, &dice).forEach { say($0.name) } }
         say("seed \(seed)\n\(Report.heading)")
         if let broken { return try await run(broken, layout) }
         let report = try await run(layout, &dice)
@@ -46,7 +49,7 @@ struct ChaosCommand: AsyncParsableCommand {
     }
 
     private func run(_ layout: Stage.Layout, _ dice: inout SeededRandom) async throws -> Report {
-        let some = brief ? Faults.few(layout.stack, using: &dice) : possible(layout, &dice)
+        let some = brief ? few(layout, &dice) : possible(layout, &dice)
         guard !some.isEmpty else {
             throw ValidationError("No fault's name holds \(only); see --list.")
         }
@@ -55,13 +58,13 @@ struct ChaosCommand: AsyncParsableCommand {
         try await Stage.run(layout, seed: seed) { stage in
             var dice = start
             let inspector = Inspector(stage, patience: brief ? .brief : .init())
-            for fault in some where alone { try await Self.attempt(fault, inspector, &report) }
+            for fault in some where alone { try await attempt(fault, inspector, &report) }
             let deadline = ContinuousClock.now + .seconds(brief ? 0 : random)
             while ContinuousClock.now < deadline {
                 guard let fault = Faults.drawn(from: possible(layout, &dice), using: &dice) else {
                     break
                 }
-                try await Self.attempt(fault, inspector, &report)
+                try await attempt(fault, inspector, &report)
             }
             if let logs { try stage.keepLogs(in: logs) }
         }
@@ -69,13 +72,24 @@ struct ChaosCommand: AsyncParsableCommand {
     }
 
     private func possible(_ layout: Stage.Layout, _ dice: inout SeededRandom) -> [Fault] {
-        Faults.all(layout.stack, using: &dice).filter { only.isEmpty || $0.name.contains(only) }
+        all(layout, &dice).filter { only.isEmpty || $0.name.contains(only) }
     }
 
-    private static func attempt(_ fault: Fault, _ inspector: Inspector, _ report: inout Report)
+    private func all(_ layout: Stage.Layout, _ dice: inout SeededRandom) -> [Fault] {
+        redis.map(Faults.failovers) ?? Faults.all(layout.stack, using: &dice)
+    }
+
+    private func few(_ layout: Stage.Layout, _ dice: inout SeededRandom) -> [Fault] {
+        redis == nil ? Faults.few(layout.stack, using: &dice) : [Faults.briefFailover]
+    }
+
+    private func attempt(_ fault: Fault, _ inspector: Inspector, _ report: inout Report)
         async throws
     {
-        let trial = try await inspector.attempt(fault)
+        var trial = try await inspector.attempt(fault)
+        if redis != nil, trial.recoveredMilliseconds ?? .max > 5_000 {
+            trial.violations.append("writes did not resume within 5 s of Redis' failover")
+        }
         say(Report.line(trial))
         report.add(trial)
     }
@@ -92,6 +106,7 @@ struct ChaosCommand: AsyncParsableCommand {
 }
 
 extension Broken: ExpressibleByArgument {}
+extension RedisGroup.Kind: ExpressibleByArgument {}
 
 /// Writes a line without buffering, so that it appears at once in a pipe too.
 private func say(_ line: String) { FileHandle.standardOutput.write(Data((line + "\n").utf8)) }
