@@ -11,9 +11,6 @@ TEST_PYTHON="$ROOT/.build/python"
 
 # Debug information takes long to compile and link, and images strip it. Symbols stay without it.
 SWIFT_OPTIONS=(-c release -debug-info-format "${LARDER_DEBUG_INFO:-none}")
-# See precompile_cxx_headers. Checked by content, they stay valid if apt replaces them during a build.
-CXX_HEADERS="$ROOT/.build/cxx-headers"
-SWIFT_OPTIONS+=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
 
 # The programs of a deployment: all services in one, the command line, and each service alone.
 PROGRAMS=(larderd larder gateway ring-router storage-replica sync-batcher bridge)
@@ -92,9 +89,14 @@ need_built() { # PROGRAM...
 }
 
 # The two copies of BoringSSL have 500 files of C++, and much of their time would go into reading the
-# same standard headers. The options are those that SwiftPM gives them; clang refuses a mismatch.
+# same standard headers. The options are those that SwiftPM gives them; clang refuses a mismatch, so
+# other versions of Swift go without. Checked by content, the headers stay valid if apt replaces them
+# during a build.
 precompile_cxx_headers() {
-  local resources
+  local resources CXX_HEADERS="$ROOT/.build/cxx-headers"
+  CXX_OPTIONS=()
+  [[ "$(swiftc --version 2>&1)" == *"Swift version 6.3"* ]] || return 0
+  CXX_OPTIONS=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
   resources="$(swiftc -print-target-info | grep -oP '"runtimeResourcePath": "\K[^"]+')"
   # A file with a new date would have all of them compiled again.
   [ -s "$CXX_HEADERS.h" ] ||
@@ -108,7 +110,7 @@ swift_build() { # WHAT OPTION...
   mkdir -p "$ROOT/.build"
   precompile_cxx_headers
   # The compilers are faster with the allocator that the programs link anyway, and with large pages.
-  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1 swift build "${SWIFT_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
+  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1 swift build "${SWIFT_OPTIONS[@]}" "${CXX_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
     grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
     die "$1 could not be built; the whole output is in $log"
   }
