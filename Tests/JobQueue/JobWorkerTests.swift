@@ -78,7 +78,7 @@ struct JobWorkerTests {
             let lost = Tally()
             _ = try await queue.add(NewJob(name: "x", data: "{}"))
             var options = WorkerOptions.fast
-            options.lockDuration = .seconds(1)
+            options.lockDuration = .seconds(3)
             let worker = JobWorker(
                 queue: queue.queue, options: options, logger: quiet, onLost: { lost.add($0.id) }
             ) { _ in
