@@ -310,7 +310,7 @@ let package = Package(
                     "ReplicaStore", "Ring", "SyncProtocol", "TestSupport", crypto, hummingbird,
                     jwtKit, logging, serviceLifecycle,
                 ]),
-            tests("ReplicaCore", ["ListCRDT", "ReplicaCore", "SyncProtocol"]),
+            tests("ReplicaCore", ["ListCRDT", "ReplicaCore", "SyncProtocol", "TestSupport"]),
             tests(
                 "ReplicaStore",
                 [

@@ -22,6 +22,7 @@ package final class Router: Service {
     private let events: EventLog
     private let view: RingView
     private let board: SurveyBoard
+    private let lead: ChangeLead
     private let logger: Logger
     private let core: Mutex<RouterCore>
     private let refresh = DeadlineTimer()
@@ -42,6 +43,7 @@ package final class Router: Service {
         events = EventLog(sender: sender)
         view = RingView(redis: redis)
         board = SurveyBoard(redis: redis, instance: sender.instance)
+        lead = ChangeLead(redis: redis, sender: sender, logger: logger)
         self.logger = logger
         core = Mutex(RouterCore(configuration: configuration, firstID: .random(in: 1...(1 << 62))))
         self.isPlaced = isPlaced
@@ -109,6 +111,8 @@ package final class Router: Service {
             events.note(
                 "repair",
                 [("shard", shard.name), ("document", document.hex), ("trace", hexDigits(trace))])
+        case .decided(let table): lead.note(decided: table)
+        case .awaiting(let shards): lead.note(awaiting: shards)
         }
     }
 
@@ -151,24 +155,30 @@ package final class Router: Service {
         var rest = SurveyRest()
         repeat {
             let (isCalm, replies) = await look(&table)
-            await takeTurn(&survey, &rest, isCalm: isCalm, replies)
+            await takeTurn(&survey, &rest, isCalm: isCalm, replies.dropLast())
+            feed(
+                await lead.look(at: replies.last, table) { request in
+                    core.withLock { $0.needsCoordinator(for: request) }
+                })
             refresh.set(atNext: isCalm ? Self.calmInterval : Self.interval)
         } while await refresh.wait()
     }
 
-    /// Reads the placement table and the shards' leases. It is calm if every shard has an owner.
-    /// Also returns the owners' reports, and what is on the survey board.
+    /// Reads the placement table and the shards' leases. It is calm if every shard has an owner
+    /// and the ring does not change.
+    /// Also returns the owners' reports, and what is on the boards of surveys and changes.
     private func look(_ known: inout PlacementTable?) async -> (isCalm: Bool, [RedisValue]) {
         underWay.record(core.withLock { $0.operationCount })
         do {
             let (found, holders, more) = try await view.look(
-                known, and: [ShardReport.question] + SurveyBoard.Sight.questions)
+                known,
+                and: [ShardReport.question] + SurveyBoard.Sight.questions + [ChangeBoard.question])
             known = found
             guard let table = found else {
                 isPlaced(core.withLock { $0.epoch } > 0)
                 return (false, more)
             }
-            if table.epoch > core.withLock({ $0.epoch }) {
+            if table.epoch > core.withLock({ $0.epoch }), table.change == nil {
                 logger.info(
                     "Placement taken up",
                     metadata: ["epoch": "\(table.epoch)", "shards": "\(table.shards.count)"])
@@ -177,7 +187,7 @@ package final class Router: Service {
             let absent = Set(table.shards.map(\.id)).subtracting(holders.keys)
             feed(.absent(absent))
             isPlaced(true)
-            return (absent.isEmpty, more)
+            return (absent.isEmpty && table.change?.isPaused != false, more)
         } catch {
             logger.debug("The ring could not be looked at", metadata: ["error": "\(error)"])
             return (false, [])

@@ -23,6 +23,9 @@ extension RouterCore {
         case .surveyed:
             let result = (try? SurveyResult(decoding: part.payload)) ?? .unknown
             advance(survey: ask.operation, .answered(ask.shard, result), now, &effects)
+        case .changed:
+            guard let result = try? ChangeResult(decoding: part.payload) else { return }
+            changed(ask, result, now, &effects)
         default: break
         }
     }
@@ -31,7 +34,9 @@ extension RouterCore {
         _ ask: Ask, _ result: WriteResult, _ now: UInt64, _ effects: inout [Effect]
     ) {
         let isCommitted = result.status == .committed
-        if result.isRefusal { operations[ask.operation]?.refusals.append(result.status) }
+        if result.isRefusal {
+            operations[ask.operation]?.refusals.append((ask.shard, result.status))
+        }
         if ask.purpose == .mend {
             return advance(
                 read: ask.operation,
@@ -48,7 +53,7 @@ extension RouterCore {
         _ ask: Ask, _ result: ReadResult, _ now: UInt64, _ effects: inout [Effect]
     ) {
         guard let operation = operations[ask.operation] else { return }
-        if result.status == .refused { operation.refusals.append(.refused) }
+        if result.status == .refused { operation.refusals.append((ask.shard, .refused)) }
         if result.status == .partly {
             passOn(result.operations, of: operation, &effects)
             // A survey comes back for the rest. Anybody else is answered by the other shards.
@@ -73,7 +78,7 @@ extension RouterCore {
                 if operation.state?.merge(state) == nil { operation.state = state }
             }
             event = .missing(ask.shard, told)
-        case .answer, .apply, .mend, .survey:
+        case .answer, .apply, .mend, .survey, .change:
             if operation.history.isEmpty {
                 operation.history = result.operations
                 operation.knownSinceMilliseconds = result.knownSinceMilliseconds
@@ -94,7 +99,7 @@ extension RouterCore {
         var part = operation.part.with(
             payload: WritePayload(kind: operation.kind, operations: operations).encoded)
         part.deadlineMilliseconds = 0
-        for shard in placement?.home(of: Partition(of: part.document)) ?? []
+        for shard in placement?.holders(of: Partition(of: part.document)) ?? []
         where !absent.contains(shard) {
             part.id = takeID()
             effects.append(.send(.mend, part, to: .shard(shard), epoch: epoch))

@@ -66,8 +66,8 @@ extension RouterCore {
                 }
                 ask(shard, .mend, .mend, repair.encoded, of: id, now, &effects)
             case .answer where operation.isJoin, .leaveUnanswered where operation.isJoin:
-                if case .join(_, ofSurvey: true) = operation.asker {
-                    joined.append((operation.part.document, isWhole: effect != .leaveUnanswered))
+                if case .join(_, let survey?) = operation.asker {
+                    joined.append((survey, operation.part.document, effect != .leaveUnanswered))
                 }
                 forget(id)
             case .answer(let context, let delta):
@@ -106,16 +106,20 @@ extension RouterCore {
 
     /// Why the shards refused the operation. Nil if the others are still enough for a quorum.
     private func rejection(of id: UInt64) -> WriteResult.Status? {
-        guard let operation = operations[id] else { return nil }
+        guard let operation = operations[id], let placement else { return nil }
         let required =
             if case .write = operation.course { configuration.writes } else { configuration.reads }
-        return operation.refusals.count > configuration.copies - required
-            ? operation.refusals.last : nil
+        let partition = Partition(of: operation.part.document)
+        let homes = [placement.home(of: partition), placement.secondHome(of: partition) ?? []]
+        let isRefused = homes.contains { home in
+            operation.refusals.count { home.contains($0.shard) } > configuration.copies - required
+        }
+        return isRefused ? operation.refusals.last?.status : nil
     }
 
     mutating func forget(_ id: UInt64) {
         guard let operation = operations.removeValue(forKey: id) else { return }
-        if case .join(_, ofSurvey: false) = operation.asker {
+        if case .join(_, survey: nil) = operation.asker {
             joining.remove(operation.part.document)
         }
         for ask in operation.asks { asks[ask] = nil }

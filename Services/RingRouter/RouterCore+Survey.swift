@@ -12,13 +12,27 @@ extension RouterCore {
     mutating func beginSurvey(_ now: UInt64, _ effects: inout [Effect]) {
         guard let placement, surveyID == nil else { return }
         isSurveyDue = false
+        let survey = Survey(.init(placement), absent: absent, unsettled: unsettled, now: now)
+        let id = open(.survey(survey))
+        surveyID = id
+        carryOut(survey.begin(), of: id, survey, now, &effects)
+    }
+
+    /// Begins a survey for the coordinator, beside the usual one.
+    mutating func beginFill(_ scope: SurveyScope, _ now: UInt64, _ effects: inout [Effect]) {
+        let survey = Survey(scope, absent: absent, unsettled: [], now: now)
+        let id = open(.survey(survey))
+        fillID = id
+        carryOut(survey.begin(), of: id, survey, now, &effects)
+    }
+
+    /// Adds an operation that concerns no single document.
+    mutating func open(_ course: Operation.Course) -> UInt64 {
         let id = takeID()
-        let survey = Survey(placement, absent: absent, unsettled: unsettled, now: now)
         let part = MessagePart(
             id: id, document: .zero, trace: 0, deadlineMilliseconds: 0, payload: [])
-        surveyID = id
-        operations[id] = Operation(.survey(survey), .list, part, .survey)
-        carryOut(survey.begin(), of: id, survey, now, &effects)
+        operations[id] = Operation(course, .list, part, .survey)
+        return id
     }
 
     mutating func advance(
@@ -33,14 +47,13 @@ extension RouterCore {
     /// Tells the survey which documents are joined. This happens one after the other and not where
     /// a join ends, because the next one may end at once as well.
     mutating func tellSurvey(_ now: UInt64, _ effects: inout [Effect]) {
-        while let id = surveyID, !joined.isEmpty {
+        while !joined.isEmpty {
             let ended = joined
             joined = []
-            for (document, isWhole) in ended {
+            for (id, document, isWhole) in ended {
                 advance(survey: id, .joined(document, isWhole: isWhole), now, &effects)
             }
         }
-        joined = []
     }
 
     mutating func wakeSurvey(_ alarm: Alarm, _ now: UInt64, _ effects: inout [Effect]) {
@@ -50,7 +63,7 @@ extension RouterCore {
         advance(survey: alarm.operation, .alarm, now, &effects)
     }
 
-    private mutating func forgetQuestions(of id: UInt64) {
+    mutating func forgetQuestions(of id: UInt64) {
         for ask in operations[id]?.asks ?? [] { asks[ask] = nil }
         operations[id]?.asks = []
     }
@@ -71,10 +84,15 @@ extension RouterCore {
                     payload: news.encoded)
                 effects.append(.send(.survey, part, to: .shard(shard), epoch: epoch))
             case .join(let mark, let homes):
-                join(mark, homes: homes, ofSurvey: true, now, &effects)
+                join(mark, homes: homes, survey: id, now, &effects)
             case .wait(let milliseconds):
                 survey.wakesAt = now + milliseconds
                 alarms.insert(Alarm(at: survey.wakesAt, operation: id, reason: .survey))
+            case .report(let report) where id == fillID:
+                guard report.isOver else { continue }
+                forget(id)
+                fillID = nil
+                advanceChange(.joined(report), now, &effects)
             case .report(var report):
                 report.milliseconds = now - min(now, survey.beganAt)
                 effects.append(.surveyed(report))
@@ -92,14 +110,16 @@ extension RouterCore {
         _ document: DocumentID, _ kind: DocumentKind, _ context: Context, _ now: UInt64,
         _ effects: inout [Effect]
     ) {
-        guard joining.insert(document).inserted else { return }
+        guard let home = placement?.home(of: Partition(of: document)),
+            joining.insert(document).inserted
+        else { return }
         let mark = DocumentMark(document, kind, context)
-        join(mark, homes: configuration.copies, ofSurvey: false, now, &effects)
+        join(mark, homes: home, survey: nil, now, &effects)
     }
 
-    /// Reads a document from so many homes, which makes their copies equal.
+    /// Reads a document from these shards, which makes their copies equal.
     private mutating func join(
-        _ mark: DocumentMark, homes: Int, ofSurvey: Bool, _ now: UInt64,
+        _ mark: DocumentMark, homes: [ShardID], survey: UInt64?, _ now: UInt64,
         _ effects: inout [Effect]
     ) {
         let id = takeID()
@@ -108,7 +128,7 @@ extension RouterCore {
             id: id, document: mark.document, trace: id, deadlineMilliseconds: deadline,
             payload: ReadPayload(mark.kind, .context).encoded)
         alarms.insert(Alarm(at: deadline, operation: id, reason: .deadline))
-        start(id, .read, part, .join(homes: homes, ofSurvey: ofSurvey), now, &effects)
+        start(id, .read, part, .join(homes, survey: survey), now, &effects)
     }
 }
 

@@ -2,7 +2,8 @@ internal import HeapModule
 package import ListCRDT
 package import Ring
 
-/// Runs the read and write quorums of all requests under way, and surveys of the ring. Pure.
+/// Runs the read and write quorums of all requests under way, surveys of the ring, and changes of
+/// it. Pure.
 ///
 /// Feed it with `handle(_:now:)` and carry out every effect it returns, in order, before the next
 /// call. Each request gets one answer: its outcome, or at its deadline that there is none. A
@@ -25,6 +26,8 @@ package struct RouterCore: ~Copyable {
         case absent(Set<ShardID>)
         /// It is this router's turn to compare the copies of all documents.
         case survey
+        /// Whether this router coordinates changes of the ring, and what an operator asks for.
+        case lead(Bool, request: ChangeRequest?)
         case tick
     }
 
@@ -42,11 +45,15 @@ package struct RouterCore: ~Copyable {
         /// What the survey under way has found so far.
         case surveyed(SurveyReport)
         case mending(ShardID, document: DocumentID, trace: UInt64)
+        /// This router has brought about the decision for a table.
+        case decided(PlacementTable)
+        /// The change cannot go on without these shards. None once it does.
+        case awaiting([ShardID])
     }
 
     /// A question to a shard. It is kept so that the shard's response finds its operation.
     struct Ask {
-        enum Purpose { case apply, answer, context, missing, mend, survey }
+        enum Purpose { case apply, answer, context, missing, mend, survey, change }
         var operation: UInt64
         var shard: ShardID
         var purpose: Purpose
@@ -55,7 +62,7 @@ package struct RouterCore: ~Copyable {
     }
 
     struct Alarm: Comparable {
-        enum Reason { case deadline, hedge, survey }
+        enum Reason { case deadline, hedge, survey, change }
         var at: UInt64
         var operation: UInt64
         var reason: Reason
@@ -65,7 +72,8 @@ package struct RouterCore: ~Copyable {
     }
 
     let configuration: QuorumConfiguration
-    var placement: PlacementTable?
+    let successor: @Sendable (PlacementTable) -> PlacementTable
+    package private(set) var placement: PlacementTable?
     /// The shards without an owner, and when they were first seen so. Nil before the first look.
     private var ownerless: [ShardID: UInt64]?
     /// The shards that are not asked, because nobody has owned them for a while.
@@ -76,6 +84,10 @@ package struct RouterCore: ~Copyable {
     var latencies = LatencyWindow()
     /// The survey under way, as a number of `operations`.
     var surveyID: UInt64?
+    /// The coordinator of the present epoch, and the survey that it waits for, likewise.
+    var coordinatorID: UInt64?
+    var fillID: UInt64?
+    var lead = Lead()
     /// What the last survey left as `Survey.unsettled`.
     var unsettled: Set<ShardID> = []
     /// Whether the next survey should begin as soon as none is under way.
@@ -83,19 +95,25 @@ package struct RouterCore: ~Copyable {
     /// Documents that are joined because somebody has read them.
     var joining: Set<DocumentID> = []
     /// Documents whose joining has ended, and whether all their copies are equal now.
-    var joined: [(document: DocumentID, isWhole: Bool)] = []
+    var joined: [(survey: UInt64, document: DocumentID, isWhole: Bool)] = []
     private var nextID: UInt64
 
     /// - Parameter firstID: the first id for questions to shards. Drawn at random at each start, so
     ///   that responses to an earlier run under the same name are not mistaken for new ones.
-    package init(configuration: QuorumConfiguration, firstID: UInt64 = 1) {
+    /// - Parameter successor: the table that follows once the work of a stage is done.
+    package init(
+        configuration: QuorumConfiguration, firstID: UInt64 = 1,
+        successor: @escaping @Sendable (PlacementTable) -> PlacementTable = { $0.advanced() }
+    ) {
         self.configuration = configuration
+        self.successor = successor
+        lead.ballot = Ballot(coordinator: firstID)
         nextID = firstID
     }
 
-    /// Requests under way, without those of a survey.
+    /// Requests under way, without those of a survey or a change.
     package var operationCount: Int {
-        guard surveyID != nil else { return operations.count }
+        guard surveyID != nil || coordinatorID != nil else { return operations.count }
         return operations.values.count { if case .instance = $0.asker { true } else { false } }
     }
     package var epoch: UInt64 { placement?.epoch ?? 0 }
@@ -120,6 +138,7 @@ package struct RouterCore: ~Copyable {
                     || now >= (ownerless?[shard] ?? now) + Self.handOverMilliseconds
             }
         case .survey: beginSurvey(now, &effects)
+        case .lead(let isLeading, let request): takeLead(isLeading, request, now, &effects)
         case .tick: ring(now, &effects)
         }
         tellSurvey(now, &effects)
@@ -149,22 +168,28 @@ package struct RouterCore: ~Copyable {
         _ id: UInt64, _ kind: MessageKind, _ part: MessagePart, _ asker: Operation.Asker,
         _ now: UInt64, _ effects: inout [Effect]
     ) {
-        guard let home = placement?.home(of: Partition(of: part.document)) else { return }
         // The payloads of reads and writes both begin with the kind of document.
-        guard let documentKind = part.payload.first.flatMap(DocumentKind.init(rawValue:)) else {
-            return
-        }
+        guard let placement,
+            let documentKind = part.payload.first.flatMap(DocumentKind.init(rawValue:))
+        else { return }
+        let partition = Partition(of: part.document)
+        let (home, second) = (placement.home(of: partition), placement.secondHome(of: partition))
         if kind == .write {
-            let quorum = WriteQuorum(home: home, required: configuration.writes)
+            let quorum = WriteQuorum(home: home, second: second, required: configuration.writes)
             operations[id] = Operation(.write(quorum), documentKind, part, asker)
-            for shard in home { ask(shard, .apply, .apply, part.payload, of: id, now, &effects) }
-            for shard in home where absent.contains(shard) {
+            let holders = second == nil ? home : placement.holders(of: partition)
+            for shard in holders { ask(shard, .apply, .apply, part.payload, of: id, now, &effects) }
+            for shard in holders where absent.contains(shard) {
                 advance(write: id, .failed(shard), now, &effects)
             }
         } else {
-            let required =
-                if case .join(let homes, _) = asker { homes } else { configuration.reads }
-            var quorum = ReadQuorum(home: order(home, turn: id), required: required)
+            var quorum =
+                if case .join(let shards, _) = asker {
+                    ReadQuorum(home: order(shards, turn: id), required: shards.count)
+                } else {
+                    ReadQuorum(
+                        home: order(home, turn: id), second: second, required: configuration.reads)
+                }
             let first = quorum.begin()
             operations[id] = Operation(.read(quorum), documentKind, part, asker)
             carryOut(first, of: id, now, &effects)
@@ -230,17 +255,25 @@ package struct RouterCore: ~Copyable {
             case (.read, .deadline): advance(read: alarm.operation, .deadline, now, &effects)
             case (.read, .hedge): advance(read: alarm.operation, .hedge, now, &effects)
             case (.survey, _): wakeSurvey(alarm, now, &effects)
-            case (.write, .hedge), (_, .survey): break
+            case (.change, _): wakeCoordinator(alarm, now, &effects)
+            case (.write, .hedge), (_, .survey), (_, .change): break
             }
         }
     }
 
-    private mutating func adopt(_ table: PlacementTable, _ now: UInt64, _ effects: inout [Effect]) {
+    mutating func adopt(_ table: PlacementTable, _ now: UInt64, _ effects: inout [Effect]) {
         guard table.epoch > epoch else { return }
         placement = table
         for id in operations.filter({ $0.value.isStale }).keys.sorted() {
             restart(id, now, &effects)
         }
+        // What a survey has seen under one table says nothing under the next.
+        if let id = surveyID {
+            forget(id)
+            surveyID = nil
+            beginSurvey(now, &effects)
+        }
+        coordinate(now, &effects)
     }
 
     mutating func restart(_ id: UInt64, _ now: UInt64, _ effects: inout [Effect]) {

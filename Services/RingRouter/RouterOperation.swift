@@ -2,17 +2,19 @@ internal import ListCRDT
 internal import Ring
 
 extension RouterCore {
-    /// A read, write or survey that the router is working on.
+    /// A read, write, survey or stage of a change that the router is working on.
     ///
     /// It is a class because every response changes it, and a value in the dictionary would be
     /// copied each time. Only the core, which cannot be copied itself, refers to it.
     final class Operation {
-        enum Course { case write(WriteQuorum), read(ReadQuorum), survey(Survey) }
+        enum Course {
+            case write(WriteQuorum), read(ReadQuorum), survey(Survey), change(Coordinator)
+        }
         enum Asker {
             /// A service, by its name.
             case instance(String)
-            /// The router itself: so many homes have to become equal. The survey may wait for it.
-            case join(homes: Int, ofSurvey: Bool)
+            /// The router itself: these shards have to become equal. A survey may wait for it.
+            case join([ShardID], survey: UInt64?)
             case survey
         }
         var course: Course
@@ -35,7 +37,7 @@ extension RouterCore {
         var knownSinceMilliseconds: UInt64 = 0
         /// Refusals by shards. If they make a quorum impossible, the sender of the request is told
         /// the reason.
-        var refusals: [WriteResult.Status] = []
+        var refusals: [(shard: ShardID, status: WriteResult.Status)] = []
         /// Whether a shard knows a newer placement table. The operation starts again when the
         /// router has it.
         var isStale = false

@@ -13,6 +13,8 @@ internal import Ring
 ///    votes there again.
 /// 6. A shard that is whole again takes no returns from devices, unless another home of its
 ///    partitions does: only two homes together can have lost a confirmed write.
+///
+/// A survey that fills shards for a change of the ring takes only the steps 1, 3 and 4.
 final class Survey {
     enum Event {
         case answered(ShardID, SurveyResult)
@@ -27,8 +29,8 @@ final class Survey {
         case ask(ShardID, SurveyPayload)
         /// Tell the shard something that it does not answer.
         case tell(ShardID, SurveyPayload)
-        /// Read the document from so many homes, which mends them.
-        case join(DocumentMark, homes: Int)
+        /// Read the document from these shards, which mends them.
+        case join(DocumentMark, homes: [ShardID])
         /// Send an alarm after this time, and none for earlier wishes.
         case wait(milliseconds: UInt64)
         /// The last report of a survey is its end.
@@ -37,12 +39,6 @@ final class Survey {
 
     private static let answerMilliseconds: UInt64 = 2_000
     private static let secondLookMilliseconds: UInt64 = 300
-    /// Documents that are joined together: shards read and write them in one batch, which costs a
-    /// fraction of doing it one by one.
-    private static let joinsMax = 64
-    /// After that the survey rests for so many times as long as it took, so that people who use
-    /// their lists hardly notice. The busier the ring is, the longer it rests.
-    private static let restFactor: UInt64 = 8
     private static let restMillisecondsMax: UInt64 = 5_000
 
     private enum Phase {
@@ -62,6 +58,8 @@ final class Survey {
     private struct Comparison {
         let partition: Partition
         let homes: [ShardID]
+        /// Whether no shard is missing in `homes`.
+        let isComplete: Bool
         /// Everything up to this document is compared.
         var after = DocumentID.zero
         var pages: [ShardID: (marks: [DocumentMark], isEnd: Bool)] = [:]
@@ -75,7 +73,8 @@ final class Survey {
         var isWhole = true
     }
 
-    private let table: PlacementTable
+    private let scope: SurveyScope
+    private var table: PlacementTable { scope.table }
     private let present: [ShardID]
     private var phase = Phase.pausing
     private var sums: [ShardID: ShardSums] = [:]
@@ -97,12 +96,12 @@ final class Survey {
     let beganAt: UInt64
     private var now: UInt64
 
-    init(_ table: PlacementTable, absent: Set<ShardID>, unsettled: Set<ShardID>, now: UInt64) {
+    init(_ scope: SurveyScope, absent: Set<ShardID>, unsettled: Set<ShardID>, now: UInt64) {
         self.unsettled = unsettled
-        self.table = table
+        self.scope = scope
         beganAt = now
         self.now = now
-        present = table.shards.map(\.id).filter { !absent.contains($0) }
+        present = scope.shards.filter { !absent.contains($0) }
     }
 
     func begin() -> [Effect] { look() }
@@ -156,31 +155,28 @@ final class Survey {
     private func compareSums() -> [Effect] {
         var (apart, alike): (Set<Partition>, Set<Partition>) = ([], [])
         for partition in Partition.all {
-            let told = homes(of: partition).compactMap { sums[$0]?.sums[Int(partition.number)] }
+            let homes = scope.compared(in: partition, sums)
+            let told = homes.compactMap { sums[$0]?.sums[Int(partition.number)] }
             if told.contains(where: { $0 != told[0] }) {
                 apart.insert(partition)
-            } else if told.count == table.replicas {
+            } else if told.count == homes.count {
                 alike.insert(partition)
             }
         }
         let news = areWhole(alike)
-        if suspects == nil, !apart.isEmpty {
+        if suspects == nil, !apart.isEmpty, !scope.isFill {
             suspects = apart
             phase = .pausing
             return news + [.wait(milliseconds: Self.secondLookMilliseconds)]
         }
-        left = apart.intersection(suspects ?? []).sorted()
+        left = apart.intersection(suspects ?? apart).sorted()
         return news + nextPartition()
-    }
-
-    /// The home shards that have told their sums.
-    private func homes(of partition: Partition) -> [ShardID] {
-        table.home(of: partition).filter { sums[$0] != nil }
     }
 
     /// Tells shards that are behind that these partitions are equal on all their homes.
     private func areWhole(_ partitions: Set<Partition>) -> [Effect] {
-        present.compactMap { shard in
+        if scope.isFill { return [] }
+        return present.compactMap { shard in
             guard let told = sums[shard] else { return nil }
             let whole = told.behind.intersection(partitions)
             sums[shard]?.behind.subtract(whole)
@@ -196,7 +192,10 @@ final class Survey {
 
     private func nextPartition() -> [Effect] {
         guard let partition = left.popLast() else { return close() }
-        comparison = Comparison(partition: partition, homes: homes(of: partition))
+        let all = scope.compared(in: partition, sums)
+        let homes = all.filter { sums[$0] != nil }
+        comparison = Comparison(
+            partition: partition, homes: homes, isComplete: homes.count == all.count)
         return nextPage()
     }
 
@@ -241,25 +240,25 @@ final class Survey {
         let took = min(now - min(now, comparison.joiningSince), Self.restMillisecondsMax)
         return [
             .report(current()),
-            .wait(milliseconds: min(took * Self.restFactor, Self.restMillisecondsMax)),
+            .wait(milliseconds: min(took * scope.restFactor, Self.restMillisecondsMax)),
         ]
     }
 
     private func joinMore() -> [Effect] {
         guard let comparison else { return [] }
-        let next = comparison.waiting.prefix(Self.joinsMax)
+        let next = comparison.waiting.prefix(scope.joinsMax)
         if next.isEmpty { return comparison.isEnd ? endPartition() : nextPage() }
         phase = .joining
         self.comparison?.waiting.removeFirst(next.count)
         self.comparison?.joiningCount = next.count
         self.comparison?.joiningSince = now
-        return next.map { .join($0, homes: comparison.homes.count) }
+        return next.map { .join($0, homes: comparison.homes) }
     }
 
     private func endPartition() -> [Effect] {
         guard let comparison else { return [] }
         self.comparison = nil
-        let isWhole = comparison.isWhole && comparison.homes.count == table.replicas
+        let isWhole = comparison.isWhole && comparison.isComplete
         return (isWhole ? areWhole([comparison.partition]) : []) + nextPartition()
     }
 
@@ -291,9 +290,10 @@ final class Survey {
     private func current(isOver: Bool = false) -> SurveyReport {
         report.partitionsLeft = unfinished + (isOver ? 0 : left.count + 1)
         report.shardsBehind = present.filter { shard in
-            sums[shard].map { !$0.behind.isDisjoint(with: table.partitions(of: shard)) } ?? false
+            guard !scope.isFill, let behind = sums[shard]?.behind else { return false }
+            return behind.contains { table.holders(of: $0).contains(shard) }
         }
-        report.shardsUnseen = table.shards.map(\.id).filter { sums[$0] == nil }
+        report.shardsUnseen = scope.shards.filter { sums[$0] == nil }
         report.isOver = isOver
         return report
     }

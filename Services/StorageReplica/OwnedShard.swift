@@ -30,8 +30,6 @@ final class OwnedShard: Sendable {
         case over(because: (any Error)?)
     }
 
-    /// Postgres connections: one for writes, the others for reads.
-    private static let connections = 3
     /// How often the shard looks whether it may still be served.
     private static let lookInterval = Duration.seconds(1)
     private static let pruneInterval = Duration.seconds(3_600)
@@ -109,9 +107,10 @@ final class OwnedShard: Sendable {
 
     private func takeOver() async throws {
         let schema = ShardSchema(shard.id)
-        guard let url = around.zones.url(of: shard.zone) else { return }
+        guard let url = around.zones.url(of: shard.server) else { return }
         let pool = PostgresPool(
-            try schema.configuration(server: url), size: Self.connections, logger: around.logger)
+            try schema.configuration(server: url), size: ShardSchema.connections,
+            logger: around.logger)
         try await pool.withConnection { connection in
             let applied = try await Migrator.apply(
                 ShardMigrations.all, schema: schema.name, on: connection)
@@ -128,7 +127,8 @@ final class OwnedShard: Sendable {
         guard lease.isValid else { return }
         let owner = try await ShardOwner.takeOver(
             pool, instance: around.sender.instance, knownBatch: report?.batch ?? 0,
-            isFounded: around.keeper.table != nil)
+            isFounded: around.keeper.table.map { !$0.isNew(shard.id) } ?? false)
+        if !owner.behind.isEmpty { try await ShardChanger.forgetVote(pool) }
         let memory = ShardMemory(owner)
         let copy = PlacementKeeper.Copy(shard, StoredPlacement(pool: pool), memory)
         try await around.keeper.load(copy)

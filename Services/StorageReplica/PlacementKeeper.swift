@@ -62,6 +62,16 @@ package final class PlacementKeeper: Sendable {
         }
     }
 
+    /// Takes a table from a coordinator. Redis gets it first, since routers look for it there as soon
+    /// as a shard refuses them.
+    func take(_ table: PlacementTable) async {
+        guard table.epoch > epoch else { return }
+        do { try await publish(table) } catch {
+            logger.debug("The placement is yet to be published", metadata: ["error": "\(error)"])
+        }
+        note(table)
+    }
+
     /// Stores the newest table in a shard that lacks it.
     func update(_ copy: Copy) async throws {
         guard let newest = table,
@@ -69,8 +79,9 @@ package final class PlacementKeeper: Sendable {
         else { return }
         try await copy.stored.keep(newest)
         tables.withLock { $0.epochs[copy.shard.id] = newest.epoch }
-        logger.info(
-            "Placement kept", metadata: ["epoch": "\(newest.epoch)", "shard": "\(copy.shard.id)"])
+        logger.log(
+            level: newest.change == nil ? .info : .debug, "Placement kept",
+            metadata: ["epoch": "\(newest.epoch)", "shard": "\(copy.shard.id)"])
     }
 
     /// Publishes the newest table if Redis lacks it, or creates the first one.
@@ -114,7 +125,9 @@ package final class PlacementKeeper: Sendable {
         if taken == .integer(1) {
             EventLog(sender: sender).note(
                 "placement", [("epoch", String(table.epoch)), ("by", sender.instance)])
-            logger.info("Placement published", metadata: ["epoch": "\(table.epoch)"])
+            logger.log(
+                level: table.change == nil ? .info : .debug, "Placement published",
+                metadata: ["epoch": "\(table.epoch)"])
         }
     }
 
@@ -137,7 +150,7 @@ package final class PlacementKeeper: Sendable {
             local epoch = redis.call('HGET', KEYS[1], 'epoch')
             if epoch and tonumber(epoch) >= tonumber(ARGV[1]) then return 0 end
             redis.call('HSET', KEYS[1], 'epoch', ARGV[1], 'body', ARGV[2])
-            redis.call('SET', KEYS[2], '1', 'PX', ARGV[3])
+            if not epoch then redis.call('SET', KEYS[2], '1', 'PX', ARGV[3]) end
             return 1
             """)
 }

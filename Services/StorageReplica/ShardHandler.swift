@@ -28,6 +28,7 @@ package struct ShardHandler: Sendable {
     private let keeper: PlacementKeeper
     private let copy: PlacementKeeper.Copy
     private let sender: BusSender
+    private let pool: PostgresPool
     private let memory: ShardMemory
     private let writer: ShardWriter
     private let reader: ShardReader
@@ -47,6 +48,7 @@ package struct ShardHandler: Sendable {
         self.keeper = keeper
         self.copy = copy
         self.sender = sender
+        self.pool = pool
         memory = copy.memory
         self.logger = logger
         writer = ShardWriter(pool: pool, memory: memory)
@@ -85,7 +87,15 @@ package struct ShardHandler: Sendable {
                 _ = await reading.result
                 for inbox in [writes, reads] { inbox.close() }
             }
-            group.addTask { try await self.work(self.writes) { try await self.write($0) } }
+            group.addTask {
+                let orders = ShardOrders(
+                    changer: ShardChanger(copy.shard.id, pool: pool, memory: memory),
+                    keeper: keeper, copy: copy, logger: logger)
+                try await self.work(self.writes) {
+                    try await self.write($0)
+                    try await self.obey($0, orders)
+                }
+            }
             group.addTask { try await self.work(self.reads) { try await self.read($0) } }
             // The first failure cancels the other tasks.
             while try await group.next() != nil {}
@@ -126,6 +136,20 @@ package struct ShardHandler: Sendable {
         }
     }
 
+    private func admission(of part: MessagePart, _ epoch: UInt64) -> Admission {
+        Admission(of: part.document, epoch: epoch, at: copy.shard.id, keeper.table)
+    }
+
+    private func obey(_ items: [ShardInbox.Item], _ orders: ShardOrders) async throws {
+        for item in items where item.envelope.kind == .change {
+            for part in item.envelope.parts {
+                guard let result = try await orders.carryOut(part) else { continue }
+                reply(.changed, result.encoded, to: part, item.envelope.from)
+                keeper.report([copy])
+            }
+        }
+    }
+
     // MARK: - Writes
 
     private struct Write {
@@ -139,8 +163,10 @@ package struct ShardHandler: Sendable {
         var batch: [Write] = []
         for (from, epoch, kind, part) in items.flatMap(\.parts)
         where !part.isLate(now: now) && (kind == .apply || kind == .mend) {
-            if epoch < keeper.epoch {
-                reply(.applied, WriteResult(.staleEpoch).encoded, to: part, from)
+            let admission = admission(of: part, epoch)
+            if admission != .admitted {
+                let status: WriteResult.Status = admission == .stale ? .staleEpoch : .unconfirmed
+                reply(.applied, WriteResult(status).encoded, to: part, from)
             } else if let payload = try? WritePayload(decoding: part.payload),
                 payload.returned == nil || memory.takesReturns(now: wallClockMilliseconds())
             {
@@ -198,6 +224,7 @@ package struct ShardHandler: Sendable {
     private struct Read {
         var part: MessagePart
         var from: String
+        var epoch: UInt64
         var request: FetchRequest
     }
 
@@ -205,12 +232,14 @@ package struct ShardHandler: Sendable {
         let now = BusClock.now
         var asked: [Read] = []
         for (from, epoch, _, part) in items.flatMap(\.parts) where !part.isLate(now: now) {
-            if epoch < keeper.epoch {
-                reply(.fetched, ReadResult(.staleEpoch).encoded, to: part, from)
+            let admission = admission(of: part, epoch)
+            if admission != .admitted {
+                let status: ReadResult.Status = admission == .stale ? .staleEpoch : .unreachable
+                reply(.fetched, ReadResult(status).encoded, to: part, from)
             } else if let question = try? ReadPayload(decoding: part.payload) {
                 asked.append(
                     Read(
-                        part: part, from: from,
+                        part: part, from: from, epoch: epoch,
                         request: .init(document: part.document, question: question)))
             } else {
                 reply(.fetched, ReadResult(.refused).encoded, to: part, from)
@@ -232,6 +261,8 @@ package struct ShardHandler: Sendable {
             guard lease.isValid else { throw ShardFailure.ownershipLost }
             for ((ask, isBehind), var result) in zip(zip(asked, areBehind), results) {
                 if isBehind, result.status == .found { result.status = .behind }
+                // The partition may have left, and have been deleted, while it was read.
+                if ask.epoch < keeper.epoch { result = ReadResult(.staleEpoch) }
                 reply(.fetched, result.encoded, to: ask.part, ask.from)
             }
         } catch {
@@ -254,8 +285,10 @@ package struct ShardHandler: Sendable {
     // MARK: - Surveys
 
     private func tell(_ items: [ShardInbox.Item]) async throws {
-        for (from, _, _, part) in items.flatMap(\.parts) {
+        for (from, epoch, _, part) in items.flatMap(\.parts) {
             guard let question = try? SurveyPayload(decoding: part.payload) else { continue }
+            // The router begins its survey anew when it has the table.
+            guard epoch >= keeper.epoch else { continue }
             var result: SurveyResult?
             do throws(ShardFailure) {
                 result = try await survey.answer(question, now: wallClockMilliseconds())

@@ -19,10 +19,10 @@ package final class ShardServers: Sendable {
     private static let pause = Duration.seconds(1)
 
     private struct Server: Sendable {
-        let zones: Set<Zone>
+        let ids: Set<ServerID>
         let connection: PostgresConnection
 
-        var names: String { zones.map(\.name).sorted().joined(separator: ",") }
+        var names: String { ids.map(\.name).sorted().joined(separator: ",") }
     }
 
     /// A shard of this worker's, and what is wrong with its tables.
@@ -33,12 +33,12 @@ package final class ShardServers: Sendable {
     }
 
     private struct State {
-        var heardAt: [Zone: ContinuousClock.Instant] = [:]
+        var heardAt: [ServerID: ContinuousClock.Instant] = [:]
         /// Why a server did not answer the last question.
-        var troubles: [Zone: String] = [:]
+        var troubles: [ServerID: String] = [:]
         var tables: [ShardID: Tables] = [:]
-        var avoidedUntil: [Zone: ContinuousClock.Instant] = [:]
-        var facts: [Zone: InstanceFacts.Postgres] = [:]
+        var avoidedUntil: [ServerID: ContinuousClock.Instant] = [:]
+        var facts: [ServerID: InstanceFacts.Postgres] = [:]
     }
 
     private let servers: [Server]
@@ -48,13 +48,13 @@ package final class ShardServers: Sendable {
 
     package init(_ zones: ZoneList, logger: Logger) throws {
         self.logger = logger
-        servers = try Dictionary(grouping: zones.zones) { zones.url(of: $0) ?? "" }.map {
+        servers = try Dictionary(grouping: zones.servers) { zones.url(of: $0) ?? "" }.map {
             var configuration = try ShardSchema.configuration(server: $0)
             configuration.connectTimeout = Self.answerMax
             configuration.statementTimeout = Self.answerMax
             configuration.reconnectTimeout = .zero
             return Server(
-                zones: Set($1), connection: PostgresConnection(configuration, logger: logger))
+                ids: Set($1), connection: PostgresConnection(configuration, logger: logger))
         }
     }
 
@@ -62,9 +62,9 @@ package final class ShardServers: Sendable {
     var isLeaving: Bool { hasLeft.load(ordering: .acquiring) }
     func leave() { hasLeft.store(true, ordering: .releasing) }
 
-    /// The zones whose servers have answered lately, without those to avoid. None if the worker is
+    /// The servers that have answered lately, without those to avoid. None if the worker is
     /// to stop.
-    package var reached: Set<Zone> {
+    package var reached: Set<ServerID> {
         if isLeaving { return [] }
         return state.withLock { state in
             let heard = state.heardAt.filter { Self.isRecent($1) }.keys
@@ -72,16 +72,16 @@ package final class ShardServers: Sendable {
         }
     }
 
-    /// Leaves the zone's shards to other workers for a while, because this one cannot serve them.
-    func avoid(_ zone: Zone, for pause: Duration) {
-        state.withLock { $0.avoidedUntil[zone] = .now + pause }
+    /// Leaves the server's shards to other workers for a while, because this one cannot serve them.
+    func avoid(_ server: ServerID, for pause: Duration) {
+        state.withLock { $0.avoidedUntil[server] = .now + pause }
     }
 
-    /// Zones whose servers do not answer, and why.
-    package var troubles: [Zone: String] { state.withLock { $0.troubles } }
+    /// Servers that do not answer, and why.
+    package var troubles: [ServerID: String] { state.withLock { $0.troubles } }
 
-    /// What each zone's server said when it last answered.
-    var facts: [Zone: InstanceFacts.Postgres] { state.withLock { $0.facts } }
+    /// What each server said when it last answered.
+    var facts: [ServerID: InstanceFacts.Postgres] { state.withLock { $0.facts } }
 
     private static func isRecent(_ heardAt: ContinuousClock.Instant) -> Bool {
         heardAt.duration(to: .now) < silenceMax
@@ -95,9 +95,9 @@ package final class ShardServers: Sendable {
             for server in servers {
                 group.addTask {
                     repeat {
-                        let wasReached = !self.reached.isDisjoint(with: server.zones)
+                        let wasReached = !self.reached.isDisjoint(with: server.ids)
                         await self.ask(server)
-                        if !wasReached, !self.reached.isDisjoint(with: server.zones) { changed() }
+                        if !wasReached, !self.reached.isDisjoint(with: server.ids) { changed() }
                     } while (try? await ServiceThread.shared.sleep(untilNext: Self.pause)) != nil
                 }
             }
@@ -106,7 +106,7 @@ package final class ShardServers: Sendable {
 
     private func ask(_ server: Server) async {
         let owned = state.withLock { state in
-            state.tables.values.filter { server.zones.contains($0.shard.zone) }
+            state.tables.values.filter { server.ids.contains($0.shard.server) }
         }
         var trouble: String?
         do {
@@ -123,16 +123,16 @@ package final class ShardServers: Sendable {
             }
         } catch { trouble = "\(error)" }
         if let trouble, !Task.isCancelled,
-            !server.zones.contains(where: { troubles[$0] == trouble })
+            !server.ids.contains(where: { troubles[$0] == trouble })
         {
             logger.warning(
                 "Postgres cannot be used",
                 metadata: ["zones": "\(server.names)", "reason": "\(trouble)"])
         }
         state.withLock { state in
-            for zone in server.zones {
-                state.troubles[zone] = trouble
-                if trouble == nil { state.heardAt[zone] = .now }
+            for id in server.ids {
+                state.troubles[id] = trouble
+                if trouble == nil { state.heardAt[id] = .now }
             }
         }
     }
@@ -156,7 +156,7 @@ package final class ShardServers: Sendable {
     /// Warns once each time that a setting is turned off. No client can turn it on.
     private func note(_ facts: InstanceFacts.Postgres, of server: Server) {
         let known = state.withLock { state in
-            server.zones.compactMap { state.facts.updateValue(facts, forKey: $0) }.first?.unsafe
+            server.ids.compactMap { state.facts.updateValue(facts, forKey: $0) }.first?.unsafe
         }
         for setting in facts.unsafe where known?.contains(setting) != true {
             logger.warning(
@@ -192,38 +192,25 @@ package final class ShardServers: Sendable {
     func check(_ shard: Shard) throws {
         try state.withLock { state in
             if let failure = state.tables[shard.id]?.failure { throw failure }
-            guard state.heardAt[shard.zone].map(Self.isRecent) ?? false else {
-                throw PostgresError.unavailable(state.troubles[shard.zone] ?? "it does not answer")
+            guard state.heardAt[shard.server].map(Self.isRecent) ?? false else {
+                throw PostgresError.unavailable(
+                    state.troubles[shard.server] ?? "it does not answer")
             }
         }
     }
 
-    /// The newest placement table that the schemas of these shards have. Nil if none has any.
-    /// Throws if there is none and a server does not answer: that one may have it.
-    func storedPlacement(of shards: [Shard]) async throws -> PlacementTable? {
+    /// The newest placement table that any schema has. Nil if none has any. Throws if there is none
+    /// and a server does not answer: that one may have it.
+    func storedPlacement() async throws -> PlacementTable? {
         var newest: PlacementTable?
         var failure: (any Error)?
-        for shard in shards {
+        for server in servers {
             do {
-                let table = try await storedPlacement(of: shard)
+                let table = try await StoredPlacement.newest(on: server.connection)
                 if let table, table.epoch > newest?.epoch ?? 0 { newest = table }
             } catch { failure = error }
         }
         if newest == nil, let failure { throw failure }
         return newest
-    }
-
-    private func storedPlacement(of shard: Shard) async throws -> PlacementTable? {
-        guard let server = servers.first(where: { $0.zones.contains(shard.zone) }) else {
-            return nil
-        }
-        let name = "\(ShardSchema(shard.id).name).placement"
-        // A schema that was never used does not exist.
-        let there = try await server.connection.query(
-            Statement("table_there", "SELECT 1 WHERE to_regclass($1) IS NOT NULL"), .text(name))
-        if there.rows.isEmpty { return nil }
-        let found = try await server.connection.query(
-            Statement("body_of_\(name)", "SELECT body FROM \(name)"))
-        return try found.rows.first.map { try PlacementTable(decoding: try $0[0].bytes()) }
     }
 }

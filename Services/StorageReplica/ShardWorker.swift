@@ -30,7 +30,7 @@ struct ShardWorker: Service {
         var owned: [ShardID: OwnedShard] = [:]
         var rests: [ShardID: Rest] = [:]
         var renewedAt = ContinuousClock.now
-        var announced: Set<Zone> = []
+        var announced: Set<ServerID> = []
         var pause = ShardWorker.pause
         /// How often in succession the ring could not be looked at.
         var failures = 0
@@ -42,7 +42,7 @@ struct ShardWorker: Service {
     /// About how much memory the shards' latest rows may take, of all shards together.
     let cacheBytesMax: Int
     let shards: OwnedShards
-    /// Tells others which zones this worker reaches.
+    /// Tells others which servers this worker reaches.
     let presence: Presence
     let readiness: Readiness
     private let began = ContinuousClock.now
@@ -99,6 +99,7 @@ struct ShardWorker: Service {
             state.pause =
                 duties.isExpecting ? Self.expectingPause : isCalm ? Self.calmPause : Self.pause
             for shard in duties.givingBack { state.owned[shard]?.finish() }
+            dropDrained(ring.shards, &state)
             for shard in ring.shards where duties.taking.contains(shard.id) {
                 try await take(shard, isFounded: ring.table != nil, &state, wake)
             }
@@ -118,6 +119,12 @@ struct ShardWorker: Service {
         }
     }
 
+    /// Lets go of the shards that are no longer in the ring.
+    private func dropDrained(_ shards: [Shard], _ state: inout State) {
+        for owned in state.owned.values where !shards.contains(owned.shard) { owned.finish() }
+        state.rests = state.rests.filter { rest in shards.contains { $0.id == rest.key } }
+    }
+
     private func release(_ state: inout State) async throws {
         for (shard, owned) in state.owned {
             if owned.copy != nil { state.rests[shard] = nil }
@@ -129,7 +136,7 @@ struct ShardWorker: Service {
                     state.rests[shard].map { min($0.pause * 2, Rest.pauses.max) } ?? Rest.pauses.min
                 state.rests[shard] = Rest(
                     until: .now + pause, pause: pause, reason: "\(shard): \(failure)")
-                if pause == Rest.hopeless { around.servers.avoid(owned.shard.zone, for: pause) }
+                if pause == Rest.hopeless { around.servers.avoid(owned.shard.server, for: pause) }
             }
         }
     }
@@ -143,12 +150,12 @@ struct ShardWorker: Service {
 
     private func see(_ state: inout State) async throws -> WorkerCore.Sight {
         let name = around.sender.instance
-        let zones = around.servers.reached
-        if zones != state.announced {
+        let reached = around.servers.reached
+        if reached != state.announced {
             // If Redis is full, this fails, and shards have to be served all the more. `Presence`
             // announces the same again and again.
             _ = try? await presence.announce()
-            state.announced = zones
+            state.announced = reached
         }
         let view = RingView(redis: around.redis)
         async let live = Instances(redis: around.redis).live(role: "storage-replica")
@@ -157,7 +164,7 @@ struct ShardWorker: Service {
             known, founding: founding.map(\.id), and: [ShardReport.question])
         let reports = ShardReport.all(in: replies.first ?? .null)
         if published == nil, around.keeper.table == nil {
-            around.keeper.note(try await around.servers.storedPlacement(of: founding))
+            around.keeper.note(try await around.servers.storedPlacement())
         }
         let valid = state.owned.values.filter(\.lease.isValid)
         try await around.keeper.look(at: published)
@@ -187,8 +194,8 @@ struct ShardWorker: Service {
         }
         return WorkerCore.Sight(
             table: table, shards: shards,
-            workers: others.map { LeasePlan.Worker($0.name, zones: $0.zones) }
-                + [LeasePlan.Worker(name, zones: zones)],
+            workers: others.map { LeasePlan.Worker($0.name, servers: $0.servers) }
+                + [LeasePlan.Worker(name, servers: reached)],
             holders: holders, unready: Set(shards.map(\.id)).subtracting(ready.map(\.0.id)))
     }
 
@@ -207,9 +214,12 @@ struct ShardWorker: Service {
 
     private func tell(_ duties: WorkerCore.Duties, _ state: State) {
         let (troubles, answered) = (around.servers.troubles, around.servers.facts)
-        for zone in around.zones.zones {
-            let unasked = answered[zone] == nil ? "it has not answered yet" : nil
-            readiness.set("postgres \(zone)", missing: troubles[zone] ?? unasked)
+        let used = Set((around.keeper.table?.shards ?? founding).map(\.server))
+        for server in around.zones.servers {
+            let unasked = answered[server] == nil ? "it has not answered yet" : nil
+            // A server that was drained may be gone.
+            let trouble = used.contains(server) ? troubles[server] ?? unasked : nil
+            readiness.set("postgres \(server)", missing: trouble)
         }
         let failing = state.owned.reduce(into: [String: String]()) {
             $0[$1.key.name] = $1.value.copy?.commits.failure
@@ -230,7 +240,7 @@ struct ShardWorker: Service {
     }
 }
 
-extension Dictionary where Key == Zone {
+extension Dictionary where Key == ServerID {
     fileprivate var byName: [String: Value] {
         [String: Value](uniqueKeysWithValues: map { ($0.name, $1) })
     }

@@ -22,7 +22,7 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
     @Option(
         variable: "LARDER_POSTGRES_URLS",
         help:
-            "Postgres servers, each a zone: zone=url,zone=url; without names: z1, z2, … Fewer than three share three zones.",
+            "Postgres servers, each a zone: zone=url,zone=url; without names: z1, z2, … Fewer than three share three zones. zone/name=url adds a server to a zone.",
         valueName: "urls")
     var postgresUrls = ZoneList(single: "postgresql://127.0.0.1:5432/larder")
 
@@ -82,10 +82,12 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
         }
     }
 
-    /// The shards that the ring is founded with, each with its zone (its Postgres server).
+    /// The shards that the ring is founded with, each with its Postgres server.
     private var founding: [Shard] {
         (1...ringShards).compactMap { number in
-            ShardID("s\(number)").map { Shard(id: $0, zone: postgresUrls.zone(ofShard: number)) }
+            ShardID("s\(number)").map {
+                Shard(id: $0, server: postgresUrls.server(ofShard: number))
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 internal import Foundation
 internal import Observability
 package import Redis
+internal import Ring
 internal import Synchronization
 
 /// What an instance tells of itself and of the servers that it uses, for `larder doctor` and
@@ -22,9 +23,11 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
     }
 
     package var version = Release.description
+    /// The newest version of placement tables that it reads. Nil if it knows no changes of the ring.
+    package var placementVersion: UInt8? = PlacementTable.version
     /// By how much its machine's clock is ahead of Redis'.
     package var secondsAhead: Int64 = 0
-    /// By zone. Storage-replicas tell this and the next two.
+    /// By server. Storage-replicas tell this and the next two.
     package var postgres: [String: Postgres] = [:]
     /// Zone → why its server does not answer.
     package var silentZones: [String: String] = [:]

@@ -111,14 +111,14 @@ extension Instance {
     ]
     package static let programAdvice = "Start one. If it ends again, its log says why."
 
-    /// A storage worker announces the zones whose servers it reaches.
-    package static func workerAddress(_ zones: Set<Zone>) -> String {
-        zones.map(\.name).sorted().joined(separator: ",")
+    /// A storage worker announces the Postgres servers that it reaches.
+    package static func workerAddress(_ servers: Set<ServerID>) -> String {
+        servers.map(\.name).sorted().joined(separator: ",")
     }
 
-    /// The zones whose servers a storage worker reaches.
-    package var zones: Set<Zone> {
-        Set(address.split(separator: ",").compactMap { Zone(String($0)) })
+    /// The Postgres servers that a storage worker reaches.
+    package var servers: Set<ServerID> {
+        Set(address.split(separator: ",").compactMap { ServerID(String($0)) })
     }
 
     /// A bridge announces two addresses: one for WebSockets, and one where sync-batchers publish.

@@ -24,7 +24,7 @@ package enum Keys {
     package static let placement = "larder:placement"
     /// Hash: shard → what its owner last reported, see `ShardReport`.
     package static let shards = "larder:shards"
-    /// Exists for as long as a lease lasts after a placement table was published. Redis may have lost
+    /// Exists for as long as a lease lasts after Redis got a placement table anew. It may have lost
     /// its data before, and with it leases in which their holders still believe.
     package static let leasePause = "larder:leases:pause"
     /// Hash: what the latest survey of the ring has found.
@@ -33,6 +33,14 @@ package enum Keys {
     package static let surveyTurn = "larder:survey:turn"
     /// Exists for a moment after a survey. Only what cannot wait begins another one meanwhile.
     package static let surveyPause = "larder:survey:pause"
+    /// What an operator asks of the coordinator of changes, as a `ChangeRequest`.
+    package static let changeRequest = "larder:change:request"
+    /// Exists while a backup needs the placement table to stay as it is.
+    package static let changeHold = "larder:change:hold"
+    /// The router that coordinates a change of the ring.
+    package static let changeTurn = "larder:change:turn"
+    /// The shards that it waits for.
+    package static let changeAwaited = "larder:change:awaited"
     /// Hash: instance → role, start time, address.
     package static let instances = "larder:instances"
 

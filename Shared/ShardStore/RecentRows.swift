@@ -69,6 +69,11 @@ package final class RecentRows<Key: Hashable & Sendable, Row: Sendable>: Sendabl
 
     package func forgetAll() { known.withLock { $0 = Known() } }
 
+    /// Looks at every key.
+    func forget(where isGone: (Key) -> Bool) {
+        forget(known.withLock { $0.recent.keys.filter(isGone) + $0.earlier.keys.filter(isGone) })
+    }
+
     package func forget(_ keys: some Sequence<Key>) {
         known.withLock { known in
             for key in keys { known.forget(key) }

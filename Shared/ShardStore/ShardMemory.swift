@@ -13,8 +13,13 @@ package final class ShardMemory: Sendable {
         var batches: ClosedRange<Int64>
         var sums = PartitionSums()
         var behind: Set<Partition>
-        var isRefilled = false
+        /// When the shard, or one that it has a partition of, was restored; 0 if devices have nothing
+        /// to return.
+        var restoredMilliseconds: UInt64
     }
+
+    /// For this long after a restore, devices may return what the shard has lost.
+    private static let returnsMilliseconds: UInt64 = 90 * 24 * 3_600 * 1_000
 
     package let owner: ShardOwner
     package let versions: VersionCache
@@ -25,7 +30,10 @@ package final class ShardMemory: Sendable {
         self.owner = owner
         versions = VersionCache()
         entries = EntryCache()
-        standing = Mutex(Standing(batches: owner.batch...owner.batch, behind: owner.behind))
+        standing = Mutex(
+            Standing(
+                batches: owner.batch...owner.batch, behind: owner.behind,
+                restoredMilliseconds: owner.restoredMilliseconds))
     }
 
     /// - Parameter bytesMax: about how much memory rows may take that were used lately.
@@ -46,18 +54,24 @@ package final class ShardMemory: Sendable {
     }
 
     /// Whether devices may return what the shard has lost.
-    package func takesReturns(now: UInt64) -> Bool {
-        owner.takesReturns(now: now) && !standing.withLock { $0.isRefilled }
+    package func takesReturns(now: UInt64) -> Bool { returnsSince(now: now) > 0 }
+
+    private func returnsSince(now: UInt64) -> UInt64 {
+        let restored = standing.withLock { $0.restoredMilliseconds }
+        return now - min(now, restored) < Self.returnsMilliseconds ? restored : 0
     }
 
     /// To be called once the tables say the same.
-    package func endReturns() { standing.withLock { $0.isRefilled = true } }
+    package func endReturns() { standing.withLock { $0.restoredMilliseconds = 0 } }
 
     /// Remembers what a batch changed.
     package func committed(_ plan: ApplyPlan, batch: Int64) {
         versions.keep(plan.versions)
         entries.keep(plan.entries)
-        let changes = plan.sumChanges
+        committed(plan.sumChanges, batch: batch)
+    }
+
+    private func committed(_ changes: [SumChange], batch: Int64) {
         standing.withLock { standing in
             // If a batch before this one was uncertain, nobody knows whether the sums contain it.
             if standing.batches.count > 1 { standing.sums = PartitionSums() }
@@ -80,6 +94,35 @@ package final class ShardMemory: Sendable {
             standing.batches = standing.batches.lowerBound...standing.batches.upperBound + 1
             standing.sums = PartitionSums()
         }
+    }
+
+    // MARK: - Changes of the ring
+
+    package func standing(now: UInt64) -> ShardStanding {
+        ShardStanding(owner: owner.number, behind: behind, returnsSince: returnsSince(now: now))
+    }
+
+    /// Remembers what a coordinator's order changed.
+    package func committed(
+        _ order: ChangePayload.Order, deleting gone: [(DocumentID, Context)], batch: Int64
+    ) {
+        if case .takeReturns(let since) = order {
+            standing.withLock { $0.restoredMilliseconds = max($0.restoredMilliseconds, since) }
+        }
+        let documents = Set(gone.map(\.0))
+        versions.forget(documents)
+        if !gone.isEmpty { entries.forget { documents.contains($0.document) } }
+        let changes = gone.map {
+            SumChange(partition: Partition(of: $0), difference: 0 &- DocumentMark.hash($0, $1))
+        }
+        committed(changes, batch: batch)
+    }
+
+    /// After an order that may have been committed, and may have deleted any document.
+    func failedOrder() {
+        versions.forgetAll()
+        entries.forgetAll()
+        failed([], isCertain: false)
     }
 
     // MARK: - Surveys

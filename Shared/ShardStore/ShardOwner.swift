@@ -22,13 +22,6 @@ package struct ShardOwner: Sendable {
         self.restoredMilliseconds = restoredMilliseconds
     }
 
-    /// For this long after a restore, devices may return what the shard has lost.
-    private static let returnsMilliseconds: UInt64 = 90 * 24 * 3_600 * 1_000
-
-    package func takesReturns(now: UInt64) -> Bool {
-        restoredMilliseconds > 0 && now < restoredMilliseconds + Self.returnsMilliseconds
-    }
-
     /// - Parameters:
     ///   - knownBatch: the last batch that anybody has heard of. If the schema is older, all its
     ///     partitions are behind.
@@ -60,38 +53,5 @@ package struct ShardOwner: Sendable {
             throw ShardFailure.ownershipLost
         }
         return try row[1].int()
-    }
-}
-
-/// Each shard's own copy of the placement table, which says where documents are stored. It survives
-/// the loss of Redis.
-package struct StoredPlacement: Sendable {
-    private let pool: PostgresPool
-
-    package init(pool: PostgresPool) { self.pool = pool }
-
-    package func load() async throws(ShardFailure) -> PlacementTable? {
-        do {
-            return try await pool.withConnection { connection in
-                let results = try await connection.pipeline([(ShardStatements.placement, [])])
-                return try results[0].rows.first.map {
-                    try PlacementTable(decoding: try $0[0].bytes())
-                }
-            }
-        } catch { throw ShardFailure(error) }
-    }
-
-    /// Stores the table unless a newer one is stored already.
-    package func keep(_ table: PlacementTable) async throws(ShardFailure) {
-        do {
-            _ = try await pool.withConnection { connection in
-                try await connection.pipeline([
-                    (
-                        ShardStatements.putPlacement,
-                        [.int(Int64(bitPattern: table.epoch)), .bytes(table.encoded())]
-                    )
-                ])
-            }
-        } catch { throw ShardFailure(error) }
     }
 }

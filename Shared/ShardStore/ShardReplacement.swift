@@ -1,4 +1,6 @@
+internal import Foundation
 package import Postgres
+package import Ring
 
 /// Replacing a shard's schema by one from a backup. Psql runs `beginReplacement`, then the
 /// backup's SQL, then `endReplacement`, all in one transaction.
@@ -23,8 +25,13 @@ extension ShardSchema {
     /// something, and devices may give that back. The batch's number becomes the time in
     /// milliseconds, which is higher than any that was ever given, even if Redis has forgotten
     /// those. So a worker that wakes up from before the restore cannot write.
-    package func endReplacement() throws(PostgresError) -> String {
+    ///
+    /// - Parameter table: the backup's. The shard may not have stored it yet when it was dumped.
+    package func endReplacement(with table: PlacementTable) throws(PostgresError) -> String {
         """
+        DELETE FROM \(try SchemaName(name).quoted).placement;
+        INSERT INTO \(try SchemaName(name).quoted).placement (epoch, body)
+            VALUES (\(table.epoch), decode('\(Data(table.encoded()).base64EncodedString())', 'base64'));
         UPDATE \(try SchemaName(name).quoted).owner
             SET number = 0, batch = greatest(batch, (extract(epoch FROM now()) * 1000)::bigint);
         COMMIT;

@@ -2,8 +2,11 @@ package import Postgres
 package import Ring
 
 /// The Postgres schema that holds a shard's tables. It is named after the shard and is on the
-/// Postgres server of the shard's zone.
+/// shard's Postgres server.
 package struct ShardSchema: Sendable {
+    /// Connections of a shard's owner: one for writes, the others for reads.
+    package static let connections = 3
+
     package let shard: ShardID
     package let name: String
 

@@ -54,7 +54,7 @@ package struct ShardWriter: Sendable {
                 // If rows had to be read, `load` has opened a transaction, which ends here.
                 // Otherwise the statements of one pipeline are one implicit transaction.
                 let results = try await connection.pipeline(
-                    known.isAll ? [hold] + steps : steps + [(ShardStatements.commit, [])])
+                    known.isAll ? [memory.hold] + steps : steps + [(ShardStatements.commit, [])])
                 if known.isAll { batch = try results[0].rows[0][0].int() }
                 memory.committed(plan, batch: batch)
                 return zip(requests, outcomes).map { request, outcome in
@@ -95,15 +95,6 @@ package struct ShardWriter: Sendable {
         var plan: ApplyPlan { ApplyPlan(versions: versions, entries: entries) }
     }
 
-    /// Begins a batch. Fails if the tables are not those that this owner remembers.
-    private var hold: (Statement, [PostgresParameter]) {
-        let last = memory.batches
-        return (
-            ShardStatements.hold,
-            [.int(memory.owner.number), .int(last.lowerBound), .int(last.upperBound)]
-        )
-    }
-
     /// Opens the transaction and reads the rows that are not cached. Also returns the number of the
     /// batch.
     private func load(
@@ -115,7 +106,7 @@ package struct ShardWriter: Sendable {
         let joined = known.joined.sorted()
         let results = try await connection.pipeline(
             [
-                (ShardStatements.begin, []), hold,
+                (ShardStatements.begin, []), memory.hold,
                 (ShardStatements.documents, [.bytesArray(documents.map(\.bytes))]),
                 (ShardStatements.entries, PlaceColumns(places).parameters + [.int(bytesMax)]),
             ] + joined.map { (ShardStatements.wholeDocument, [.bytes($0.bytes)]) })
@@ -158,6 +149,17 @@ extension ShardWriter {
         ]
         let results = try await connection.pipeline([(ShardStatements.logged, parameters)])
         return try results[0].rows.map { operations[Int(try $0[0].int()) - 1] }
+    }
+}
+
+extension ShardMemory {
+    /// Begins a batch. Fails if the tables are not those that this owner remembers.
+    var hold: (Statement, [PostgresParameter]) {
+        let last = batches
+        return (
+            ShardStatements.hold,
+            [.int(owner.number), .int(last.lowerBound), .int(last.upperBound)]
+        )
     }
 }
 

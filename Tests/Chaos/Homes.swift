@@ -10,17 +10,22 @@ internal import TestSupport
 struct Homes: Sendable {
     struct Unknown: Error { var what: String }
 
-    private let table: PlacementTable
+    let table: PlacementTable
     private let pools: [ShardID: PostgresPool]
+    private static let quiet = Logger(label: "chaos") { _ in SwiftLogNoOpLogHandler() }
 
-    /// Reads the placement once, so the ring's shards must not change afterwards.
+    /// Reads the placement once, so it is of no use after the ring has changed.
     init(_ stack: Stack) async throws {
-        let servers = stack.zones.enumerated().map { "z\($0 + 1)=\($1.url)" }.joined(separator: ",")
-        guard let zones = ZoneList(argument: servers), let id = ShardID("s1") else {
+        guard let zones = ZoneList(argument: stack.postgresURLs) else {
             throw Unknown(what: "zones")
         }
-        let first = try Self.pool(Shard(id: id, zone: zones.zone(ofShard: 1)), zones)
-        guard let table = try await StoredPlacement(pool: first).load() else {
+        var tables: [PlacementTable?] = []
+        for server in stack.zones {
+            let connection = PostgresConnection(
+                try ShardSchema.configuration(server: server.url), logger: Self.quiet)
+            tables.append(try await StoredPlacement.newest(on: connection))
+        }
+        guard let table = tables.compactMap(\.self).max(by: { $0.epoch < $1.epoch }) else {
             throw Unknown(what: "the placement")
         }
         self.table = table
@@ -28,8 +33,7 @@ struct Homes: Sendable {
     }
 
     private static func pool(_ shard: Shard, _ zones: ZoneList) throws -> PostgresPool {
-        guard let url = zones.url(of: shard.zone) else { throw Unknown(what: "zone \(shard.zone)") }
-        let quiet = Logger(label: "chaos") { _ in SwiftLogNoOpLogHandler() }
+        guard let url = zones.url(of: shard.server) else { throw Unknown(what: "\(shard.server)") }
         return PostgresPool(
             try ShardSchema(shard.id).configuration(server: url), size: 1, logger: quiet)
     }

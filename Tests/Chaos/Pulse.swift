@@ -18,6 +18,8 @@ package final class Pulse: Sendable {
         var counts = Counts()
         var beats: [Beat] = []
         var violations: [Violation] = []
+        var latencies: [Duration] = []
+        var remark: String?
     }
 
     private let state = Mutex(State())
@@ -47,6 +49,21 @@ package final class Pulse: Sendable {
             return state.violations
         }
     }
+
+    func note(latency: Duration) { state.withLock { $0.latencies.append(latency) } }
+
+    /// The 99th percentile of the syncs since the last call, in milliseconds.
+    func takeLatency() -> Double {
+        let all = state.withLock { state in
+            defer { state.latencies = [] }
+            return state.latencies.sorted()
+        }
+        return all.isEmpty ? 0 : all[all.count * 99 / 100] / .milliseconds(1)
+    }
+
+    /// Keeps what a fault has measured, for its evidence.
+    func remark(_ text: String) { state.withLock { $0.remark = text } }
+    func takeRemark() -> String? { state.withLock { $0.remark.take() } }
 
     // MARK: - Recovery
 

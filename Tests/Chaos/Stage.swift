@@ -235,9 +235,9 @@ package final class Stage: Sendable {
     /// The copies of each list on its home shards.
     func homeCopies() async throws -> [DocumentID: [Copy]] {
         var copies: [DocumentID: [Copy]]?
-        // Connections that were open during the fault may have to be opened anew.
+        // A server may still be starting.
         try await eventually(within: .seconds(10), "the homes can be read") {
-            copies = try? await homes.copies(of: lists)
+            copies = try? await Homes(stack).copies(of: lists)
             return copies != nil
         }
         return copies ?? [:]

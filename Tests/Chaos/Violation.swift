@@ -31,6 +31,8 @@ package enum Violation: Hashable, Sendable, CustomStringConvertible {
     case revived
     /// The server refused a correct request, and not temporarily.
     case refused(String)
+    /// The placement table, or where copies are, breaks a rule of the ring.
+    case misplaced(String)
     case unsettled(String)
 
     package var description: String {
@@ -53,6 +55,7 @@ package enum Violation: Hashable, Sendable, CustomStringConvertible {
             "\(found > made ? "doubled" : "lost"): \(what) counts \(found), not \(made)"
         case .loggedOut: "logged out: the script's refresh was refused"
         case .revived: "revived: a session that had ended"
+        case .misplaced(let what): "misplaced: \(what)"
         case .refused(let what): "refused: \(what)"
         case .unsettled(let what): "not settled: \(what)"
         }

@@ -61,6 +61,8 @@ final class Wire: Sendable {
         message.body = .bytes(ByteBuffer(bytes: request.encoded()))
         let response: HTTPClientResponse
         let body: ByteBuffer
+        let began = ContinuousClock.now
+        defer { pulse.note(latency: began.duration(to: .now)) }
         do {
             response = try await client.execute(message, timeout: Self.patience)
             body = try await response.body.collect(upTo: Self.answerBytesMax)

@@ -19,7 +19,8 @@ struct RingStatusTests {
             facts.instances += (1...2).map { Self.instance($0, of: role) }
         }
         facts.instances += (1...3).map {
-            Self.instance($0, of: "storage-replica", Instance.workerAddress(Set(zones)))
+            Self.instance(
+                $0, of: "storage-replica", Instance.workerAddress(Set(zones.map(ServerID.init))))
         }
         for index in facts.shards.indices {
             facts.shards[index].owner = "storage-replica-\(index % 3 + 1)"
@@ -66,7 +67,7 @@ struct RingStatusTests {
             where facts.instances[index].role == "storage-replica" {
                 facts.instances[index].address = "z2,z3"
             }
-            facts.servers = [zones[0]: "db1:5432"]
+            facts.servers = [ServerID(zones[0]): "db1:5432"]
         }
         #expect(told.count == 1)
         for part in ["s1 and s4", "every list can be used", "z1 (db1:5432)"] {
@@ -114,7 +115,8 @@ struct RingStatusTests {
     func smallSetup() {
         let small = { (facts: inout RingFacts) in
             facts.instances.removeAll { $0.name.hasSuffix("-2") }
-            facts.servers = Dictionary(uniqueKeysWithValues: zones.map { ($0, "db1:5432") })
+            facts.servers = Dictionary(
+                uniqueKeysWithValues: zones.map { (ServerID($0), "db1:5432") })
         }
         let told = limits(small).joined(separator: "\n")
         for part in [

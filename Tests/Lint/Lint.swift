@@ -68,6 +68,9 @@ enum Lint {
         // Foundation for JSON and base64.
         ("Shared/SocketIO/", ["Foundation"]),
         ("Services/RingRouter/RouterCore", ["HeapModule", "ListCRDT", "Ring"]),
+        ("Services/RingRouter/Coordinator", ["Ring"]),
+        ("Services/RingRouter/Decision", ["Ring"]),
+        ("Services/RingRouter/StageRules", ["Ring"]),
         ("Services/Bridge/Presence/PresenceBoard", ["ListCRDT"]),
     ]
     /// The libraries of the services and of the command line. Only `larderd`, which runs the

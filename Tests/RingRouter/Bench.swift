@@ -28,7 +28,7 @@ final class Bench {
             switch effect {
             case .send(let kind, let part, let receiver, _): sent.append((kind, part, receiver))
             case .surveyed(let report): reports.append(report)
-            case .refreshPlacement, .mending: break
+            case .refreshPlacement, .mending, .decided, .awaiting: break
             }
         }
     }

@@ -38,8 +38,8 @@ struct RestoredShardTests {
                 try await shard.takeOver(knownBatch: shard.memory.lastBatch))
             #expect(next.owner.behind == Set(Partition.all))
             #expect(next.isBehind(list))
-            #expect(next.owner.takesReturns(now: next.owner.restoredMilliseconds + 1))
-            #expect(!shard.memory.owner.takesReturns(now: next.owner.restoredMilliseconds))
+            #expect(next.takesReturns(now: next.owner.restoredMilliseconds + 1))
+            #expect(!shard.memory.takesReturns(now: next.owner.restoredMilliseconds))
 
             let whole: Set = [Partition(of: list)]
             let survey = ShardSurvey(pool: shard.pool, memory: next)

@@ -20,6 +20,77 @@ package enum Bug: String, CaseIterable, Sendable {
     case blindMend = "blind-mend"
     /// Restored shards take nothing back from devices.
     case noReturns = "no-returns"
+    /// A change of the ring leaves out a stage.
+    case noWriteBoth = "no-write-both"
+    case noReadNew = "no-read-new"
+    case noUseNew = "no-use-new"
+    case noCleanUp = "no-clean-up"
+    /// Shards go on serving older epochs after the table of the first, second or third stage.
+    case noFirstBarrier = "no-first-barrier"
+    case noSecondBarrier = "no-second-barrier"
+    case noThirdBarrier = "no-third-barrier"
+    /// A newcomer is not filled.
+    case noFill = "no-fill"
+    /// Nobody sees to it that the new replica set is whole.
+    case notWhole = "not-whole"
+    /// Shards accept any table that a coordinator proposes.
+    case noMajority = "no-majority"
+    /// A new shard is taken for a restored one.
+    case newIsRestored = "new-is-restored"
+    /// Newcomers do not take the returns that the old replica set would have taken.
+    case noHeirs = "no-heirs"
+    /// A backup counts although the ring has changed meanwhile.
+    case blindBackup = "blind-backup"
+
+    /// Whether it shows only if the ring changes.
+    package var isOfChanges: Bool { Self.allCases.drop { $0 != .noWriteBoth }.contains(self) }
+
+    /// False for schedules in which it shows seldom or never.
+    func canShow(in schedule: Schedule) -> Bool {
+        switch self {
+        case .noHeirs: schedule.restoresAll
+        case .blindBackup:
+            schedule.has(.backUpRing)
+                && schedule.has(.change(target: RingLayout.targetCount - 1, groupSize: 256))
+        case .noMajority: schedule.has(.rivals)
+        case .noReadNew, .noFirstBarrier, .noSecondBarrier, .noThirdBarrier:
+            schedule.has(.slowOrders)
+        default: true
+        }
+    }
+
+    private var skippedStage: RingChange.Stage? {
+        [.noWriteBoth: .writeBoth, .noReadNew: .readNew, .noUseNew: .useNew, .noCleanUp: .cleanUp][
+            self]
+    }
+
+    func successor(of table: PlacementTable) -> PlacementTable {
+        let next = table.advanced()
+        return next.change != nil && next.change?.stage == skippedStage ? next.advanced() : next
+    }
+
+    var stagesWithoutBarrier: [RingChange.Stage] {
+        switch self {
+        case .noFirstBarrier: [.writeBoth]
+        case .noSecondBarrier: [.readNew]
+        case .noThirdBarrier: [.useNew, .cleanUp]
+        default: []
+        }
+    }
+
+    /// Whether shards say that they have no documents, so that nothing is joined in this stage.
+    func hidesDocuments(in stage: RingChange.Stage?) -> Bool {
+        self == .noFill && stage == .writeBoth || self == .notWhole && stage == .useNew
+    }
+
+    /// The vote of a shard that remembers nothing but this ballot.
+    static func vote(for payload: ChangePayload) -> Vote {
+        var vote = Vote()
+        if case .accept(let proposal, _) = payload.order {
+            vote.promise(proposal.ballot, after: payload.table.epoch)
+        }
+        return vote
+    }
 
     /// The quorums that a router believes in. With the bug `oneCommit`, the first router has it and
     /// gets all writes.

@@ -6,6 +6,8 @@ struct Message {
     var to: Node
     var kind: MessageKind
     var part: MessagePart
+    /// Of the router that sends it.
+    var epoch: UInt64 = 0
     var sentAt: UInt64 = 0
 
     /// A hash of all but the message's own id, which would change with every step left out.
@@ -52,6 +54,9 @@ struct Network {
                 if dice.below(4) == 0 { delays[0] += UInt64(dice.below(milliseconds)) }
             case .repetition(let percent):
                 if dice.below(100) < percent { delays.append(delays[0] + UInt64(dice.below(900))) }
+            case .slowOrders
+            where message.kind == .change || message.kind == .apply && dice.below(3) == 0:
+                delays[0] += 40 + UInt64(dice.below(30))
             default: break
             }
         }

@@ -46,6 +46,19 @@ package struct Step: Hashable, Sendable {
         /// The tables of all shards become those of their last backups, or lose all rows without
         /// one. What they have lost has to come back from devices.
         case restoreAll(losesRedis: Bool)
+        /// An operator asks for one of `RingLayout.targets`.
+        case change(target: Int, groupSize: Int)
+        case pauseChange
+        case cancelChange
+        /// A coordinator's orders take long, and so do some writes. The other router reads the
+        /// table only when a shard refuses it. So routers differ in their epochs for longer.
+        case slowOrders
+        /// Both routers believe that it is their turn to coordinate.
+        case rivals
+        /// The shard's server does not answer, so nobody owns it.
+        case down(shard: Int)
+        /// An operator backs up one shard after the other.
+        case backUpRing
     }
 
     package enum Deed: Hashable, Sendable {
@@ -95,8 +108,17 @@ package struct Schedule: Hashable, Sendable {
     }
 
     /// Whether all servers lose data at once.
-    var restoresAll: Bool {
-        steps.contains { if case .fault(.restoreAll, _) = $0.deed { true } else { false } }
+    var restoresAll: Bool { steps.contains(where: \.deed.restoresAll) }
+
+    /// Whether the ring has the balancer's own tables. Otherwise it is `RingLayout.sparse`.
+    var movesAllPartitions: Bool { seed / 2 % 400 == 201 }
+
+    var changesRing: Bool {
+        steps.contains { if case .fault(.change, _) = $0.deed { true } else { false } }
+    }
+
+    func has(_ fault: Step.Fault) -> Bool {
+        steps.contains { if case .fault(fault, _) = $0.deed { true } else { false } }
     }
 
     func without(_ range: Range<Int>) -> Schedule {

@@ -9,6 +9,8 @@ struct ShardTables {
     private(set) var documents: [DocumentID: DocumentVersion] = [:]
     private var entries: [DocumentID: [EntryKey: Entry]] = [:]
     private var log: [DocumentID: [Dot: Row]] = [:]
+    private(set) var placement: PlacementTable?
+    var vote = Vote()
 
     /// A row of the log.
     private struct Row {
@@ -44,6 +46,7 @@ struct ShardTables {
         owner = ShardOwner(
             number: number, batch: number, behind: isOlder ? Set(Partition.all) : owner.behind,
             restoredMilliseconds: isOlder ? now : owner.restoredMilliseconds)
+        if !owner.behind.isEmpty { vote = Vote() }
         return owner
     }
 
@@ -72,6 +75,27 @@ struct ShardTables {
 
     mutating func endReturns() {
         owner = ShardOwner(number: owner.number, batch: owner.batch, behind: owner.behind)
+    }
+
+    // MARK: - Changes of the ring
+
+    mutating func keep(_ table: PlacementTable) {
+        if table.epoch > placement?.epoch ?? 0 { placement = table }
+    }
+
+    /// What the transaction of `ShardChanger` does. Returns the documents that it has deleted.
+    mutating func carryOut(_ payload: ChangePayload, at shard: ShardID) -> [(DocumentID, Context)] {
+        keep(payload.table)
+        vote = payload.vote(after: vote, owner: owner.number)
+        var restored = owner.restoredMilliseconds
+        if case .takeReturns(let since) = payload.order { restored = max(restored, since) }
+        owner = ShardOwner(
+            number: owner.number, batch: owner.batch + 1, behind: owner.behind,
+            restoredMilliseconds: restored)
+        let leaving = payload.leaving(shard)
+        let gone = documents.filter { leaving.contains(Partition(of: $0.key)) }
+        for id in gone.keys { (documents[id], entries[id], log[id]) = (nil, nil, nil) }
+        return gone.map { ($0, $1.context) }
     }
 
     // MARK: - Writing

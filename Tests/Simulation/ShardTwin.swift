@@ -10,7 +10,7 @@ final class ShardSchemaTwin {
 }
 
 /// A shard's store without Postgres: its tables, and what its worker remembers of them. It does
-/// what `ShardWriter`, `ShardReader` and `ShardSurvey` do, through the same plans and the same
+/// what `ShardWriter`, `ShardReader`, `ShardSurvey` and `ShardChanger` do, through the same plans and the same
 /// memory. `Tests/ShardStore` compares them.
 package final class ShardTwin {
     private let schema: ShardSchemaTwin
@@ -99,6 +99,18 @@ package final class ShardTwin {
             return ReadResult(.refused)
         }
         return result
+    }
+
+    /// Carries out a coordinator's order as one transaction.
+    package func carryOut(_ payload: ChangePayload, at shard: ShardID, now: UInt64)
+        throws(ShardFailure) -> ShardStanding
+    {
+        try check()
+        let gone = tables.carryOut(payload, at: shard)
+        memory.committed(payload.order, deleting: gone, batch: tables.owner.batch)
+        var standing = memory.standing(now: now)
+        (standing.vote, standing.hasMore) = (payload.isBallot ? tables.vote : nil, !gone.isEmpty)
+        return standing
     }
 
     /// Whether devices may return what the shard has lost.

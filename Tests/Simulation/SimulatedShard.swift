@@ -17,8 +17,19 @@ final class SimulatedShard {
     var restsUntil: UInt64 = 0
     /// The last batch that an owner has reported to Redis.
     var reportedBatch: Int64 = 0
-    /// Everything that the shard has ever committed of each list, whatever was lost later.
+    /// Everything that the shard has ever committed of each list, whatever was lost later,
+    /// until it was told to delete it.
     var committed: [DocumentID: Context] = [:]
+    /// Likewise the newest placement table.
+    private(set) var newestTable: PlacementTable?
+    /// Whether its tables were ever restored or emptied, and whether an owner ever thought so.
+    var wasReplaced = false
+    var wasBehind = false
+
+    func keep(_ table: PlacementTable) {
+        schema.tables.keep(table)
+        if table.epoch > newestTable?.epoch ?? 0 { newestTable = table }
+    }
 
     /// Commits the transaction under way, and returns what to answer to each write.
     ///
@@ -27,7 +38,7 @@ final class SimulatedShard {
         var refused: [(Message, WriteResult)] = []
         var writes: [Message] = []
         var requests: [ApplyRequest] = []
-        for write in owner.batch {
+        for write in owner.batch where write.kind != .change {
             guard let payload = try? WritePayload(decoding: write.part.payload),
                 payload.returned == nil || owner.store.takesReturns(now: now)
             else {

@@ -1,3 +1,4 @@
+internal import Ring
 internal import StorageReplica
 
 /// A storage worker. `WorkerCore` decides which shards it takes and gives back.
@@ -14,10 +15,15 @@ final class SimulatedWorker {
     var pausedUntil: UInt64 = 0
     /// Whether it is about to look at the ring.
     var isWoken = false
+    /// The newest table that it knows.
+    private(set) var table: PlacementTable
 
-    init(_ number: Int, seenFrom time: UInt64) {
+    init(_ number: Int, seenFrom time: UInt64, _ table: PlacementTable) {
+        self.table = table
         name = "worker \(number)"
         core = WorkerCore(name)
         isSeen = time..<UInt64.max
     }
+
+    func note(_ other: PlacementTable) { if other.epoch > table.epoch { table = other } }
 }

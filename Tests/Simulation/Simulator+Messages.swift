@@ -42,14 +42,18 @@ extension Simulator {
 
     private func carryOut(_ effect: RouterCore.Effect, of router: Int) {
         switch effect {
-        case .send(let kind, let part, let receiver, _):
+        case .send(let kind, let part, let receiver, let epoch):
             guard let to = node(receiver) else { return }
             check(kind, part)
             send(
                 Message(
                     from: .router(router), to: to, kind: kind,
-                    part: bug?.altered(kind, part) ?? part))
-        case .refreshPlacement: feed(.placement(ring.table), to: router)
+                    part: bug?.altered(kind, part) ?? part, epoch: epoch))
+        case .refreshPlacement:
+            if let table = changes.published { feed(.placement(table), to: router) }
+        case .decided(let table): decide(table)
+        case .awaiting(let shards):
+            if !shards.isEmpty { tell("\(Node.router(router)) waits for \(shards)") }
         case .surveyed(let report):
             if report.isOver {
                 tell("\(Node.router(router)) has surveyed the ring: \(report.words)")
@@ -69,7 +73,7 @@ extension Simulator {
 
     private func node(_ receiver: RouterCore.Receiver) -> Node? {
         switch receiver {
-        case .shard(let id): ring.table.shards.firstIndex { $0.id == id }.map(Node.shard)
+        case .shard(let id): .shard(ring.number(of: id))
         case .instance(let name): Int(name).map(Node.device)
         }
     }
@@ -85,6 +89,8 @@ extension Simulator {
             told = result.context
         }
         guard !told.isEmpty, let list = ring.lists.firstIndex(of: part.document) else { return }
+        changes.told[list].formUnion(told)
+        guard changes.decided.count == 1 else { return checkEveryRead(of: list) }
         let contexts = ring.homes[list].map { shards[$0].committed[part.document] ?? Context() }
         guard contexts.count(where: told.isSubset) < 2 else { return }
         let held = contexts.max { told.intersection($0).dotCount < told.intersection($1).dotCount }
@@ -120,7 +126,11 @@ extension Message: CustomStringConvertible {
                 " \($0.status), has \(words($0.context))"
             } ?? ""
         case .survey: (try? SurveyPayload(decoding: part.payload)).map { " \($0)" } ?? ""
-        case .surveyed: ""
+        case .change:
+            (try? ChangePayload(decoding: part.payload)).map {
+                " of epoch \($0.table.epoch): \("\($0.order)".prefix { $0 != "(" })"
+            } ?? ""
+        case .surveyed, .changed: ""
         }
     }
 }

@@ -21,15 +21,25 @@ extension Simulator {
             for question in questions where !question.part.isLate(now: now) {
                 if let former = reader(of: question, shard) {
                     // If it notices that the shard is no longer its own, nobody hears of it.
-                    guard let found = try? answer(question, from: former) else { continue }
+                    guard let found = try? answer(question, at: number, from: former) else {
+                        continue
+                    }
                     reply(found.0, found.1, to: question, from: number)
-                } else if let found = try answer(question, from: owner) {
+                } else if let found = try answer(question, at: number, from: owner) {
                     reply(found.0, found.1, to: question, from: number)
                 }
             }
         } catch { return giveUp(number) }
         guard owner.batch.isEmpty else { return }
-        owner.batch = shard.stream.filter { !$0.part.isLate(now: now) }
+        owner.batch = shard.stream.filter { write in
+            guard !write.part.isLate(now: now) else { return false }
+            let admission = write.kind == .change ? .admitted : admission(of: write, number, owner)
+            if admission != .admitted {
+                let result = WriteResult(admission == .stale ? .staleEpoch : .unconfirmed)
+                reply(.applied, result.encoded, to: write, from: number)
+            }
+            return admission == .admitted
+        }
         shard.stream = []
         guard let first = owner.batch.first else { return }
         owner.batchNumber += 1
@@ -41,6 +51,12 @@ extension Simulator {
             owner.batch.filter { $0.kind == .mend }.forEach { pretend($0, from: number) }
             owner.batch.removeAll { $0.kind == .mend }
         }
+    }
+
+    private func admission(of message: Message, _ number: Int, _ owner: Ownership) -> Admission {
+        Admission(
+            of: message.part.document, epoch: message.epoch, at: ring.shards[number].id,
+            enforced(owner.worker.table))
     }
 
     private func isAble(_ owner: Ownership) -> Bool {
@@ -62,17 +78,28 @@ extension Simulator {
         reply(.applied, WriteResult(.committed, context: context).encoded, to: write, from: shard)
     }
 
-    private func answer(_ question: Message, from owner: Ownership) throws(ShardFailure)
-        -> (MessageKind, [UInt8])?
+    private func answer(_ question: Message, at number: Int, from owner: Ownership)
+        throws(ShardFailure) -> (MessageKind, [UInt8])?
     {
         let part = question.part
         if question.kind == .survey {
-            guard let asked = try? SurveyPayload(decoding: part.payload) else { return nil }
+            guard let asked = try? SurveyPayload(decoding: part.payload),
+                admission(of: question, number, owner) != .stale
+            else { return nil }
+            if case .marks = asked,
+                bug?.hidesDocuments(in: owner.worker.table.change?.stage) == true
+            {
+                return (.surveyed, SurveyResult.marks([], isEnd: true).encoded)
+            }
             // Workers may wait for this shard to be whole.
-            defer { stirWorkers() }
+            defer { if case .whole = asked { stirWorkers() } }
             return try owner.store.answer(asked, now: now).map { (.surveyed, $0.encoded) }
         }
         guard let asked = try? ReadPayload(decoding: part.payload) else { return nil }
+        let admission = admission(of: question, number, owner)
+        guard admission == .admitted else {
+            return (.fetched, ReadResult(admission == .stale ? .staleEpoch : .unreachable).encoded)
+        }
         var result = try owner.store.fetch(FetchRequest(document: part.document, question: asked))
         if result.status == .found, owner.store.isBehind(part.document), bug != .behindVotes {
             result.status = .behind
@@ -90,11 +117,16 @@ extension Simulator {
                 .commit(shard: number, owner, batch: batch), in: owner.worker.pausedUntil - now)
         }
         let isOwner = shard.owner === owner
+        let orders = owner.batch.filter { $0.kind == .change }
         do throws(ShardFailure) {
             // Long after it was restored, a shard takes nothing back.
             let answers = try shard.commit(owner, now: bug == .noReturns ? .max : now)
             for (write, result) in answers where bug != .earlyAnswer {
                 reply(.applied, result.encoded, to: write, from: number)
+            }
+            for order in orders {
+                guard let result = try obey(order, at: number, owner) else { continue }
+                reply(.changed, result.encoded, to: order, from: number)
             }
         } catch {
             // Otherwise another worker has the shard, and this one learns it here.

@@ -1,3 +1,5 @@
+internal import Ring
+
 /// What happens from outside.
 extension Simulator {
     func take(_ step: Step) {
@@ -13,7 +15,8 @@ extension Simulator {
 
     private func suffer(_ fault: Step.Fault, for milliseconds: UInt64) {
         switch fault {
-        case .loss, .repetition, .slowness, .cut: network.suffer(fault, until: now + milliseconds)
+        case .loss, .repetition, .slowness, .cut:
+            network.suffer(fault, until: now + milliseconds)
         case .pause(let shard):
             if let owner = shards[shard].owner { pause(owner.worker, for: milliseconds) }
         case .crash(let shard, let isCommitted):
@@ -21,18 +24,36 @@ extension Simulator {
             kill(owner.worker, isCommitted: isCommitted)
             if milliseconds > 0 { plan(.arrive, in: milliseconds) }
         case .scale(let count): scale(to: count)
-        case .restart(let router): routers[router] = started(router)
+        case .restart(let router):
+            routers[router] = started(router)
+            changes.leader = 1 - router
         case .emptyRedis:
             redisEmptiedAt = now
             for shard in shards { shard.stream = [] }
             // Owners report their last batches again.
             for shard in shards { shard.reportedBatch = shard.owner?.store.lastBatch ?? 0 }
+            if schedule.changesRing { (changes.published, changes.request) = (nil, nil) }
             forgetLeases()
         case .clock(let device, let seconds): clocks[device] = seconds * 1_000
         case .backup(let shard): shards[shard].backup = shards[shard].schema.tables
         case .restore(let shard): replace(shard, by: shards[shard].backup)
         case .empty(let shard): replace(shard, by: ShardTables())
         case .restoreAll(let losesRedis): restoreAll(losesRedis: losesRedis)
+        case .change(let target, let groupSize): beginChange(to: target, groupSize: groupSize)
+        case .pauseChange:
+            steer(ChangeRequest.pause)
+            plan(.resumeChange, in: milliseconds)
+        case .cancelChange: steer(ChangeRequest.cancel)
+        case .slowOrders:
+            network.suffer(fault, until: now + milliseconds)
+            changes.slowUntil = now + milliseconds
+        case .rivals:
+            changes.rivalsUntil = now + milliseconds
+            plan(.look, in: 0)
+        case .down(let shard):
+            shards[shard].restsUntil = now + milliseconds
+            if let owner = shards[shard].owner { release(shard, by: owner.worker) }
+        case .backUpRing: beginBackup(taking: milliseconds)
         }
     }
 
@@ -41,7 +62,7 @@ extension Simulator {
     private func restoreAll(losesRedis: Bool) {
         haveLostData = true
         if losesRedis { suffer(.emptyRedis, for: 0) }
-        for (number, shard) in shards.enumerated() {
+        for (number, shard) in shards.enumerated().prefix(ring.table.shards.count) {
             var tables = shard.backup
             if losesRedis { tables.markRestored(now: now) }
             replace(number, by: tables)
@@ -51,6 +72,7 @@ extension Simulator {
     /// The transaction under way is lost with the tables. The worker does not notice at once.
     private func replace(_ shard: Int, by tables: ShardTables) {
         shards[shard].schema.tables = tables
+        shards[shard].wasReplaced = true
         shards[shard].owner?.batch = []
         plan(.inspect(shard: shard), in: Self.inspectionMilliseconds)
     }
@@ -59,6 +81,7 @@ extension Simulator {
     func heal() {
         tell("All faults are over")
         network.heal()
+        changes.isHealed = true
         for worker in workers {
             worker.pausedUntil = 0
             wake(worker)
@@ -94,6 +117,13 @@ extension Step.Fault {
         case .restoreAll(let losesRedis):
             let rest = losesRedis ? ", and Redis loses its data" : ""
             return "the tables of all shards return to their copies\(rest)"
+        case .change(let target, _): return "an operator asks for placement \(target + 1)"
+        case .pauseChange: return "\(time) the change is paused"
+        case .cancelChange: return "the change is cancelled"
+        case .slowOrders: return "\(time) the coordinator's orders are slow"
+        case .rivals: return "\(time) both routers coordinate"
+        case .down(let shard): return "\(time) the server of \(Node.shard(shard)) is down"
+        case .backUpRing: return "a backup begins"
         }
     }
 }

@@ -1,5 +1,6 @@
 internal import Chaos
 internal import ListCRDT
+internal import Ring
 internal import TestSupport
 
 /// The whole history, and what must be true at its end.
@@ -50,8 +51,12 @@ extension Simulator {
         }
     }
 
+    private var isOneBehind: Bool {
+        ring.table.shards.contains { shards[ring.number(of: $0.id)].schema.isBehind }
+    }
+
     private var areHomesWhole: Bool {
-        !shards.contains(where: \.schema.isBehind)
+        !isOneBehind
             && ring.lists.indices.allSatisfy { list in
                 Set(ring.homes[list].map { shards[$0].schema.tables.context(of: ring.lists[list]) })
                     .count == 1
@@ -63,7 +68,7 @@ extension Simulator {
     /// homes can be reached, and the answer must not depend on that one.
     func readBeforeSurveys() {
         guard !isSurveyed else { return }
-        let isOneBehind = shards.contains(where: \.schema.isBehind)
+        let isOneBehind = isOneBehind
         for list in ring.lists.indices where violations.isEmpty && !known[list].isEmpty {
             var dice = SeededRandom(seed: schedule.seed ^ UInt64(list))
             let away = Node.shard(ring.homes[list][dice.below(ring.homes[list].count)])

@@ -23,7 +23,7 @@ extension Simulator {
     func beginWorkers() {
         for _ in 0..<schedule.workerCount { arrive() }
         let plan = LeasePlan(
-            ring.table.shards, among: workers.map { .init($0.name, zones: ring.zones) },
+            ring.table.shards, among: workers.map { .init($0.name, servers: ring.servers) },
             holders: [:])
         for (number, shard) in ring.table.shards.enumerated() {
             guard let worker = workers.first(where: { $0.name == plan.workers[shard.id] }) else {
@@ -31,14 +31,18 @@ extension Simulator {
             }
             shards[number].lease = Lease(holder: worker)
             own(number, worker, isFounded: false)
+            shards[number].keep(ring.table)
         }
     }
 
     private func own(_ number: Int, _ worker: SimulatedWorker, isFounded: Bool = true) {
         let shard = shards[number]
+        let isNew = worker.table.isNew(ring.shards[number].id) && bug != .newIsRestored
         let store = ShardTwin(
-            shard.schema, knownBatch: shard.reportedBatch, isFounded: isFounded, now: now,
+            shard.schema, knownBatch: shard.reportedBatch, isFounded: isFounded && !isNew, now: now,
             isBlind: bug == .keptMemory)
+        if let stored = shard.schema.tables.placement { worker.note(stored) }
+        if shard.schema.isBehind { shard.wasBehind = true }
         // What the last owner has not finished is still in the stream.
         shard.stream = (shard.owner?.batch ?? []) + shard.stream
         shard.former = shard.owner
@@ -47,7 +51,9 @@ extension Simulator {
     }
 
     func arrive() {
-        workers.append(SimulatedWorker(workers.count + 1, seenFrom: now))
+        workers.append(
+            SimulatedWorker(
+                workers.count + 1, seenFrom: now, changes.published ?? changes.decided[0]))
     }
 
     private func dice(_ salt: Int) -> SeededRandom {
@@ -70,20 +76,22 @@ extension Simulator {
         worker.isWoken = false
         guard worker.isRunning, worker.pausedUntil <= now else { return }
         renew(worker)
-        let ids = ring.table.shards.map(\.id)
-        let holders = zip(ids, shards).compactMap { id, shard in
+        exchangeTables(worker)
+        let ids = worker.table.shards.map(\.id)
+        let members = ids.map { shards[ring.number(of: $0)] }
+        let holders = zip(ids, members).compactMap { id, shard in
             shard.lease.holder(at: now).map { (id, $0.name) }
         }
         let seen = workers.filter { $0 === worker || $0.isSeen.contains(now) }
-        let unready = zip(ids, shards).filter { $1.owner == nil || $1.schema.isBehind }.map(\.0)
+        let unready = zip(ids, members).filter { $1.owner == nil || $1.schema.isBehind }.map(\.0)
         let duties = worker.core.look(
             at: .init(
-                table: ring.table, shards: ring.table.shards,
-                workers: seen.map { .init($0.name, zones: $0.isLeaving ? [] : ring.zones) },
+                table: worker.table, shards: worker.table.shards,
+                workers: seen.map { .init($0.name, servers: $0.isLeaving ? [] : ring.servers) },
                 holders: Dictionary(holders) { $1 }, unready: Set(unready)),
             isLeaving: worker.isLeaving, now: milliseconds * Self.haste)
-        for (place, id) in ids.enumerated() {
-            if duties.givingBack.contains(id) { giveBack(place, by: worker) }
+        for (place, id) in ring.shards.map(\.id).enumerated() {
+            if duties.givingBack.contains(id) || !ids.contains(id) { giveBack(place, by: worker) }
             if duties.taking.contains(id) { take(place, by: worker, number) }
         }
         if worker.isLeaving, !shards.contains(where: { $0.lease.holder === worker }) {
@@ -239,12 +247,12 @@ extension Simulator {
     /// Whether every shard is served by the worker that should.
     var areShardsShared: Bool {
         let ids = ring.table.shards.map(\.id)
-        let holders = zip(ids, shards).compactMap { id, shard in
-            shard.owner.map { (id, $0.worker.name) }
+        let holders = ids.compactMap { id in
+            shards[ring.number(of: id)].owner.map { (id, $0.worker.name) }
         }
         let plan = LeasePlan(
             ring.table.shards,
-            among: workers.filter(\.isRunning).map { .init($0.name, zones: ring.zones) },
+            among: workers.filter(\.isRunning).map { .init($0.name, servers: ring.servers) },
             holders: Dictionary(holders) { $1 })
         return holders.count == ids.count && plan.moves.isEmpty
     }

@@ -35,6 +35,11 @@ final class Simulator {
         case survey(router: Int)
         /// Routers learn which shards have no owner.
         case look
+        /// The same, regularly while the ring changes.
+        case lookAgain
+        case resumeChange
+        /// A backup reads its next shard.
+        case dump
         /// A device sends again what waits, unless another push than this is under way.
         case push(device: Int, list: Int, unless: UInt64)
         /// A device syncs, unless it has done so since it has synced so many times.
@@ -64,7 +69,8 @@ final class Simulator {
     /// Any time long after 1970.
     static let start: UInt64 = 1 << 40
 
-    let ring: RingLayout
+    var ring: RingLayout
+    var changes: Changes
     let schedule: Schedule
     let bug: Bug?
     var network: Network
@@ -103,7 +109,9 @@ final class Simulator {
 
     init(_ schedule: Schedule, on ring: RingLayout, bug: Bug? = nil, isTold: Bool = false) {
         let isRestored = schedule.restoresAll
-        self.ring = isRestored ? ring.founded(by: Self.people[0]) : ring
+        let whole = isRestored ? ring.founded(by: Self.people[0]) : ring
+        self.ring = schedule.changesRing && !schedule.movesAllPartitions ? whole.sparse : whole
+        changes = Changes(self.ring)
         gateways = isRestored ? Self.people.map { SimulatedGateway(of: $0) } : []
         let beginning = isRestored ? Self.foundedList : Document(kind: .list)
         self.beginning = beginning
@@ -111,7 +119,7 @@ final class Simulator {
         self.bug = bug
         network = Network(seed: schedule.seed)
         trace = Trace(isTold: isTold)
-        shards = ring.table.shards.map { _ in SimulatedShard() }
+        shards = ring.shards.map { _ in SimulatedShard() }
         devices = (0..<Schedule.deviceCount).map { device in
             let replica =
                 isRestored
@@ -137,8 +145,11 @@ final class Simulator {
         // Ids of questions decide which shard is asked first, so they differ from seed to seed.
         var dice = SeededRandom(seed: schedule.seed ^ (takeID() << 32))
         let configuration = bug?.configuration(ofRouter: number) ?? .standard
-        let router = Router(RouterCore(configuration: configuration, firstID: dice.next() >> 2))
-        _ = router.core.handle(.placement(ring.table), now: now)
+        let router = Router(
+            RouterCore(configuration: configuration, firstID: dice.next() >> 2) { [bug] in
+                bug?.successor(of: $0) ?? $0.advanced()
+            })
+        _ = router.core.handle(.placement(changes.published ?? changes.decided[0]), now: now)
         return router
     }
 
@@ -180,12 +191,10 @@ final class Simulator {
         case .takeOver(let shard, let worker): takeOver(shard, by: workers[worker])
         case .inspect(let shard): inspect(shard)
         case .survey(let router): feed(.survey, to: router)
-        case .look:
-            let absent = zip(ring.table.shards, shards).filter { $1.lease.holder(at: now) == nil }
-            for router in routers.indices { feed(.absent(Set(absent.map(\.0.id))), to: router) }
-            // They stop asking a shard that stays without an owner.
-            if !absent.isEmpty { plan(.look, in: Self.routerLookMilliseconds) }
-            takeTurn()
+        case .look: look()
+        case .lookAgain: lookAgain()
+        case .resumeChange: steer(ChangeRequest.resume)
+        case .dump: dumpNext()
         case .push(let device, let list, let other):
             let current = devices[device][list].push
             if current == nil || current == other { push(device, list) }
@@ -193,6 +202,17 @@ final class Simulator {
             if devices[device][list].syncCount == count { sync(device, list) }
         case .expire(let device, let question): answer(nil, to: question, of: device)
         }
+    }
+
+    private func look() {
+        let absent = (changes.published ?? ring.table).shards.map(\.id).filter {
+            shards[ring.number(of: $0)].lease.holder(at: now) == nil
+        }
+        for router in routers.indices { feed(.absent(Set(absent)), to: router) }
+        lookAtChanges()
+        // They stop asking a shard that stays without an owner.
+        if !absent.isEmpty, !changes.isLookPlanned { plan(.look, in: Self.routerLookMilliseconds) }
+        takeTurn()
     }
 
     // MARK: - What is seen

@@ -6,15 +6,37 @@ package struct Conditions: Sendable {
     package var bug: Bug?
     /// The least number of edits and reads in a schedule.
     package var operations: Int
+    /// Whether the ring changes in every schedule. Otherwise it does in one of four, if there is
+    /// no hole and no bug.
+    package var changes: Bool
 
-    package init(with holes: [Hole] = [], bug: Bug? = nil, operations: Int = 0) {
+    package init(
+        with holes: [Hole] = [], bug: Bug? = nil, operations: Int = 0, changes: Bool = false
+    ) {
+        self.changes = changes || bug?.isOfChanges == true
         self.holes = holes
         self.bug = bug
         self.operations = operations
     }
 
     func schedule(seed: UInt64) -> Schedule {
-        Schedule(seed: seed, with: holes, operations: operations)
+        let schedule = Schedule(seed: seed, with: holes, operations: operations)
+        let isDrawn = holes.isEmpty && bug == nil && seed / 2 % 4 == 1
+        return changes || isDrawn ? schedule.withChanges() : schedule
+    }
+
+    /// Plays only schedules with the faults that the bug needs, and does not shorten one that fails.
+    /// Returns how many that took, and what was broken.
+    package func firstViolation(among seeds: some Sequence<UInt64>, on ring: RingLayout)
+        -> (count: Int, violation: String)?
+    {
+        let schedules = seeds.lazy.map(schedule(seed:)).filter { bug?.canShow(in: $0) ?? true }
+        for (index, schedule) in schedules.enumerated() {
+            if let first = schedule.played(on: ring, self).violations.first {
+                return (index + 1, first)
+            }
+        }
+        return nil
     }
 }
 
@@ -37,6 +59,7 @@ extension Schedule {
     ) -> Outcome {
         let simulator = Simulator(self, on: ring, bug: conditions.bug, isTold: isTold)
         simulator.play()
+        simulator.checkPlacement()
         simulator.readBeforeSurveys()
         simulator.surveyUntilWhole()
         simulator.judge(devicesToo: false)

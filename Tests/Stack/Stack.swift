@@ -9,6 +9,8 @@ package final class Stack: Sendable {
         package var shards = 6
         /// The number of Postgres servers. If there are fewer than three, they share three zones.
         package var zones = 1
+        /// Postgres servers after those, which are named z1/b, z2/b and z3/b.
+        package var furtherServers = 0
         /// The number of storage workers, which share the shards.
         package var workers = 3
         package var routers = 1
@@ -69,7 +71,7 @@ package final class Stack: Sendable {
             try await redis.start()
         }
         var zones: [PostgresServer] = []
-        for _ in 0..<layout.zones {
+        for _ in 0..<(layout.zones + layout.furtherServers) {
             zones.append(try await PostgresServer.started(.init(settings: layout.postgres)))
         }
         self.zones = zones
@@ -142,12 +144,18 @@ package final class Stack: Sendable {
             ?? redis.url(as: user, password: password)
     }
 
+    package var postgresURLs: String {
+        zones.enumerated().map { number, server in
+            let name = number < layout.zones ? "z\(number + 1)" : "z\(number - layout.zones + 1)/b"
+            return "\(name)=\(server.url)"
+        }.joined(separator: ",")
+    }
+
     /// The environment of an operator.
     package var environment: [String: String] {
         let ours = [
             "LARDER_REDIS_URL": redisURL(of: "operator"),
-            "LARDER_POSTGRES_URLS": zones.enumerated().map { "z\($0 + 1)=\($1.url)" }.joined(
-                separator: ","),
+            "LARDER_POSTGRES_URLS": postgresURLs,
             "LARDER_RING_SHARDS": "\(layout.shards)",
             "LARDER_SIGNING_KEY": directory.file("signing-key").path, "LARDER_SERVER": address,
             "LARDER_REGISTRATION": "open",
@@ -192,7 +200,9 @@ package final class Stack: Sendable {
     // MARK: - Inspecting
 
     package func awaitReady(_ name: String) async throws {
-        try await eventually(within: .seconds(60), "\(name) is ready") { await self.isReady(name) }
+        try await eventually(within: .seconds(60), every: .milliseconds(50), "\(name) is ready") {
+            await self.isReady(name)
+        }
     }
 
     package func isReady(_ name: String) async -> Bool { await readiness(of: name)?.status == 200 }
@@ -225,6 +235,12 @@ package final class Stack: Sendable {
     @discardableResult
     package func larder(
         _ arguments: String..., as person: String? = nil, environment more: [String: String] = [:]
+    ) async throws -> CommandResult {
+        try await larder(arguments, as: person, environment: more)
+    }
+
+    package func larder(
+        _ arguments: [String], as person: String? = nil, environment more: [String: String] = [:]
     ) async throws -> CommandResult {
         var environment = environment
         if let person { environment["LARDER_DATA"] = directory.file("data-\(person)").path }

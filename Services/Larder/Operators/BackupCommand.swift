@@ -102,7 +102,12 @@ struct BackupMakeCommand: AsyncParsableCommand {
         _ = try SigningKey.load(path: servers.signingKey)
         let key = folder.appending(path: BackupManifest.keyName)
         try BackupFolder.write(Data(contentsOf: URL(filePath: servers.signingKey)), to: key)
-        let table = try await servers.postgres.storedPlacement()
+        return try await servers.withSteadyPlacement { try await dump($0, to: folder, key: key) }
+    }
+
+    private func dump(_ table: PlacementTable, to folder: URL, key: URL) async throws
+        -> ([Shard], [SilentShard])
+    {
         var dumps: [BackupManifest.Dump] = []
         var silent: [SilentShard] = []
         // One after the other, so that people notice nothing.

@@ -56,7 +56,7 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         try takeKey(from: folder.appending(path: manifest.signingKey.name))
         for (shard, dump) in dumps {
             let silent = await OpenShard.ask([shard], zones) {
-                try await Self.replace($0, by: dump, in: folder)
+                try await Self.replace($0, by: dump, in: folder, table)
             }.silent
             if let first = silent.first {
                 throw DeviceError.tryAgain(
@@ -70,8 +70,8 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         )
     }
 
-    /// Throws if programs are running, or if Redis knows another ring than the backup's: they would
-    /// look for documents in the wrong shards. Without a table in Redis, they take the one from the
+    /// Throws if programs are running, or if Redis or a shard knows another ring than the backup's:
+    /// they would look for documents in the wrong shards. Without a table in Redis, they take the one from the
     /// restored schemas.
     private func checkRing(_ table: PlacementTable) async throws {
         let (published, running) = try await servers.redis.withRedis { redis in
@@ -80,10 +80,11 @@ struct BackupRestoreCommand: AsyncParsableCommand {
                 try await Instances(redis: redis).live().map(\.name)
             )
         }
-        guard published == nil || published == table else {
+        let stored = await servers.postgres.searchPlacement().table
+        guard published == nil || published == table, stored?.epoch ?? 0 <= table.epoch else {
             throw DeviceError.refused(
                 "other_ring",
-                "The backup has other shards than these servers. Restore it to an empty Redis and empty Postgres servers."
+                "The backup has other shards than these servers, or their ring was resized since. Restore it to an empty Redis and empty Postgres servers."
             )
         }
         guard running.isEmpty || whileRunning else {
@@ -107,16 +108,16 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         }
     }
 
-    private static func replace(_ open: OpenShard, by dump: BackupManifest.Dump, in folder: URL)
-        async throws
-    {
+    private static func replace(
+        _ open: OpenShard, by dump: BackupManifest.Dump, in folder: URL, _ table: PlacementTable
+    ) async throws {
         let schema = ShardSchema(open.shard.id)
         let hasRowsOnly = dump.file.name.hasSuffix(BackupManifest.Dump.ending)
         let tables = hasRowsOnly ? try schema.emptyTables(at: dump.migration) : ""
         let output = try await PostgresTool(server: open.server).run(
             script: script, "\(try schema.beginReplacement())\n\(tables)",
             folder.appending(path: dump.file.name).path,
-            try schema.endReplacement())
+            try schema.endReplacement(with: table))
         guard output.hasSuffix("\(ShardSchema.replaced)\n") else {
             throw DeviceError.refused("postgres", output)
         }

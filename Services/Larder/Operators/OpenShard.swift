@@ -12,10 +12,7 @@ struct OpenShard: Sendable {
     let connection: PostgresConnection
 
     private init(_ shard: Shard, _ zones: ZoneList) throws {
-        guard let url = zones.url(of: shard.zone) else {
-            throw DeviceError.refused(
-                "no_server", "LARDER_POSTGRES_URLS names no server for this zone.")
-        }
+        let url = try zones.knownURL(of: shard.server)
         self.shard = shard
         server = url
         connection = Self.connection(try ShardSchema(shard.id).configuration(server: url))

@@ -52,7 +52,8 @@ extension DeviceError {
 struct PostgresOptions: ParsableArguments {
     @Option(
         variable: "LARDER_POSTGRES_URLS",
-        help: "Postgres servers, each its own zone: zone=url,zone=url.",
+        help:
+            "Postgres servers, each its own zone: zone=url,zone=url. zone/name=url adds one to a zone.",
         valueName: "urls")
     var postgresUrls = ZoneList(single: "postgresql://127.0.0.1:5432/larder")
 }

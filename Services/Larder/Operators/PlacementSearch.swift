@@ -5,33 +5,26 @@ import ShardStore
 
 /// Finds the placement table without Redis: every shard keeps a copy.
 extension PostgresOptions {
-    /// The newest table of the servers that answer.
+    /// The newest table of the servers that answer, and why the others do not.
+    func searchPlacement() async -> (table: PlacementTable?, reasons: [String]) {
+        var (tables, reasons): ([PlacementTable], [String]) = ([], [])
+        for server in postgresUrls.servers {
+            do {
+                let open = try OpenServer(server, postgresUrls)
+                if let table = try await StoredPlacement.newest(on: open.connection) {
+                    tables.append(table)
+                }
+            } catch { reasons.append("\(server): \(DeviceError(explaining: error))") }
+        }
+        return (tables.max { $0.epoch < $1.epoch }, reasons)
+    }
+
+    /// The same, but throws if there is none.
     func storedPlacement() async throws -> PlacementTable {
-        var shards: [Shard] = []
-        var reasons: [String] = []
-        for zone in postgresUrls.zones {
-            do { shards += try await self.shards(in: zone) } catch {
-                reasons.append("\(zone): \(DeviceError(explaining: error))")
-            }
-        }
-        let (tables, silent) = await OpenShard.ask(shards, postgresUrls) { open in
-            try await open.connection.query(ShardStatements.placement).rows.first.map {
-                try PlacementTable(decoding: try $0[0].bytes())
-            }
-        }
-        if let newest = tables.compactMap(\.self).max(by: { $0.epoch < $1.epoch }) { return newest }
-        reasons += silent.map { "\($0.shard): \($0.reason)" }
+        let (table, reasons) = await searchPlacement()
+        if let table { return table }
         if reasons.isEmpty { throw DeviceError.notFounded }
         throw DeviceError.refused(
             "incomplete", "No shard could be read. \(reasons.joined(separator: "; "))")
-    }
-
-    /// The shards on a zone's server, which may have those of other zones too.
-    private func shards(in zone: Zone) async throws -> [Shard] {
-        guard let url = postgresUrls.url(of: zone) else { return [] }
-        let connection = OpenShard.connection(try ShardSchema.configuration(server: url))
-        return try await connection.query(ShardStatements.schemas).rows.compactMap { row in
-            ShardSchema(name: try row[0].text()).map { Shard(id: $0.shard, zone: zone) }
-        }
     }
 }

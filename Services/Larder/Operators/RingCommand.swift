@@ -5,8 +5,12 @@ import Ring
 /// `larder ring`: shows the storage ring and which services are running.
 struct RingCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "ring", abstract: "Look at the ring (operators).",
-        subcommands: [RingStatusCommand.self, RingEvennessCommand.self],
+        commandName: "ring", abstract: "Look at the ring, and resize it (operators).",
+        subcommands: [
+            RingStatusCommand.self, RingServersCommand.self, RingGrowCommand.self,
+            RingDrainCommand.self, RingPauseCommand.self, RingResumeCommand.self,
+            RingCancelCommand.self, RingEvennessCommand.self,
+        ],
         defaultSubcommand: RingStatusCommand.self)
 }
 

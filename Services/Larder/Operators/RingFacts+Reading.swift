@@ -24,6 +24,9 @@ extension RingFacts {
             facts.failingCommits.merge(told.failingCommits) { $1 }
         }
         facts.survey = try await SurveyBoard(redis: redis).latest()
+        if table.change != nil {
+            facts.awaited = try await ChangeBoard(redis: redis).awaited() ?? []
+        }
         facts.redis = try await RedisMemory.read(redis)
         let changes = try JobQueue(redis: redis, name: SyncJob.queue)
         let counts = try await changes.counts()

@@ -32,8 +32,10 @@ package struct RingFacts: Sendable {
     package var jobsWaiting = 0
     /// Whether somebody has paused that queue.
     package var isSyncPaused = false
-    /// The Postgres server of each zone as host:port, as far as the operator has named them.
-    package var servers: [Zone: String] = [:]
+    /// Each Postgres server as host:port, as far as the operator has named them.
+    package var servers: [ServerID: String] = [:]
+    /// The shards without which a change of the ring cannot go on.
+    package var awaited: [ShardID] = []
 
     /// A ring that nobody serves.
     package init(_ table: PlacementTable, now: UInt64) {
@@ -44,9 +46,9 @@ package struct RingFacts: Sendable {
 
     func instances(of role: String) -> [Instance] { instances.filter { $0.role == role } }
 
-    /// The storage workers, with the zones whose servers they reach.
+    /// The storage workers, with the servers that they reach.
     var workers: [LeasePlan.Worker] {
-        instances(of: "storage-replica").map { LeasePlan.Worker($0.name, zones: $0.zones) }
+        instances(of: "storage-replica").map { LeasePlan.Worker($0.name, servers: $0.servers) }
     }
 
     var zones: Set<Zone> { Set(table.shards.map(\.zone)) }

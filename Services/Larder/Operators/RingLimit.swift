@@ -12,9 +12,9 @@ package enum RingLimit {
         ].compactMap(\.self)
     }
 
-    /// If the servers are not known, each zone counts as one.
+    /// If the servers are not known, each name counts as one.
     private static func fewServers(_ facts: RingFacts) -> String? {
-        switch Set(facts.zones.map { facts.servers[$0] ?? $0.name }).count {
+        switch Set(facts.table.shards.map { facts.servers[$0.server] ?? $0.server.name }).count {
         case 1: "One Postgres server has all copies. If its data is lost, so is every list."
         case 2: "There are two Postgres servers: the loss of one can take two of a list's copies."
         default: nil

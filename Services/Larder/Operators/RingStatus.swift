@@ -6,6 +6,8 @@ import Ring
 struct RingStatus: Encodable {
     struct Row: Encodable {
         var shard, zone: String
+        /// Nil for the zone's first server, which is named after it.
+        var server: String?
         /// Nil if no worker has the shard.
         var owner: String?
         /// Milliseconds since 1970. Nil while the owner is still taking the shard over.
@@ -25,6 +27,7 @@ struct RingStatus: Encodable {
     let shards: [Row]
     let withoutOwner: [String]
     let moves: [ShardMove]
+    let change: ChangeProgress?
     let copies: RingCopies
     let requestsWaiting: Int64
     let jobsWaiting: Int
@@ -40,13 +43,16 @@ struct RingStatus: Encodable {
         let hosts = Dictionary(facts.instances.map { ($0.name, $0.host) }) { $1 }
         shards = facts.shards.map { served in
             Row(
-                shard: served.shard.id.name, zone: served.shard.zone.name, owner: served.owner,
+                shard: served.shard.id.name, zone: served.shard.zone.name,
+                server: served.shard.server.isFirst ? nil : served.shard.server.name,
+                owner: served.owner,
                 since: served.sinceMilliseconds, host: served.owner.flatMap { hosts[$0] },
                 partitions: facts.table.partitions(of: served.shard.id).count,
                 backlog: served.backlog)
         }
         withoutOwner = facts.unserved.map(\.id.name)
         moves = ShardMove.all(in: facts)
+        change = facts.table.change.map { _ in ChangeProgress(facts.table, awaited: facts.awaited) }
         copies = RingCopies(facts.survey, now: facts.now)
         (requestsWaiting, jobsWaiting) = (facts.requestsWaiting, facts.jobsWaiting)
         (redisBytes, redisBytesMax) = (facts.redis.usedBytes, facts.redis.limitBytes)
@@ -75,7 +81,7 @@ struct RingStatus: Encodable {
     private var shardLines: [TerminalText] {
         let rows = shards.map { row in
             [
-                row.shard, row.zone, row.owner ?? "nobody",
+                row.shard, row.server ?? row.zone, row.owner ?? "nobody",
                 row.since.map(Terminal.date) ?? (row.owner == nil ? "" : "taking over"),
                 row.host ?? "", "\(row.backlog)",
             ]
@@ -94,7 +100,8 @@ struct RingStatus: Encodable {
     }
 
     private var moveLines: [TerminalText] {
-        moves.isEmpty ? ["No shard is to move."] : moves.map { TerminalText($0.words) }
+        let all = (change.map { [$0.words] } ?? []) + moves.map(\.words)
+        return all.isEmpty ? ["No shard is to move."] : all.map { TerminalText($0) }
     }
 
     private var backlogLines: [TerminalText] {

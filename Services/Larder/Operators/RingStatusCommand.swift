@@ -1,6 +1,5 @@
 import ArgumentParser
 import Observability
-import Postgres
 import Ring
 import ShardStore
 
@@ -28,18 +27,11 @@ struct RingStatusCommand: AsyncParsableCommand {
         if !status.wrong.isEmpty { throw ExitCode(ExitStatus.refused) }
     }
 
-    /// The Postgres server of each zone as host:port. Empty if the environment does not name them:
+    /// Each Postgres server as host:port. Empty if the environment does not name them:
     /// the default may not be where the shards are.
-    private static var servers: [Zone: String] {
+    private static var servers: [ServerID: String] {
         let zones = OptionEnvironment.current.value(of: "LARDER_POSTGRES_URLS", as: ZoneList.self)
         guard let zones else { return [:] }
-        let named = zones.zones.compactMap { zone -> (Zone, String)? in
-            guard let url = zones.url(of: zone),
-                let address = try? PostgresConfiguration(url: url).address
-            else { return nil }
-            // Without the name of the database.
-            return (zone, String(address[..<(address.lastIndex(of: "/") ?? address.endIndex)]))
-        }
-        return Dictionary(named) { $1 }
+        return zones.servers.reduce(into: [:]) { $0[$1] = zones.address(of: $1) }
     }
 }

@@ -36,9 +36,9 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
         let shards = facts.unserved
         // Without any worker, more need not be said.
         if shards.isEmpty || facts.workers.isEmpty { return nil }
-        let reached = facts.workers.reduce(into: Set<Zone>()) { $0.formUnion($1.zones) }
-        let away = Set(shards.map(\.zone)).subtracting(reached).sorted().map { zone in
-            facts.servers[zone].map { "\(zone) (\($0))" } ?? zone.name
+        let reached = facts.workers.reduce(into: Set<ServerID>()) { $0.formUnion($1.servers) }
+        let away = Set(shards.map(\.server)).subtracting(reached).sorted().map { server in
+            facts.servers[server].map { "\(server) (\($0))" } ?? server.name
         }
         let todo =
             away.isEmpty

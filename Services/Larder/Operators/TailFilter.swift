@@ -86,6 +86,10 @@ struct TailFilter: Sendable {
         case .surveyed:
             let results = parts.compactMap { try? SurveyResult(decoding: $0.payload) }
             return "surveyed: \(tally(results.map(name)))"
+        case .change:
+            let orders = parts.compactMap { try? ChangePayload(decoding: $0.payload).order }
+            return "change: \(tally(orders.map { String("\($0)".prefix { $0 != "(" }) }))"
+        case .changed: return "changed"
         }
     }
 

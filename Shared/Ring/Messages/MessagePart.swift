@@ -17,7 +17,9 @@ package enum MessageKind: String, Sendable, CaseIterable {
     /// To a shard: what is there of all documents? Payload: `SurveyPayload`. Answered by
     /// `surveyed`.
     case survey
-    case written, applied, answer, fetched, surveyed
+    /// To a shard: a step of a change of the ring. Payload: `ChangePayload`. Answered by `changed`.
+    case change
+    case written, applied, answer, fetched, surveyed, changed
 }
 
 /// A message about one document. Several travel together in one entry of a Redis stream.

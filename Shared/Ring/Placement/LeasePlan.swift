@@ -11,10 +11,19 @@
 package struct LeasePlan: Sendable {
     package struct Worker: Hashable, Sendable {
         package var name: String
-        /// The zones whose servers it reaches. None if it is about to stop.
-        package var zones: Set<Zone>
+        /// The servers that it reaches. None if it is about to stop.
+        package var servers: Set<ServerID>
 
-        package init(_ name: String, zones: Set<Zone>) { (self.name, self.zones) = (name, zones) }
+        package init(_ name: String, servers: Set<ServerID>) {
+            (self.name, self.servers) = (name, servers)
+        }
+
+        /// A worker that reaches the first server of these zones.
+        package init(_ name: String, zones: Set<Zone>) {
+            self.init(name, servers: Set(zones.map(ServerID.init)))
+        }
+
+        package var zones: Set<Zone> { Set(servers.map(\.zone)) }
     }
 
     /// Shards that no worker reaches are missing.
@@ -25,14 +34,15 @@ package struct LeasePlan: Sendable {
     /// - Parameter holders: who serves each shard now. Shards that nobody serves are missing.
     package init(_ shards: [Shard], among workers: [Worker], holders: [ShardID: String]) {
         let zones = Dictionary(grouping: shards.sorted { $0.id < $1.id }, by: \.zone)
-            .mapValues { $0.map(\.id) }
-        let teams = Teams(zones, workers, holders)
+        let teams = Teams(zones.mapValues { $0.map(\.id) }, workers, holders)
         for (zone, shards) in zones {
-            if let team = teams.members[zone] { share(shards, among: team, holders) }
+            let team = workers.filter { teams.members[zone]?.contains($0.name) ?? false }
+            share(shards, among: team, holders)
         }
-        // What is left lies in zones without a worker of their own.
+        // What is left lies in zones without a worker of their own, or on servers that those do not
+        // reach.
         for shard in shards.sorted(by: { $0.id < $1.id }) where self.workers[shard.id] == nil {
-            let able = workers.filter { $0.zones.contains(shard.zone) }.map(\.name)
+            let able = workers.filter { $0.servers.contains(shard.server) }.map(\.name)
             let loads = self.workers.values.reduce(into: [:]) { $0[$1, default: 0] += 1 }
             self.workers[shard.id] = able.min { left, right in
                 let (one, other) = (loads[left] ?? 0, loads[right] ?? 0)
@@ -56,24 +66,30 @@ package struct LeasePlan: Sendable {
 
     /// Gives each worker of a zone equally many of its shards, and first those that it has.
     private mutating func share(
-        _ shards: [ShardID], among team: [String], _ holders: [ShardID: String]
+        _ shards: [Shard], among team: [Worker], _ holders: [ShardID: String]
     ) {
-        let held = { (worker: String) in shards.filter { holders[$0] == worker } }
+        let held = { (worker: Worker) in
+            shards.filter { holders[$0.id] == worker.name && worker.servers.contains($0.server) }
+        }
         // Where it does not come out even, those who have more keep more.
         let team = team.sorted { left, right in
             let (one, other) = (held(left).count, held(right).count)
-            return one == other ? left < right : one > other
+            return one == other ? left.name < right.name : one > other
         }
         var room: [String: Int] = [:]
         for (place, worker) in team.enumerated() {
             let quota = (shards.count + team.count - 1 - place) / team.count
             let kept = held(worker).prefix(quota)
-            for shard in kept { workers[shard] = worker }
-            room[worker] = quota - kept.count
+            for shard in kept { workers[shard.id] = worker.name }
+            room[worker.name] = quota - kept.count
         }
-        for shard in shards where workers[shard] == nil {
-            guard let next = team.first(where: { room[$0, default: 0] > 0 }) else { return }
-            workers[shard] = next
+        for shard in shards where workers[shard.id] == nil {
+            let able = team.filter { $0.servers.contains(shard.server) }.map(\.name)
+            // One more than its share is better than a worker of another zone.
+            let holder = able.first { $0 == holders[shard.id] }
+            guard let next = able.first(where: { room[$0, default: 0] > 0 }) ?? holder ?? able.first
+            else { continue }
+            workers[shard.id] = next
             room[next, default: 0] -= 1
         }
     }
@@ -109,7 +125,7 @@ private struct Teams {
             let count = members[zone]?.count ?? 0
             guard count < shards.count else { continue }
             let load = count == 0 ? .infinity : Double(shards.count) / Double(count)
-            for worker in free where worker.zones.contains(zone) {
+            for worker in free where worker.servers.contains(where: { $0.zone == zone }) {
                 let heldCount = shards.count { holders[$0] == worker.name }
                 let seat = Seat(zone: zone, worker: worker, load: load, heldCount: heldCount)
                 if best.map({ Self.isBetter(seat, than: $0) }) ?? true { best = seat }
@@ -121,8 +137,8 @@ private struct Teams {
     private static func isBetter(_ one: Seat, than other: Seat) -> Bool {
         if one.load != other.load { return one.load > other.load }
         if one.heldCount != other.heldCount { return one.heldCount > other.heldCount }
-        // Who reaches fewer zones is harder to place.
-        let (reach, otherReach) = (one.worker.zones.count, other.worker.zones.count)
+        // Who reaches fewer servers is harder to place.
+        let (reach, otherReach) = (one.worker.servers.count, other.worker.servers.count)
         if reach != otherReach { return reach < otherReach }
         return one.zone == other.zone
             ? one.worker.name < other.worker.name : one.zone < other.zone

@@ -13,6 +13,9 @@ package struct ShardID: Hashable, Comparable, Sendable, CustomStringConvertible 
 
     package var description: String { name }
 
+    /// 7 for `s7`, as the ring names its shards.
+    var number: Int? { name.hasPrefix("s") ? UInt32(name.dropFirst()).map(Int.init) : nil }
+
     /// Compares bytes, so that every machine sorts alike.
     package static func < (left: ShardID, right: ShardID) -> Bool {
         left.name.utf8.lexicographicallyPrecedes(right.name.utf8)
@@ -57,13 +60,18 @@ package struct Zone: Hashable, Comparable, Sendable, CustomStringConvertible {
     }
 }
 
-/// A shard, which stores all documents of some partitions, and the zone that it is in.
+/// A shard, which stores all documents of some partitions, and the server that it is on for life.
 package struct Shard: Hashable, Sendable {
     package let id: ShardID
-    package let zone: Zone
+    package let server: ServerID
 
-    package init(id: ShardID, zone: Zone) {
+    package init(id: ShardID, server: ServerID) {
         self.id = id
-        self.zone = zone
+        self.server = server
     }
+
+    /// A shard on the zone's first server.
+    package init(id: ShardID, zone: Zone) { self.init(id: id, server: ServerID(zone)) }
+
+    package var zone: Zone { server.zone }
 }

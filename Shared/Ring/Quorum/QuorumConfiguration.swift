@@ -11,6 +11,9 @@ package struct QuorumConfiguration: Hashable, Sendable {
     /// R: home shards that must hold what a read answers.
     package let reads: Int
 
+    /// So many shards of a home are in every read and in every write with at least one.
+    package var barrier: Int { copies - min(writes, reads) + 1 }
+
     /// Throws unless W + R > N, so that every read meets every confirmed write, and W > N / 2, so
     /// that any two confirmed writes meet.
     package init(n: Int, w: Int, r: Int) throws(QuorumConfigurationError) {

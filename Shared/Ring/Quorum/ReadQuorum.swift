@@ -19,6 +19,9 @@ package import ListCRDT
 /// Because of step 4 every later read sees at least as much as this one. And since W + R > N, it
 /// sees every confirmed write.
 ///
+/// While a replica moves there is a second home, which later reads may ask. Its own shard has no
+/// vote, but step 4 needs `required` shards of each home.
+///
 /// Every event is a fact about a shard ("it holds at least this"), so most answers may come late or
 /// twice without harm. Only `mended` has to be passed on exactly once for each `mend`. A shard that
 /// has failed takes no further part in this read.
@@ -52,6 +55,8 @@ package struct ReadQuorum: Sendable {
     /// has committed.
     private struct Member {
         let shard: ShardID
+        var isVoter = true
+        var isOfSecondHome = true
         var isAsked = false
         var isAskedInFull = false
         var isFailed = false
@@ -87,10 +92,19 @@ package struct ReadQuorum: Sendable {
     /// - Parameters:
     ///   - home: the document's home shards, each once, in the order in which to ask them. The last
     ///     ones are only asked if others fail or are slow.
+    ///   - second: the other home, while a replica moves.
     ///   - required: how many of them must hold what the read answers, at least 1.
-    package init(home: [ShardID], required: Int) {
-        members = home.map { Member(shard: $0) }
+    package init(home: [ShardID], second: [ShardID]? = nil, required: Int) {
         self.required = required
+        guard let second else {
+            members = home.map { Member(shard: $0) }
+            return
+        }
+        // The shards of both homes come first, since they are enough.
+        members =
+            home.filter(second.contains).map { Member(shard: $0) }
+            + home.filter { !second.contains($0) }.map { Member(shard: $0, isOfSecondHome: false) }
+            + second.filter { !home.contains($0) }.map { Member(shard: $0, isVoter: false) }
     }
 
     package mutating func begin() -> [Effect] { proceed() }
@@ -120,6 +134,7 @@ package struct ReadQuorum: Sendable {
             fail(index)
         case .hedge:
             return askNext(inFull: !members.contains { $0.full != nil && !$0.isFailed })
+                + askOutsider()
         case .deadline:
             return end(with: .leaveUnanswered)
         }
@@ -128,14 +143,22 @@ package struct ReadQuorum: Sendable {
 
     /// Decides what to do next from what is known of the shards.
     private mutating func proceed() -> [Effect] {
-        guard members.count(where: { !$0.isFailed }) >= required else {
-            return end(with: .leaveUnanswered)
-        }
+        guard isQuorum({ !$0.isFailed }) else { return end(with: .leaveUnanswered) }
         var effects = ask()
         if vote == nil { effects += holdVote() }
         guard let vote else { return effects }
         if let answer = answer(from: vote) { return effects + end(with: answer) }
         return effects + fetchLacking() + mend()
+    }
+
+    /// Whether `required` shards of each home are like this.
+    private func isQuorum(_ isCounted: (Member) -> Bool) -> Bool {
+        var (voters, others) = (0, 0)
+        for member in members where isCounted(member) {
+            if member.isVoter { voters += 1 }
+            if member.isOfSecondHome { others += 1 }
+        }
+        return min(voters, others) >= required
     }
 
     private mutating func end(with outcome: Effect) -> [Effect] {
@@ -152,17 +175,19 @@ package struct ReadQuorum: Sendable {
     /// Sees to it that `required` living shards have been asked, one of them for its full answer.
     private mutating func ask() -> [Effect] {
         var effects: [Effect] = []
-        while members.count(where: { $0.isAsked && !$0.isFailed }) < required {
+        while members.count(where: { $0.isVoter && $0.isAsked && !$0.isFailed }) < required {
             let asked = askNext(inFull: !isFullAnswerComing)
             if asked.isEmpty { break }
             effects += asked
         }
         // All shards have been asked, and the one that was to answer in full has failed. So another
         // one is asked again, this time for its full answer.
-        if !isFullAnswerComing, let index = members.firstIndex(where: { !$0.isFailed }) {
+        if !isFullAnswerComing,
+            let index = members.firstIndex(where: { $0.isVoter && !$0.isFailed })
+        {
             effects.append(ask(index, inFull: true))
         }
-        return effects
+        return isQuorum { $0.isAsked && !$0.isFailed } ? effects : effects + askOutsider()
     }
 
     private var isFullAnswerComing: Bool {
@@ -171,7 +196,14 @@ package struct ReadQuorum: Sendable {
 
     /// Asks one more shard, or none if all have been asked.
     private mutating func askNext(inFull: Bool) -> [Effect] {
-        members.firstIndex { !$0.isAsked && !$0.isFailed }.map { [ask($0, inFull: inFull)] } ?? []
+        let next = members.firstIndex { $0.isVoter && !$0.isAsked && !$0.isFailed }
+        return next.map { [ask($0, inFull: inFull)] } ?? []
+    }
+
+    /// Asks the shard that is only in the second home, if there is one.
+    private mutating func askOutsider() -> [Effect] {
+        let next = members.firstIndex { !$0.isVoter && !$0.isAsked && !$0.isFailed }
+        return next.map { [ask($0, inFull: false)] } ?? []
     }
 
     private mutating func ask(_ index: Int, inFull: Bool) -> Effect {
@@ -189,7 +221,7 @@ package struct ReadQuorum: Sendable {
             let full = members[base].full
         else { return [] }
         let others = members.indices.filter {
-            $0 != base && !members[$0].isFailed && members[$0].holds != nil
+            $0 != base && members[$0].isVoter && !members[$0].isFailed && members[$0].holds != nil
         }
         guard others.count + 1 >= required else { return [] }
         var vote = Vote(base: base, context: full.context, delta: full.delta, beyond: [])
@@ -280,8 +312,9 @@ package struct ReadQuorum: Sendable {
     private func answer(from vote: Vote) -> Effect? {
         guard vote.isComplete else { return nil }
         let context = vote.gathered
-        let holders = members.count { !$0.isFailed && $0.holds.map(context.isSubset) ?? false }
-        guard holders >= required else { return nil }
+        guard isQuorum({ !$0.isFailed && $0.holds.map(context.isSubset) ?? false }) else {
+            return nil
+        }
         var delta = vote.delta
         for beyond in vote.beyond { beyond.delta.map { _ = delta.merge($0) } }
         return .answer(context: context, delta: delta)

@@ -8,6 +8,8 @@
 /// - At the deadline, or as soon as too few shards are left, it is left unconfirmed. It is never
 ///   called failed, because it may have happened.
 ///
+/// While a replica moves there are two homes, and the write needs that many of each.
+///
 /// A home shard that misses the write gets it later, from a read or a survey. Answers may come
 /// late, twice, or from shards that are not home; the last change nothing.
 package struct WriteQuorum: Sendable {
@@ -33,22 +35,35 @@ package struct WriteQuorum: Sendable {
         private var bits: UInt64 = 0
 
         var count: Int { bits.nonzeroBitCount }
+        func count(among others: Places) -> Int { (bits & others.bits).nonzeroBitCount }
         mutating func insert(_ place: Int) { bits |= 1 << UInt64(place) }
         mutating func remove(_ place: Int) { bits &= ~(1 << UInt64(place)) }
         func contains(_ place: Int) -> Bool { bits >> UInt64(place) & 1 == 1 }
     }
 
-    private let home: [ShardID]
+    /// The shards of both homes.
+    private var home: [ShardID]
+    private var homes = (first: Places(), second: Places())
     private let required: Int
     private var committed = Places()
     private var failed = Places()
 
     /// - Parameters:
     ///   - home: the document's home shards, each once.
+    ///   - second: the other home, while a replica moves.
     ///   - required: how many of them must commit, at least 1.
-    package init(home: [ShardID], required: Int) {
+    package init(home: [ShardID], second: [ShardID]? = nil, required: Int) {
         self.home = home
         self.required = required
+        for place in home.indices { homes.first.insert(place) }
+        guard let second else {
+            homes.second = homes.first
+            return
+        }
+        self.home += second.filter { !home.contains($0) }
+        for place in self.home.indices where second.contains(self.home[place]) {
+            homes.second.insert(place)
+        }
     }
 
     /// Returns the outcome as soon as there is one.
@@ -67,7 +82,12 @@ package struct WriteQuorum: Sendable {
         case .deadline:
             return .unconfirmed
         }
-        if committed.count >= required { return .confirmed }
-        return home.count - failed.count < required ? .unconfirmed : nil
+        let (first, second) = homes
+        if min(committed.count(among: first), committed.count(among: second)) >= required {
+            return .confirmed
+        }
+        let left = min(
+            first.count - failed.count(among: first), second.count - failed.count(among: second))
+        return left < required ? .unconfirmed : nil
     }
 }

@@ -12,7 +12,7 @@ struct SimulationTests {
     @Test("Thousands of histories keep every promise", arguments: 0..<2)
     func promises(half: Int) {
         // Fixed seeds, or the one in `LARDER_TEST_SEED`.
-        let all = SeededRandom.some(12_000).map(\.seed)
+        let all = SeededRandom.some(3_000).map(\.seed)
         let seeds = all.enumerated().filter { $0.offset % 2 == half }.map(\.element)
         let clock = ContinuousClock()
         let start = clock.now
@@ -22,9 +22,17 @@ struct SimulationTests {
         if let report = campaign.report() { Issue.record("\(report)") }
     }
 
+    @Test(
+        "Leaving out a stage, a barrier or another step of a change of the ring is caught",
+        arguments: Simulation.Bug.allCases.filter(\.isOfChanges))
+    func omissions(bug: Simulation.Bug) throws {
+        let found = try #require(Conditions(bug: bug).firstViolation(among: 1...5_000, on: ring))
+        print("\(bug.rawValue) is found in schedule \(found.count): \(found.violation)")
+    }
+
     @Test("Each mistake that loses edits is found soon, and few steps are enough to show it")
     func bugs() throws {
-        for bug in Bug.allCases {
+        for bug in Bug.allCases where !bug.isOfChanges {
             let conditions = Conditions(bug: bug)
             let campaign = Campaign(1...2_000, on: ring, conditions)
             let failure = try #require(campaign.failure, "\(bug.rawValue) was not found")

@@ -17,12 +17,14 @@ struct SimulateCommand: ParsableCommand {
     @Option(
         help: "The least number of edits and reads in a schedule; then with three faults or more.")
     var operations = 0
+    @Flag(help: "Resizes the ring in every schedule, not in one of four.") var changes = false
     @Option(help: "Adds a fault that the ring is known not to survive. May be repeated.")
     var with: [Hole] = []
     @Option(help: "Puts a mistake into the ring, to see it found.") var broken: Bug?
 
     func run() throws {
-        let conditions = Conditions(with: with, bug: broken, operations: operations)
+        let conditions = Conditions(
+            with: with, bug: broken, operations: operations, changes: changes)
         let ring = try RingLayout()
         let seeds = (0..<UInt64(max(schedules, 0))).lazy.map { seed &+ $0 }
         var campaign: Campaign?

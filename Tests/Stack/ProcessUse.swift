@@ -1,14 +1,13 @@
 internal import Foundation
-internal import TestStack
 internal import TestSupport
 
 /// The processor time and memory that a process and its children have used so far.
-struct ProcessUse {
-    var cpuSeconds = 0.0
+package struct ProcessUse {
+    package var cpuSeconds = 0.0
     /// The highest resident memory.
-    var peakBytes = 0.0
+    package var peakBytes = 0.0
 
-    init(_ processID: Int32) {
+    package init(_ processID: Int32) {
         let children = Self.read("/proc/\(processID)/task/\(processID)/children").split(
             separator: " ")
         for id in ["\(processID)"] + children.map(String.init) {
@@ -30,7 +29,7 @@ struct ProcessUse {
     }
 
     /// The use by each service, each server, and the driver itself.
-    static func all(of stack: Stack) -> [(name: String, use: ProcessUse)] {
+    package static func all(of stack: Stack) -> [(name: String, use: ProcessUse)] {
         let services = stack.layout.services.map { ($0, stack.processID(of: $0) ?? 0) }
         let servers =
             [("Redis", stack.redis.processID)]
