@@ -32,6 +32,11 @@ struct ChaosCommand: AsyncParsableCommand {
     var redis: RedisGroup.Kind?
     @Flag(inversion: .prefixedNo, help: "Each fault alone, first.") var alone = true
     @Flag(help: "A few faults, for a minute: the round of scripts/test.") var brief = false
+    @Option(
+        help: ArgumentHelp(
+            "Imports these lists, and resizes the ring in place of the faults.", valueName: "file"))
+    var resize: String?
+    @Flag(help: "With --resize: kills and stops processes meanwhile.") var withFaults = false
     @Flag(help: "Shows the names of the faults.") var list = false
 
     func run() async throws {
@@ -41,6 +46,7 @@ struct ChaosCommand: AsyncParsableCommand {
         layout.stack.redisGroup = redis
         if list { return all(layout, &dice).forEach { say($0.name) } }
         say("seed \(seed)\n\(Report.heading)")
+        if let resize { return try await run(resizingWith: resize, &dice) }
         if let broken { return try await run(broken, layout) }
         let report = try await run(layout, &dice)
         say(report.summary)
@@ -92,6 +98,20 @@ struct ChaosCommand: AsyncParsableCommand {
         }
         say(Report.line(trial))
         report.add(trial)
+    }
+
+    private func run(resizingWith baskets: String, _ dice: inout SeededRandom) async throws {
+        let faults = withFaults ? Resizing.faults(using: &dice) : []
+        var (layout, report) = (Resizing.layout, Report(seed: seed))
+        layout.editsPerSecond = edits
+        try await Stage.run(layout, seed: seed) { stage in
+            try await Resizing(stage, faults: faults).run(baskets: baskets) { trial in
+                say("\(Report.line(trial))\n    \(trial.evidence ?? "")")
+                report.add(trial)
+            }
+            if let logs { try stage.keepLogs(in: logs) }
+        }
+        if !report.isWell { throw ExitCode.failure }
     }
 
     private func run(_ broken: Broken, _ layout: Stage.Layout) async throws {
