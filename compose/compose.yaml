@@ -38,10 +38,14 @@ x-program-environment: &program-environment
 x-domain: &domain
   larder.domain: ${LARDER_DOMAIN:-}
 
+# compose/grow and compose/drain set LARDER_POSTGRES_Z1_B and LARDER_WITHOUT_Z1, which is empty.
 x-postgres-urls: &postgres-urls "${LARDER_POSTGRES_URLS:-\
-  z1=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z1:-postgres-z1}/larder,\
-  z2=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z2:-postgres-z2}/larder,\
-  z3=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3:-postgres-z3}/larder}"
+  ${LARDER_WITHOUT_Z1-z1=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z1:-postgres-z1}/larder,}\
+  ${LARDER_WITHOUT_Z2-z2=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z2:-postgres-z2}/larder,}\
+  ${LARDER_WITHOUT_Z3-z3=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3:-postgres-z3}/larder,}\
+  ${LARDER_POSTGRES_Z1_B:+z1/b=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z1_B:-}/larder,}\
+  ${LARDER_POSTGRES_Z2_B:+z2/b=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z2_B:-}/larder,}\
+  ${LARDER_POSTGRES_Z3_B:+z3/b=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3_B:-}/larder,}}"
 
 x-postgres: &postgres
   <<: *safe
@@ -184,6 +188,18 @@ services:
     <<: *postgres
     volumes: ["postgres-z3:/var/lib/larder/postgres"]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z3:-1}"}
+  postgres-z1-b:
+    <<: *postgres
+    volumes: ["postgres-z1-b:/var/lib/larder/postgres"]
+    deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z1_B:-0}"}
+  postgres-z2-b:
+    <<: *postgres
+    volumes: ["postgres-z2-b:/var/lib/larder/postgres"]
+    deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z2_B:-0}"}
+  postgres-z3-b:
+    <<: *postgres
+    volumes: ["postgres-z3-b:/var/lib/larder/postgres"]
+    deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z3_B:-0}"}
 
   # All of them share the shards.
   storage-replica:
@@ -335,5 +351,8 @@ volumes:
   postgres-z1:
   postgres-z2:
   postgres-z3:
+  postgres-z1-b:
+  postgres-z2-b:
+  postgres-z3-b:
   keys:
   caddy:

@@ -5,9 +5,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 
 # The services that may have any number of containers.
 PROGRAMS=(storage-replica ring-router sync-batcher gateway bridge backup)
-ZONES=(z1 z2 z3)
 REDIS_SERVERS=(redis redis-{1..3} sentinel-{1..3} cluster-{1..6})
-SERVERS=("${REDIS_SERVERS[@]}" "${ZONES[@]/#/postgres-}")
+# The Postgres servers that compose.yaml has a service for.
+POSTGRES=(z{1..3} z{1..3}/b)
+POSTGRES_SERVICES=(postgres-z{1..3} postgres-z{1..3}-b)
+SERVERS=("${REDIS_SERVERS[@]}" "${POSTGRES_SERVICES[@]}")
 
 # It holds passwords, so nobody but the owner may read it.
 touch .env
@@ -17,14 +19,12 @@ die() { echo "error: $*" >&2; exit 1; }
 
 . ./engine.sh
 . ./env.sh
+. ./postgres.sh
 
 # Only .env can name existing servers. A shell has these for operator commands, or from scripts/up.
 unset LARDER_REDIS_URL LARDER_POSTGRES_URLS
 read_env
 PROJECT="$(setting COMPOSE_PROJECT_NAME larder)"
-
-# Prints where the Postgres of a zone is: the name of a service here, or another host.
-postgres_of() { setting "LARDER_POSTGRES_${1^^}" "postgres-$1"; } # ZONE
 
 # Prints which Redis runs here: single, sentinel, cluster, or nothing.
 redis_mode() { [ -n "$(setting LARDER_REDIS_URL)" ] || setting LARDER_REDIS_MODE single; }
@@ -46,7 +46,7 @@ is_wanted() { # SERVICE
     redis) [ "$(redis_mode)" = single ] ;;
     redis-* | sentinel-*) [ "$(redis_mode)" = sentinel ] ;;
     cluster-*) [ "$(redis_mode)" = cluster ] ;;
-    postgres-*) [[ -z "$(setting LARDER_POSTGRES_URLS)" && "$(postgres_of "${1#postgres-}")" = "$1" ]] ;;
+    postgres-*) is_used "$1" ;;
     *) return 1 ;;
   esac
 }
@@ -62,7 +62,7 @@ compose() (
   for name in "${!ENV_VALUES[@]}"; do
     [[ ! "$name" =~ ^LARDER_[A-Z0-9_]+$ ]] || export "$name=${!name-${ENV_VALUES[$name]}}"
   done
-  for server in redis "${ZONES[@]/#/postgres-}"; do
+  for server in redis postgres-z{1..3}; do
     name="${server//-/_}"
     is_wanted "$server" || export "LARDER_RUN_${name^^}=0"
   done

@@ -48,7 +48,8 @@ WRITTEN = ["a", "", "a b ", "a #b", "it's", '"', "$W ${W}", "a\\", "\\$", "a\nb"
 
 @pytest.fixture
 def folder(tmp_path):
-    for file in ["passwords", "up", "compose.yaml", "lib.sh", "env.sh", "engine.sh", "starting.sh"]:
+    libraries = ["lib.sh", "env.sh", "engine.sh", "postgres.sh", "starting.sh"]
+    for file in ["passwords", "up", "compose.yaml", *libraries]:
         shutil.copy(TODAY.root / "compose" / file, tmp_path)
     return tmp_path
 
@@ -98,6 +99,29 @@ def test_what_is_written_is_read_again(folder, value):
     write(folder, "W=b")
     call(folder, "change_env", f"V={value}")
     assert [call(folder, "setting", name) for name in "VW"] == [value, "b"]
+
+
+def test_servers_that_are_added_and_removed_get_and_lose_their_containers(folder):
+    def wanted():
+        return call(folder, "eval", 'wanted "${POSTGRES_SERVICES[@]}"').split()
+
+    write(folder, "")
+    for server in ["z1/b", "z2/b=db4.example"]:
+        call(folder, "add_server", server)
+    call(folder, "remove_server", "z1")
+    assert wanted() == ["postgres-z2", "postgres-z3", "postgres-z1-b"]
+    assert call(folder, "postgres_of", "z2/b") == "db4.example"
+    call(folder, "add_server", "z1")
+    call(folder, "remove_server", "z1/b")
+    assert wanted() == ["postgres-z1", "postgres-z2", "postgres-z3"]
+
+
+def test_existing_servers_keep_their_names_when_one_is_removed(folder):
+    write(folder, "LARDER_POSTGRES_URLS=postgres://a/db?x=y,postgres://b,c/db,postgres://d\n")
+    call(folder, "add_server", "z1/b=postgres://e")
+    call(folder, "remove_server", "z1")
+    urls = call(folder, "setting", "LARDER_POSTGRES_URLS")
+    assert urls == "z2=postgres://b,c/db,z3=postgres://d,z1/b=postgres://e"
 
 
 def test_a_change_keeps_other_lines_and_their_endings(folder):
