@@ -18,6 +18,7 @@ extension Faults {
             ? [("leases", Keys.placement), ("requests", Keys.ring), ("sessions", sessionsKey)]
             : [("all", Keys.placement)]
         return Blow.allCases.flatMap { blow in keys.map { failover(blow, of: $0, $1) } }
+            + (kind == .cluster ? [slotsMove] : [])
     }
 
     /// The one for a short round.
@@ -53,6 +54,17 @@ extension Faults {
             },
             evidence: { _, _ in promoted.withLock { $0 }.map { "the replica at \($0) took over" } })
     }
+
+    /// As when an operator adds a node: the slots of the busiest keys go to other primaries.
+    private static let slotsMove = Fault(
+        "slots move", of: "Redis", for: .zero, isAlone: true,
+        inject: { stage in
+            let keys = [
+                Keys.placement, Keys.ring, sessionsKey, "larder:shard:s1", "bull:{sync}:id",
+            ]
+            for key in keys { try await stage.stack.redisGroup?.moveSlot(of: Keys.inCluster(key)) }
+        },
+        heal: { _ in }, evidence: { _, _ in "each slot was found on its new node" })
 
     private static func logIn(_ replicas: [Int], with password: String, _ group: RedisGroup)
         async throws

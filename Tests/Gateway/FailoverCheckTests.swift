@@ -4,7 +4,8 @@ import Testing
 
 @Suite("The check of a Redis that fails over")
 struct FailoverCheckTests {
-    private let (a, b) = (RedisEndpoint(host: "a", port: 1), RedisEndpoint(host: "b", port: 2))
+    private let a = RedisEndpoint(host: "a", port: 1)
+    private let b = RedisEndpoint(host: "b", port: 2)
 
     @Test("It is content only if every primary would be replaced, and names what is missing")
     func judges() {

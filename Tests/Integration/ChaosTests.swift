@@ -32,6 +32,7 @@ extension Integration {
         func failover() async throws {
             let seed = UInt64.random(in: 1..<100_000)
             var layout = Stage.Layout()
+            (layout.people, layout.devices, layout.lists, layout.editsPerSecond) = (2, 8, 4, 250)
             layout.stack.redisGroup = .cluster
             try await Stage.run(layout, seed: seed) { stage in
                 let trial = try await Inspector(stage, patience: .brief).attempt(

@@ -99,6 +99,29 @@ package final class RedisGroup: Sendable {
         (try? String(contentsOf: directory.file("\(port).log"), encoding: .utf8)) ?? ""
     }
 
+    /// Moves a key's slot to another primary of the cluster, a few keys at a time.
+    package func moveSlot(of key: String) async throws {
+        let from = try await primary(of: key)
+        var to = from
+        for other in ["a", "b", "c"] where to == from { to = try await primary(of: other) }
+        let slot = try await ask(from, ["CLUSTER", "KEYSLOT", key])
+        let source = try await ask(from, ["CLUSTER", "MYID"])
+        let target = try await ask(to, ["CLUSTER", "MYID"])
+        try await ask(to, ["CLUSTER", "SETSLOT", slot, "IMPORTING", source])
+        try await ask(from, ["CLUSTER", "SETSLOT", slot, "MIGRATING", target])
+        try await eventually(within: .seconds(60), "the keys of slot \(slot) have moved") {
+            let keys = try await ask(from, ["CLUSTER", "GETKEYSINSLOT", slot, "10"])
+            if keys.isEmpty { return true }
+            let move = ["MIGRATE", "127.0.0.1", "\(to)", "", "0", "5000", "AUTH", "tests", "KEYS"]
+            try await ask(from, move + keys.components(separatedBy: "\n"))
+            return false
+        }
+        for node in [to, from] {
+            try await ask(node, ["CLUSTER", "SETSLOT", slot, "NODE", target])
+        }
+        try await eventually("slot \(slot) is at \(to)") { try await primary(of: key) == to }
+    }
+
     // MARK: - Inspecting
 
     /// What redis-cli prints, errors included. It follows a cluster's redirections.
@@ -151,7 +174,7 @@ package final class RedisGroup: Sendable {
         for node in nodes {
             let known = try await ask(node, ["CLUSTER", "NODES"])
             guard known.ranges(of: "slave").count == 3, !known.contains("fail"),
-                try await ask(node, ["CLUSTER", "INFO"]).contains("cluster_state:ok"),
+                try await ask(node, ["CLUSTER", "INFO"]).contains(/state:ok\s+\w+_assigned:16384/),
                 try await ask(node, ["ROLE"]).contains(/^master|\nconnected/)
             else { return false }
             views.insert(known.matches(of: /(?m)^(\w+) \S+ \S*slave/).map(\.output.1).sorted())
