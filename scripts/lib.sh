@@ -147,10 +147,12 @@ own_home() {
     die "$LARDER_HOME is a copy of $original. Remove it (rm -r $LARDER_HOME), and this folder begins without data"
 }
 
-# Prints a TCP port on loopback on which nobody listens now.
+# Prints a TCP port on loopback on which nobody listens now, and which no name here has: its program
+# may not listen yet.
 free_port() { # [PREFERRED]
   local port
-  for port in ${1:+"$1"} $(shuf -i 20000-29999 -n 50); do
+  for port in ${1:+"$1"} $(shuf -i "${LARDER_PORTS:-20000-29999}" -n 50); do
+    ! grep -qsx "$port" "$LARDER_HOME"/ports/* || continue
     if ! (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "$port"; return; fi
   done
   die "no free port found"

@@ -14,7 +14,11 @@ PATIENCE_SECONDS = 90
 
 def environment(variables: Mapping[str, str] | None = None) -> dict[str, str]:
     """Leaves out the caller's own settings, which may name servers that are in use."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith("LARDER_")}
+    kept = {
+        name: value
+        for name, value in os.environ.items()
+        if name == "LARDER_PORTS" or not name.startswith("LARDER_")
+    }
     return {**kept, **(variables or {})}
 
 
