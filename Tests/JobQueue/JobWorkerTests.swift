@@ -125,12 +125,15 @@ struct JobWorkerTests {
                 }
                 return .completed
             }
-            let group = ServiceGroup(services: [worker], logger: quiet)
+            let stops = Tally()
+            let group = ServiceGroup(
+                services: [Watched(worker: worker, stops: stops)], logger: quiet)
             try await withService(group) { group in
                 try await eventually("eight are in hand, not only on their way") {
                     begun.counts.count == 8
                 }
                 await group.triggerGracefulShutdown()
+                try await eventually("the worker has heard of it") { !stops.counts.isEmpty }
                 gate.open()
                 try await eventually("seven are finished, one is given back") {
                     try await queue.counts() == JobCounts(waiting: 33, completed: 7)
@@ -166,6 +169,20 @@ struct JobWorkerTests {
 extension WorkerOptions {
     /// The bounds are small, so that tests reach them.
     static var fast: WorkerOptions { WorkerOptions(name: "worker", batchMax: 16, inFlightMax: 32) }
+}
+
+/// Counts when a graceful shutdown reaches the worker, which is some time after it was triggered.
+private struct Watched: Service {
+    let worker: any Service
+    let stops: Tally
+
+    func run() async throws {
+        try await withGracefulShutdownHandler {
+            try await worker.run()
+        } onGracefulShutdown: {
+            stops.add("stop")
+        }
+    }
 }
 
 extension QueueFixture {
