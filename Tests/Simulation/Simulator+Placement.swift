@@ -7,6 +7,7 @@ struct SimulatedBackup {
     let table: PlacementTable
     /// What was confirmed when it began.
     let told: [Context]
+    /// How long the dump of one shard takes.
     let milliseconds: UInt64
     var dumps: [ShardID: ShardTables] = [:]
 }
@@ -97,7 +98,7 @@ extension Simulator {
     func beginBackup(taking milliseconds: UInt64) {
         guard changes.backup == nil else { return }
         changes.backup = SimulatedBackup(
-            table: storedTable, told: changes.told, milliseconds: milliseconds)
+            table: storedTable, told: changes.told, milliseconds: milliseconds / 3)
         dumpNext()
     }
 
@@ -106,7 +107,7 @@ extension Simulator {
         guard let backup = changes.backup else { return }
         if let next = backup.table.shards.first(where: { backup.dumps[$0.id] == nil })?.id {
             changes.backup?.dumps[next] = shard(next).schema.tables
-            return plan(.dump, in: backup.milliseconds / UInt64(backup.table.shards.count))
+            return plan(.dump, in: backup.milliseconds)
         }
         changes.backup = nil
         guard storedTable.epoch == backup.table.epoch || bug == .blindBackup,

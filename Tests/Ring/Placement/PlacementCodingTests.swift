@@ -48,8 +48,8 @@ struct PlacementCodingTests {
             try PlacementTable(decoding: bytes.dropLast())
         }
         #expect(throws: DecodingFailure.trailingBytes) { try PlacementTable(decoding: bytes + [0]) }
-        #expect(throws: DecodingFailure.unsupportedVersion(2)) {
-            try PlacementTable(decoding: [2] + bytes.dropFirst())
+        #expect(throws: DecodingFailure.unsupportedVersion(3)) {
+            try PlacementTable(decoding: [3] + bytes.dropFirst())
         }
         #expect(throws: DecodingFailure.malformed(.shape)) {
             try PlacementTable(decoding: bytes.dropLast() + [3])

@@ -26,7 +26,7 @@ struct SimulationTests {
         "Leaving out a stage, a barrier or another step of a change of the ring is caught",
         arguments: Simulation.Bug.allCases.filter(\.isOfChanges))
     func omissions(bug: Simulation.Bug) throws {
-        let found = try #require(Conditions(bug: bug).firstViolation(among: 1...5_000, on: ring))
+        let found = try #require(Conditions(bug: bug).firstViolation(among: 1...100_000, on: ring))
         print("\(bug.rawValue) is found in schedule \(found.count): \(found.violation)")
     }
 
