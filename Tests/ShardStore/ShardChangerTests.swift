@@ -12,14 +12,23 @@ struct ShardChangerTests {
     let tables: [RingChange.Stage: PlacementTable]
 
     init() throws {
-        let all = try ["z1", "z2", "z3", "z1/b"].enumerated().map {
-            Shard(id: try #require(ShardID("s\($0 + 1)")), server: try #require(ServerID($1)))
-        }
-        shard = all[0].id
-        let founded = try Balancer.founding(all)
-        let first = try #require(founded.beginning(try founded.drained(of: [all[0].server])))
+        shard = try #require(ShardID("s1"))
+        let (before, after) = (try Self.table(of: [1, 2, 3]), try Self.table(of: [2, 3, 4]))
+        let first = try #require(before.beginning(after))
         let group = sequence(first: first) { $0.advanced() }.prefix(5)
         tables = Dictionary(uniqueKeysWithValues: zip(RingChange.Stage.allCases, group))
+    }
+
+    /// Every partition on these shards. The balancer would take the threads from the other tests for
+    /// so long that Postgres ends their transactions.
+    private static func table(of numbers: [Int]) throws -> PlacementTable {
+        var writer = ByteWriter()
+        writer.raw([1, 1, 3, 3])
+        for number in numbers {
+            writer.string("s\(number)")
+            writer.string("z\(number)")
+        }
+        return try PlacementTable(decoding: writer.bytes + (0..<768).map { UInt8($0 % 3) })
     }
 
     private func payload(_ stage: RingChange.Stage, _ order: ChangePayload.Order) throws
