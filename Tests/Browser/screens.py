@@ -233,6 +233,8 @@ class Tour:
             if typed == WORDS[self.language].chores[0]:
                 yield "adding with a date"
             box.press("Enter")
+        # The list scrolls to each new item, and a click meanwhile would miss.
+        expect(page.locator(".item:has(.plan-due)")).to_have_count(len(WORDS[self.language].chores))
         page.locator(".item:has(.plan-due) .item-name").first.click()
         page.locator(".plan-fields .choice:has(.avatar)").first.click()
         page.locator(".plan-fields .choice").last.click()
