@@ -93,15 +93,18 @@ package enum ShardStatements {
     /// The operations of a document within disjoint ranges of dots, without those that devices
     /// returned: they do not tell everything that a reader has to know. The last column is the
     /// running total of bytes; the result ends with the operation that takes it past $5.
+    ///
+    /// `OFFSET 0` keeps each range a search of its own. Where most logs are short, the planner would
+    /// read the document's whole log and filter it.
     package static let operations = Statement(
         "operations",
         """
         SELECT * FROM (
             SELECT o.replica, o.counter, o.collection, o.entry, o.author, o.at, o.delta,
                 sum(octet_length(o.delta)) OVER (ORDER BY o.replica, o.counter) AS bytes
-            FROM unnest($2::bigint[], $3::bigint[], $4::bigint[]) AS wanted(replica, low, high)
-            JOIN operation o ON o.document = $1 AND o.replica = wanted.replica
-                AND o.counter BETWEEN wanted.low AND wanted.high AND NOT o.returned) AS found
+            FROM unnest($2::bigint[], $3::bigint[], $4::bigint[]) AS wanted(replica, low, high),
+            LATERAL (SELECT * FROM operation WHERE document = $1 AND replica = wanted.replica
+                AND counter BETWEEN wanted.low AND wanted.high AND NOT returned OFFSET 0) AS o) AS found
         WHERE bytes - octet_length(delta) <= $5::bigint ORDER BY replica, counter
         """)
     /// Finds which of the given operations the log contains exactly as given, and returns their
