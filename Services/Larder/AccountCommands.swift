@@ -122,7 +122,11 @@ struct LogoutCommand: AsyncParsableCommand {
     func run() async throws {
         let store = try await device.open()
         let pending = try await store.pendingCount()
-        try await store.logOut()
+        if let failure = try await store.logOut() {
+            Terminal.err(
+                "larder: \(String(describing: failure)) The session may still be open there; `larder sessions` on another device shows it."
+            )
+        }
         let kept =
             pending == 0
             ? "" : " \(pending) operations have not reached the server: log in again to send them."

@@ -100,17 +100,24 @@ extension ReplicaStore {
     /// Ends the session on this device, and on the server if that can be reached. The lists stay on
     /// the device. Throws if the server has lost the account, because only the session can bring it
     /// back.
-    package func logOut() async throws {
+    ///
+    /// - Returns: why the session may still be open on the server, if it may.
+    @discardableResult
+    package func logOut() async throws -> (any Error)? {
+        var failure: (any Error)?
         if try await accessToken() != nil {
             do {
                 let _: GatewayClient.Nothing = try await ask(
                     .DELETE, "/v1/sessions", timeout: .seconds(3))
             } catch let error as DeviceError where error.code == Self.accountLost {
                 throw error
-            } catch {}  // it ends by itself
+            } catch {
+                if error as? DeviceError != Self.signedOut { failure = error }
+            }
         }
         try await keep(nil)
         try folder.setCurrent(nil)
+        return failure
     }
 
     /// Exchanges the refresh token for a new session after the access token was refused. This

@@ -39,9 +39,21 @@ struct LarderClientTests {
             }
             #expect(try await isOpen())
             passed.store(3_600_000, ordering: .relaxed)
-            try await store.logOut()
+            #expect(try await store.logOut() == nil)
             #expect(try await !isOpen())
         }
+    }
+
+    @Test("Without a server the device logs out all the same, and tells that the session is open")
+    func logOutOffline() async throws {
+        try await GatewayHarness.run { harness in
+            _ = try await SignIn.enter(
+                folder, server: "http://127.0.0.1:\(harness.port)", username: "ada",
+                password: "correct horse", registering: true)
+        }
+        let store = try await ReplicaStore.current(in: folder)
+        #expect((try await store.logOut() as? DeviceError)?.code == "unreachable")
+        #expect(try await store.accessToken() == nil)
     }
 
     @Test(
