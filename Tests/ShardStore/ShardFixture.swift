@@ -51,8 +51,10 @@ struct ShardFixture {
     {
         let shard = try #require(ShardID(name))
         let schema = ShardSchema(shard)
-        let pool = PostgresPool(
-            try schema.configuration(server: postgres.url), size: 2, logger: Logger(label: "test"))
+        var configuration = try schema.configuration(server: postgres.url)
+        // Tests share their threads, so one may keep another waiting within a transaction.
+        configuration.settings.append(("idle_in_transaction_session_timeout", "60s"))
+        let pool = PostgresPool(configuration, size: 2, logger: Logger(label: "test"))
         try await pool.withConnection { connection in
             _ = try await Migrator.apply(ShardMigrations.all, schema: schema.name, on: connection)
         }
