@@ -159,7 +159,8 @@ private final class End: Sendable {
 private struct NeighbourLife {
     /// The edits go to so many items in turn.
     private static let items = 50
-    private static let retriesMax = 3
+    /// A second apart: about as long as it waits for one answer.
+    private static let retriesMax = 10
 
     private let token: String
     private let user: UserID
@@ -171,6 +172,8 @@ private struct NeighbourLife {
     /// The number of pushes before the device took its present replica id.
     private var born = 0
     private var isToBeRetried = false
+    /// Whether the last push may have been saved without the device being told.
+    private var isInDoubt = false
 
     var acknowledged: Dot { Dot(device.replica, device.acknowledged) }
 
@@ -218,11 +221,14 @@ private struct NeighbourLife {
         let request = RawHTTP.request(
             "POST", "/v1/sync", token: token, type: SyncFormat.mediaType,
             body: device.request().encoded())
+        let wasInDoubt = isInDoubt
+        isInDoubt = true
         guard let answer = exchange(request) else { return "no answer to a push" }
         guard answer.status == 200, let response = try? SyncResponse(decoding: answer.body),
             let part = response.documents.first
         else { return "a push is answered \(answer.status): \(answer.text)" }
-        if part.status == .staleReplica { return beginAgain() }
+        isInDoubt = part.status == .notConfirmed
+        if part.status == .staleReplica, wasInDoubt { return beginAgain() }
         return device.take(part, pushed: pushed) ? nil : "a push is answered \(part.status)"
     }
 

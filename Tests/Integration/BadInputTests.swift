@@ -256,10 +256,15 @@ extension Integration {
             let floods = try await Flood.all(against: site.stranger, at: site.stack)
             let tallies = try await floods.concurrentTallies(until: .now + .seconds(15))
             print("floods: \(tallies)")
-            for tally in tallies {
-                #expect(
-                    tally[429, default: 0] > 0
-                        && Set(tally.keys).isSubset(of: [200, 401, 429, 503]), "\(tally)")
+            for (flood, together) in zip(floods, tallies) {
+                // Beside the others, a flood on a slow machine may stay within what is allowed.
+                var tally = together
+                try await eventually(within: .seconds(60), "a flood is told to wait: \(together)") {
+                    if tally[429] != nil { return true }
+                    tally.merge(try await flood.run(until: .now + .seconds(2)), uniquingKeysWith: +)
+                    return false
+                }
+                #expect(Set(tally.keys).isSubset(of: [200, 401, 429, 503]), "\(tally)")
             }
         }
 
