@@ -66,7 +66,9 @@ extension Integration {
             }
         }
 
-        @Test("Variants that lose acknowledged edits are caught", arguments: Broken.allCases)
+        @Test(
+            "Variants that lose acknowledged edits are caught",
+            arguments: rounds([.lastWriter], full: Broken.allCases))
         func broken(variant: Broken) async throws {
             // The broken router loses edits only if its one copy is wiped before another is made,
             // which is a race.

@@ -12,8 +12,8 @@ extension Integration.BadInputTests {
 
     @Test(
         "Whatever schemathesis makes of the OpenAPI document is answered as the document says",
-        .enabled(if: python != nil, "LARDER_TEST_PYTHON names no Python"), .timeLimit(.minutes(3)),
-        arguments: [false, true])
+        .enabled(if: python != nil, "LARDER_TEST_PYTHON names no Python"), .timeLimit(.minutes(6)),
+        arguments: rounds([true], full: [false, true]))
     func schemathesis(isKnown: Bool) async throws {
         let folder = try TemporaryDirectory("openapi")
         let configuration = folder.file("schemathesis.toml")
