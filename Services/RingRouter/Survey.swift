@@ -246,7 +246,7 @@ final class Survey {
 
     private func joinMore() -> [Effect] {
         guard let comparison else { return [] }
-        let next = comparison.waiting.prefix(SurveyScope.joinsMax)
+        let next = comparison.waiting.prefix(scope.joinsMax)
         if next.isEmpty { return comparison.isEnd ? endPartition() : nextPage() }
         phase = .joining
         self.comparison?.waiting.removeFirst(next.count)

@@ -20,12 +20,13 @@ struct SurveyScope {
     }
 
     /// Documents that are joined together: shards read and write them in one batch, which costs a
-    /// fraction of doing it one by one.
-    static let joinsMax = 64
+    /// fraction of doing it one by one. A fill's batches come often, so edits must not wait long
+    /// behind one.
+    var joinsMax: Int { isFill ? 16 : 64 }
     /// After that the survey rests for so many times as long as it took, so that people who use
     /// their lists hardly notice. The busier the ring is, the longer it rests. A fill rests less,
     /// because an operator waits for it.
-    var restFactor: UInt64 { isFill ? 1 : 8 }
+    var restFactor: UInt64 { isFill ? 2 : 8 }
 
     /// The usual survey leaves a shard without a vote to the change, unless that shard is behind:
     /// it must not be called whole because the others are equal.

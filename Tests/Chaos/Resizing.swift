@@ -18,6 +18,8 @@ package struct Resizing: Sendable {
         ("4 to 3 servers", ["drain", "z3"]),
     ]
     private static let serviceBytesMax = 256e6
+    /// In a shorter time, one stall of the disk decides the p99.
+    private static let calmTime = Duration.seconds(60)
 
     private let stage: Stage
     private let faults: [Fault]
@@ -77,14 +79,14 @@ package struct Resizing: Sendable {
             change.name, of: "ring", for: .zero,
             inject: { stage in
                 _ = stage.pulse.takeLatency()
-                try await Task.sleep(for: .seconds(faults.isEmpty ? 20 : 0))
+                try await Task.sleep(for: faults.isEmpty ? Self.calmTime : .zero)
                 let calm = stage.pulse.takeLatency()
                 try await larder(["ring"] + change.arguments)
                 let count = try await awaitEnd(skipping: skipping)
                 let busy = stage.pulse.takeLatency()
                 stage.pulse.remark(
                     faults.isEmpty
-                        ? "p99 of a sync \(Int(busy)) ms, \(Self.words(busy / calm)) times that of calm"
+                        ? "p99 of a sync \(Int(busy)) ms, \(Self.words(busy / calm)) times that of calm, \(Int(calm)) ms"
                         : "\(count) faults")
             }, heal: { _ in }, evidence: { stage, _ in stage.pulse.takeRemark() })
     }
