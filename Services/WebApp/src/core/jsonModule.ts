@@ -1,4 +1,5 @@
 // Calls a WebAssembly module whose requests and answers are JSON (Services/WebApp/Module/Calls).
+import { instantiate } from "./instantiate";
 
 type Call = (start: number, jsonCount: number, bytesCount: number) => number;
 
@@ -16,17 +17,7 @@ export class JSONModule {
     private constructor(private readonly exports: Exports) {}
 
     static async load(source: BufferSource | Response): Promise<JSONModule> {
-        let memory: WebAssembly.Memory | null = null;
-        const random = (start: number, count: number): void => {
-            if (memory) crypto.getRandomValues(new Uint8Array(memory.buffer, start, count));
-        };
-        const imports = { host: { random } };
-        const { instance } = source instanceof Response
-            ? await WebAssembly.instantiateStreaming(source, imports)
-            : await WebAssembly.instantiate(source, imports);
-        const exports = instance.exports as unknown as Exports;
-        memory = exports.memory;
-        return new JSONModule(exports);
+        return new JSONModule(await instantiate(source) as unknown as Exports);
     }
 
     /** `bytes` go along with the request as they are. */

@@ -6,6 +6,7 @@ import {
     readDot, readEntries, readFields, readKey, readOperation, writeKey, writeOperation, type Dot, type EntryState, type Fields, type Key,
     type Kind, type Operation, type Outcome, type RequestPart, type ReturnPart, type SentPart, type ShownEntry,
 } from "./forms";
+import { instantiate } from "./instantiate";
 
 export type Handle = number;
 
@@ -23,16 +24,8 @@ export class ListModule {
     private constructor(private readonly memory: WebAssembly.Memory, private readonly exports: Record<string, Exported>) {}
 
     static async load(source: BufferSource | Response): Promise<ListModule> {
-        let memory: WebAssembly.Memory | null = null;
-        const random = (start: number, count: number): void => {
-            if (memory) crypto.getRandomValues(new Uint8Array(memory.buffer, start, count));
-        };
-        const imports = { host: { random } };
-        const { instance } = source instanceof Response
-            ? await WebAssembly.instantiateStreaming(source, imports)
-            : await WebAssembly.instantiate(source, imports);
-        memory = instance.exports["memory"] as WebAssembly.Memory;
-        return new ListModule(memory, instance.exports as Record<string, Exported>);
+        const exports = await instantiate(source);
+        return new ListModule(exports["memory"] as WebAssembly.Memory, exports as Record<string, Exported>);
     }
 
     // Documents
