@@ -27,7 +27,7 @@ def browser_with_large_text(playwright):
     running.close()
 
 
-@pytest.mark.parametrize("name", [name for name, look in LOOKS.items() if IS_FULL or look.is_audited])
+@pytest.mark.parametrize("name", LOOKS)
 def test_every_state_fits_its_screen_and_is_accessible(open_device, person, other, request, name):
     """In every screen, dialog and menu: nothing is wider than the screen, no word is cut off, and each
     control is large enough for a finger and has a name that a screen reader can say. Direction and
