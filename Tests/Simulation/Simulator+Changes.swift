@@ -12,6 +12,8 @@ struct Changes {
     /// The one in Redis.
     var published: PlacementTable?
     var request: ChangeRequest?
+    /// An operator's last request, also if Redis has lost it.
+    var asked: ChangeRequest?
     /// The router that has the turn to coordinate. Until `rivalsUntil` the other believes so too.
     var leader = 0
     var rivalsUntil: UInt64 = 0
@@ -52,7 +54,7 @@ extension Simulator {
     }
 
     private func post(_ request: ChangeRequest) {
-        changes.request = request
+        (changes.request, changes.asked) = (request, request)
         plan(.look, in: 1)
     }
 
@@ -63,6 +65,13 @@ extension Simulator {
         guard schedule.changesRing else { return }
         if changes.isHealed, let change = changes.published?.change, change.isPaused {
             changes.request = .resume(change: change.firstEpoch)
+        }
+        // `larder ring` repeats its request until it sees the change begin. Nobody else looks for a
+        // first table that was decided and never announced.
+        if changes.isHealed, changes.request == nil, let published = changes.published,
+            published.change == nil, published.epoch < ring.table.epoch
+        {
+            changes.request = changes.asked
         }
         for router in routers.indices {
             let isLeader = router == changes.leader

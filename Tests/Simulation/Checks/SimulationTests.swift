@@ -22,6 +22,12 @@ struct SimulationTests {
         if let report = campaign.report() { Issue.record("\(report)") }
     }
 
+    @Test("A change begins though Redis lost its request and its router died after the decision")
+    func unannounced() {
+        let campaign = Campaign([180_179 as UInt64], on: ring)
+        #expect(campaign.count == 1 && campaign.report() == nil)
+    }
+
     @Test(
         "Leaving out a stage, a barrier or another step of a change of the ring is caught",
         arguments: Simulation.Bug.allCases.filter(\.isOfChanges))
