@@ -34,11 +34,16 @@ package struct Person: Sendable {
         return Person(name: name, user: user, token: token, address: stack.address)
     }
 
+    /// A read that the shards did not answer in time is repeated, as the API asks of its clients.
     package func send(_ method: String, _ path: String, _ json: [String: any Sendable]? = nil)
         async throws
         -> HTTP.Answer
     {
-        try await HTTP.send(method, address + path, token: token, json: json)
+        for _ in 0..<(method == "GET" ? 3 : 0) {
+            let answer = try await HTTP.send(method, address + path, token: token, json: json)
+            if answer.errorCode != "not_confirmed" { return answer }
+        }
+        return try await HTTP.send(method, address + path, token: token, json: json)
     }
 
     package func newList(_ name: String) async throws -> String {
