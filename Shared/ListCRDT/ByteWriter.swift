@@ -63,7 +63,9 @@ package struct ByteWriter: ~Copyable {
 
     /// Writes eight bytes, the most significant first.
     package mutating func fixed64(_ number: UInt64) {
-        for index in 1...8 { byte(UInt8(truncatingIfNeeded: number >> UInt64(64 - 8 * index))) }
+        reserve(8)
+        UnsafeMutableRawPointer(memory + count).storeBytes(of: number.bigEndian, as: UInt64.self)
+        count += 8
     }
 
     package mutating func raw(_ more: UnsafeBufferPointer<UInt8>) {

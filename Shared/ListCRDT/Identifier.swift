@@ -45,10 +45,7 @@ package struct Identifier: Hashable, Comparable, Sendable {
     }
 
     package var bytes: [UInt8] {
-        var writer = ByteWriter()
-        writer.fixed64(high)
-        writer.fixed64(low)
-        return writer.bytes
+        withUnsafeBytes(of: (high.bigEndian, low.bigEndian)) { Array($0) }
     }
 
     package static func < (left: Identifier, right: Identifier) -> Bool {

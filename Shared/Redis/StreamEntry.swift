@@ -48,10 +48,16 @@ extension RedisCommand {
     package static func xadd(
         _ stream: String, _ fields: [(String, RedisArgument)], maxLength: Int? = nil
     ) -> RedisCommand {
-        let bound: [RedisArgument] = maxLength.map { ["MAXLEN", "~", .int(Int64($0))] } ?? []
-        return RedisCommand(
-            "XADD",
-            arguments: [.string(stream)] + bound + ["*"] + fields.flatMap { [.string($0.0), $0.1] })
+        var arguments: [RedisArgument] = []
+        arguments.reserveCapacity(5 + 2 * fields.count)
+        arguments.append(.string(stream))
+        if let maxLength { arguments += ["MAXLEN", "~", .int(Int64(maxLength))] }
+        arguments.append("*")
+        for (name, value) in fields {
+            arguments.append(.string(name))
+            arguments.append(value)
+        }
+        return RedisCommand("XADD", arguments: arguments)
     }
 }
 

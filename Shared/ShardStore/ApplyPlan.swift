@@ -68,6 +68,8 @@ package struct ApplyPlan {
     package init(versions: [DocumentID: DocumentVersion], entries: [EntryPlace: Entry]) {
         self.versions = versions
         self.entries = entries
+        former.reserveCapacity(versions.count)
+        hadEntryRow.reserveCapacity(entries.count)
     }
 
     /// Documents of which a part of the state is joined. All their entries have to be read, since
@@ -78,10 +80,15 @@ package struct ApplyPlan {
 
     /// The entries that a batch touches, each once, in the order of the batch.
     package static func places(of requests: [ApplyRequest]) -> [EntryPlace] {
-        var seen: Set<EntryPlace> = []
-        return requests.flatMap { request in
-            request.payload.operations.map { EntryPlace(request.document, $0.key) }
-        }.filter { seen.insert($0).inserted }
+        var seen = Set<EntryPlace>(minimumCapacity: requests.count)
+        var places: [EntryPlace] = []
+        for request in requests {
+            for operation in request.payload.operations {
+                let place = EntryPlace(request.document, operation.key)
+                if seen.insert(place).inserted { places.append(place) }
+            }
+        }
+        return places
     }
 
     /// Operations of the batch whose dots their documents have already seen, usually none. Look
@@ -206,9 +213,7 @@ package struct ApplyPlan {
     ) -> Int {
         let place = EntryPlace(document, operation.key)
         touch(place)
-        let before = entries[place]?.weight ?? 0
-        entries[place, default: Entry()].merge(operation.delta, seen: seen)
-        return (entries[place]?.weight ?? 0) - before
+        return entries[place, default: Entry()].growth(merging: operation.delta, seen: seen)
     }
 
     private mutating func touch(_ place: EntryPlace) {
@@ -234,5 +239,13 @@ package struct ApplyPlan {
 extension LoggedOperation {
     fileprivate func isSame(as other: LoggedOperation) -> Bool {
         key == other.key && encodedDelta == other.encodedDelta
+    }
+}
+
+extension Entry {
+    fileprivate mutating func growth(merging delta: EntryDelta, seen: Context) -> Int {
+        let before = weight
+        merge(delta, seen: seen)
+        return weight - before
     }
 }

@@ -39,7 +39,7 @@ package final class RecentRows<Key: Hashable & Sendable, Row: Sendable>: Sendabl
 
     package func rows(of keys: some Sequence<Key>) -> [Key: Row] {
         known.withLock { known in
-            keys.reduce(into: [:]) { found, key in
+            keys.reduce(into: Dictionary(minimumCapacity: keys.underestimatedCount)) { found, key in
                 if let row = known[key] { found[key] = row }
             }
         }

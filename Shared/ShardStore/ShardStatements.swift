@@ -132,7 +132,7 @@ package enum ShardStatements {
 
     // There are no upserts, because an upsert looks for each row and locks it first. The owner of a
     // shard knows which rows exist. If it is wrong, the batch fails and is tried again with what
-    // the tables say.
+    // the tables say. Arrays are unnested in select lists: in `FROM`, each would be copied first.
 
     /// SQLSTATEs of a batch that was wrong about the rows. The schema's function `expect_rows`
     /// refuses an update that misses rows; an insert of an existing row is a duplicate key.
@@ -144,7 +144,7 @@ package enum ShardStatements {
         """
         WITH changed AS (
             UPDATE document d SET context = fresh.context, weight = fresh.weight
-            FROM unnest($1::bytea[], $2::bytea[], $3::bigint[]) AS fresh(id, context, weight)
+            FROM (SELECT unnest($1::bytea[]), unnest($2::bytea[]), unnest($3::bigint[])) AS fresh(id, context, weight)
             WHERE d.id = fresh.id RETURNING 1)
         SELECT expect_rows(count(*), $4::bigint) FROM changed
         """)
@@ -160,7 +160,8 @@ package enum ShardStatements {
         """
         WITH changed AS (
             UPDATE entry e SET state = fresh.state
-            FROM unnest($1::bytea[], $2::smallint[], $3::bytea[], $4::bytea[]) AS fresh(document, collection, id, state)
+            FROM (SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bytea[]), unnest($4::bytea[]))
+                AS fresh(document, collection, id, state)
             WHERE e.document = fresh.document AND e.collection = fresh.collection AND e.id = fresh.id RETURNING 1)
         SELECT expect_rows(count(*), $5::bigint) FROM changed
         """)
@@ -168,7 +169,7 @@ package enum ShardStatements {
         "add_entries",
         """
         INSERT INTO entry (document, collection, id, state)
-        SELECT * FROM unnest($1::bytea[], $2::smallint[], $3::bytea[], $4::bytea[])
+        SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bytea[]), unnest($4::bytea[])
         """)
     package static let dropEntries = Statement(
         "drop_entries",
@@ -182,8 +183,8 @@ package enum ShardStatements {
         "add_operations",
         """
         INSERT INTO operation (document, replica, counter, collection, entry, stamp, author, at, delta)
-        SELECT * FROM unnest($1::bytea[], $2::bigint[], $3::bigint[], $4::smallint[], $5::bytea[],
-            $6::bigint[], $7::bytea[], $8::bigint[], $9::bytea[])
+        SELECT unnest($1::bytea[]), unnest($2::bigint[]), unnest($3::bigint[]), unnest($4::smallint[]),
+            unnest($5::bytea[]), unnest($6::bigint[]), unnest($7::bytea[]), unnest($8::bigint[]), unnest($9::bytea[])
         """)
     /// The same for operations that a device has returned.
     package static let addReturned = Statement(

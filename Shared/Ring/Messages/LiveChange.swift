@@ -43,12 +43,15 @@ package struct LiveChange: Sendable, Equatable {
     /// The topic on plain connections, for example `p/007`. It has a fixed width because
     /// ZeroMQ compares subscriptions with the beginning of a topic.
     package static func topic(of partition: Partition) -> String {
-        let digits = String(partition.number)
-        return "p/" + String(repeating: "0", count: 3 - digits.count) + digits
+        partitionTopics[Int(partition.number)]
+    }
+
+    private static let partitionTopics = Partition.all.map {
+        "p/" + String(1_000 + Int($0.number)).dropFirst()
     }
 
     package var frames: [[UInt8]] {
-        var writer = ByteWriter()
+        var writer = ByteWriter(reservingCapacity: 128)
         writer.bytes(dots.encoded())
         writer.fixed64(author.high)
         writer.fixed64(author.low)

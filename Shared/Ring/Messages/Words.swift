@@ -46,7 +46,7 @@ package enum Words {
     private static func hex<Element: Hashable>(
         of elements: [Element], width: Int, _ part: (Element, Int) -> UInt64
     ) -> String {
-        var seen: Set<Element> = []
+        var seen = Set<Element>(minimumCapacity: elements.count > 1 ? elements.count : 0)
         let distinct = elements.count > 1 ? elements.filter { seen.insert($0).inserted } : elements
         guard !distinct.isEmpty else { return "" }
         let length = distinct.count * (width * 16 + 1) - 1
