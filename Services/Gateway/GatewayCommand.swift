@@ -71,11 +71,22 @@ package struct GatewayCommand: AsyncParsableCommand {
         valueName: "number")
     var historyDays = 90
 
+    @Option(
+        variable: "LARDER_SMALL_SYNC",
+        help:
+            "A sync with more documents and changed entries than this goes through the sync-batchers.",
+        valueName: "number")
+    var smallSync = 64
+
     @OptionGroup var passwords: PasswordOptions
 
     @OptionGroup var provider: ProviderOptions
 
     package init() {}
+
+    package func validate() throws {
+        guard smallSync >= 0 else { throw ValidationError("--small-sync must be 0 or more.") }
+    }
 
     package func run() async throws {
         try await ServiceRuntime.run(role: "gateway", options: common) { context in
@@ -88,26 +99,15 @@ package struct GatewayCommand: AsyncParsableCommand {
             let shelfJobs = try JobQueue(redis: bus.redis, name: ShelfKeeper.queue)
             let trashJobs = try JobQueue(
                 redis: bus.redis, name: TrashKeeper.queue, events: .none)
-            let instances = Instances(redis: bus.redis)
+            let bulk = try BulkOutbox(
+                smallSyncMax: smallSync, redis: bus.redis, requests: requestClient,
+                logger: context.logger)
             let origin = Origin(publicURL)
-            var parts = GatewayAPI.Parts(
-                ring: BusDocumentStore(requestClient: requestClient, changes: changes),
-                redis: bus.redis,
-                key: try SigningKey.loadOrCreate(path: signingKey),
-                addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { origin.text },
-                bridges: { try await instances.live(role: "bridge") },
-                now: wallClockMilliseconds, logger: context.logger)
-            parts.followsRequests = publicURL.isEmpty
-            parts.sharedNow = { BusClock.now }
-            parts.isSharedClockSet = { BusClock.isSet }
-            parts.proxies = TrustedProxies(trustedProxies.values)
-            parts.requestsPerSecond = userRequests
-            parts.registration = registration
-            parts.historyDays = historyDays
-            parts.hasher = passwords.hasher(logger: context.logger)
+            var parts = try parts(
+                BusDocumentStore(requestClient: requestClient, changes: changes, bulk: bulk),
+                bus.redis, shelfJobs, origin, context)
             parts.addTrashJob = { _ = try await trashJobs.add($0) }
             let providerClient = try provider.connect(&parts)
-            if !webRoot.isEmpty { parts.app = try WebAppFolder(webRoot).load() }
             let gateway = await GatewayAPI(parts)
             let server = GatewayServer(gateway, listen: listen, logger: context.logger)
             let worker = JobWorker(
@@ -118,7 +118,8 @@ package struct GatewayCommand: AsyncParsableCommand {
             let trashWorker = JobWorker(
                 queue: trashJobs,
                 options: WorkerOptions(
-                    name: context.identity.instance, batchMax: 1, inFlightMax: 1),
+                    name: context.identity.instance, batchMax: 1, inFlightMax: 1
+                ).unhurried,
                 logger: context.logger, each: { await gateway.trash.work($0) })
             let presence = bus.presence {
                 let bound = try await server.boundAddress()
@@ -130,19 +131,62 @@ package struct GatewayCommand: AsyncParsableCommand {
             return bus.named(presence) + providerClient + [
                 NamedService("changes", changes), NamedService("request-client", requestClient),
                 NamedService("shelves", worker), NamedService("trash", trashWorker),
-            ] + Self.followers(of: bus.redis, for: gateway, context) + [
-                NamedService("server", server)
-            ]
+                NamedService("bulk", bulk),
+            ] + (try Self.upkeep(of: gateway, requestClient, bus.redis, context))
+                + Self.followers(of: bus.redis, for: gateway, context)
+                + [NamedService("server", server)]
         }
     }
 
-    /// What keeps the gateway informed of the ring, of changed roles and of sessions.
+    private func parts(
+        _ ring: BusDocumentStore, _ redis: RedisClient, _ shelfJobs: JobQueue, _ origin: Origin,
+        _ context: ServiceContext
+    ) throws -> GatewayAPI.Parts {
+        var parts = GatewayAPI.Parts(
+            ring: ring, redis: redis, key: try SigningKey.loadOrCreate(path: signingKey),
+            addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { origin.text },
+            bridges: { try await Instances(redis: redis).live(role: "bridge") },
+            now: wallClockMilliseconds, logger: context.logger)
+        parts.followsRequests = publicURL.isEmpty
+        parts.sharedNow = { BusClock.now }
+        parts.isSharedClockSet = { BusClock.isSet }
+        parts.proxies = TrustedProxies(trustedProxies.values)
+        parts.requestsPerSecond = userRequests
+        parts.registration = registration
+        parts.historyDays = historyDays
+        parts.hasher = passwords.hasher(logger: context.logger)
+        if !webRoot.isEmpty { parts.app = try WebAppFolder(webRoot).load() }
+        return parts
+    }
+
+    private static func upkeep(
+        of gateway: GatewayAPI, _ requests: RequestClient, _ redis: RedisClient,
+        _ context: ServiceContext
+    ) throws -> [NamedService] {
+        let sessions = SessionSweeper(sessions: gateway.sessions, logger: context.logger)
+        let upkeep = Upkeep(
+            requests: requests, ring: RingView(redis: redis), trash: gateway.trash,
+            sessions: sessions)
+        // A job may take many minutes. A gateway that stops leaves it to the next one.
+        var options = WorkerOptions(name: context.identity.instance, batchMax: 1, inFlightMax: 1)
+        options.closeDuration = .milliseconds(500)
+        let worker = JobWorker(
+            queue: try JobQueue(redis: redis, name: Upkeep.queue, events: .none),
+            options: options.unhurried, logger: context.logger, each: upkeep.work)
+        return [
+            NamedService("sessions", sessions),
+            NamedService(
+                "upkeep", GuardedWorker(worker, schedules: Upkeep.schedules, logger: context.logger)
+            ),
+        ]
+    }
+
+    /// What keeps the gateway informed of the ring, of changed roles and of ended sessions.
     private static func followers(
         of redis: RedisClient, for gateway: GatewayAPI, _ context: ServiceContext
     ) -> [NamedService] {
         let logger = context.logger
         return [
-            NamedService("sessions", SessionSweeper(sessions: gateway.sessions, logger: logger)),
             NamedService(
                 "ring", RingWatch(redis: redis, readiness: context.readiness, logger: logger)),
             NamedService(

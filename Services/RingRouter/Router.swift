@@ -129,7 +129,11 @@ package final class Router: Service {
             while let entries = try await requests.next() {
                 for envelope in entries.lazy.compactMap({ decoder.envelope($0) }) {
                     for part in envelope.parts {
-                        feed(.request(envelope.kind, from: envelope.from, part))
+                        if envelope.kind == .tend {
+                            pass(.tend, part) { .shard($0.shard) }
+                        } else {
+                            feed(.request(envelope.kind, from: envelope.from, part))
+                        }
                     }
                 }
                 sender.post(requests.commandsForAck(entries.map(\.id)))
@@ -142,9 +146,26 @@ package final class Router: Service {
             redis: redis, instance: sender.instance, sender: sender, logger: logger)
         while let envelopes = await answers.next() {
             for envelope in envelopes {
-                for part in envelope.parts { feed(.answer(envelope.kind, part)) }
+                for part in envelope.parts {
+                    if envelope.kind == .tended {
+                        pass(.tended, part) { .instance($0.asker) }
+                    } else {
+                        feed(.answer(envelope.kind, part))
+                    }
+                }
             }
         }
+    }
+
+    /// Upkeep concerns one shard, and needs no quorum.
+    private func pass(
+        _ kind: MessageKind, _ part: MessagePart,
+        to receiver: (UpkeepMessage) -> RouterCore.Receiver
+    ) {
+        guard let message = try? UpkeepMessage(decoding: part.payload) else {
+            return logger.warning("A step of upkeep cannot be decoded")
+        }
+        carryOut(.send(kind, part, to: receiver(message), epoch: core.withLock { $0.epoch }))
     }
 
     // MARK: - Looking at the ring

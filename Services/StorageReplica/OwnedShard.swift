@@ -32,10 +32,6 @@ final class OwnedShard: Sendable {
 
     /// How often the shard looks whether it may still be served.
     private static let lookInterval = Duration.seconds(1)
-    private static let pruneInterval = Duration.seconds(3_600)
-    /// For so many times as long as it took to remove some operations, the shard leaves the log
-    /// alone, so that people hardly notice.
-    private static let pruneRestFactor = 8
 
     let shard: Shard
     let lease: ShardLease
@@ -143,7 +139,8 @@ final class OwnedShard: Sendable {
         let events = EventLog(sender: around.sender)
         let handler = ShardHandler(
             lease: lease, keeper: around.keeper, copy: copy, redis: around.redis,
-            sender: around.sender, pool: pool, logger: around.logger)
+            sender: around.sender, pool: pool, historyDays: around.historyDays,
+            logger: around.logger)
         around.logger.info(
             "Owns the shard", metadata: ["shard": "\(shard.id)", "owner": "\(owner.number)"])
         events.note(
@@ -163,7 +160,6 @@ final class OwnedShard: Sendable {
         }
         try await withThrowingTaskGroup { group in
             group.addTask { await self.keepPlacement(copy) }
-            group.addTask { await self.prune(LogPruner(pool: pool, memory: copy.memory)) }
             group.addTask { try await handler.run(until: self.end) }
             try await group.next()
             group.cancelAll()
@@ -179,26 +175,5 @@ final class OwnedShard: Sendable {
                     metadata: ["shard": "\(shard.id)", "error": "\(error)"])
             }
         } while (try? await ServiceThread.shared.sleep(untilNext: Self.lookInterval)) != nil
-    }
-
-    /// Removes old operations from the log, until cancelled.
-    private func prune(_ pruner: LogPruner) async {
-        repeat {
-            do {
-                var isMore = true
-                while isMore {
-                    let started = ContinuousClock.now
-                    isMore = try await pruner.prune(
-                        keepingDays: around.historyDays, now: wallClockMilliseconds())
-                    try await ServiceThread.shared.sleep(
-                        for: started.duration(to: .now) * Self.pruneRestFactor)
-                }
-            } catch {
-                if Task.isCancelled { return }
-                around.logger.warning(
-                    "The log is yet to be pruned",
-                    metadata: ["shard": "\(shard.id)", "error": "\(error)"])
-            }
-        } while (try? await ServiceThread.shared.sleep(untilNext: Self.pruneInterval)) != nil
     }
 }

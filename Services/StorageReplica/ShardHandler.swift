@@ -12,16 +12,16 @@ import Synchronization
 /// Processes the messages that arrive for a shard.
 ///
 /// One task handles writes, so that two batches never overlap. Another one handles reads, so that
-/// they do not wait for writes, and a third one the questions of surveys, which may take longer. In
+/// they do not wait for writes, and a third one surveys and upkeep, which may take longer. In
 /// each task, the messages that arrive during a batch form the next one.
 package struct ShardHandler: Sendable {
     /// Messages in one transaction, and the bytes of their payloads. A batch of a single envelope
     /// may exceed both.
     private static let batchPartsMax = 512
     private static let batchBytesMax = 8 << 20
-    /// Envelopes that may wait to be processed, and their bytes. Beyond that, no more are read from
-    /// the stream.
-    private static let waitingMax = 1_024
+    /// Envelopes that may wait to be processed, and their bytes. Beyond that, requests of the same
+    /// kind are turned away.
+    private static let waitingMax = 4_096
     private static let waitingBytesMax = 16 << 20
 
     private let lease: ShardLease
@@ -32,7 +32,7 @@ package struct ShardHandler: Sendable {
     private let memory: ShardMemory
     private let writer: ShardWriter
     private let reader: ShardReader
-    private let survey: ShardSurvey
+    private let chores: ShardChores
     private let consumer: StreamConsumer
     private let stream: String
     private let logger: Logger
@@ -42,7 +42,7 @@ package struct ShardHandler: Sendable {
 
     package init(
         lease: ShardLease, keeper: PlacementKeeper, copy: PlacementKeeper.Copy, redis: RedisClient,
-        sender: BusSender, pool: PostgresPool, logger: Logger
+        sender: BusSender, pool: PostgresPool, historyDays: Int, logger: Logger
     ) {
         self.lease = lease
         self.keeper = keeper
@@ -53,7 +53,7 @@ package struct ShardHandler: Sendable {
         self.logger = logger
         writer = ShardWriter(pool: pool, memory: memory)
         reader = ShardReader(pool: pool, memory: memory)
-        survey = ShardSurvey(pool: pool, memory: memory)
+        chores = ShardChores(pool: pool, memory: memory, historyDays: historyDays, logger: logger)
         stream = Keys.shard(copy.shard.id)
         // All owners of a shard use the same consumer name. So a new owner finds at once what the
         // last one left unfinished.
@@ -106,11 +106,11 @@ package struct ShardHandler: Sendable {
     private func takeIn() async throws {
         let decoder = EnvelopeDecoder(stream: stream, sender: sender, logger: logger)
         while let entries = try await consumer.next() {
-            for entry in entries { await takeIn(entry, decoder) }
+            for entry in entries { takeIn(entry, decoder) }
         }
     }
 
-    private func takeIn(_ entry: StreamEntry, _ decoder: EnvelopeDecoder) async {
+    private func takeIn(_ entry: StreamEntry, _ decoder: EnvelopeDecoder) {
         guard let envelope = decoder.envelope(entry) else {
             sender.post(consumer.commandsForAck([entry.id]))
             return
@@ -118,10 +118,26 @@ package struct ShardHandler: Sendable {
         let inbox =
             switch envelope.kind {
             case .fetch: reads
-            case .survey: surveys
+            case .survey, .tend: surveys
             default: writes
             }
-        await inbox.put(.init(entry: entry.id, envelope: envelope))
+        for item in inbox.put(.init(entry: entry.id, envelope: envelope), now: BusClock.now) {
+            turnAway(item)
+        }
+    }
+
+    /// The router then does without this shard. Orders, surveys and upkeep are repeated unasked.
+    private func turnAway(_ item: ShardInbox.Item) {
+        for (from, _, kind, part) in item.parts where !part.isLate(now: BusClock.now) {
+            switch kind {
+            case .apply, .mend: reply(.applied, WriteResult(.unconfirmed).encoded, to: part, from)
+            case .fetch: reply(.fetched, ReadResult(.unreachable).encoded, to: part, from)
+            default: break
+            }
+        }
+        Counter(label: "larder_shard_requests_turned_away_total")
+            .increment(by: item.envelope.parts.count)
+        sender.post(consumer.commandsForAck([item.entry]))
     }
 
     private func work(_ inbox: ShardInbox, _ handle: ([ShardInbox.Item]) async throws -> Void)
@@ -189,8 +205,7 @@ package struct ShardHandler: Sendable {
             }
             keeper.report([copy])
             copy.commits.committed()
-            Timer(label: "larder_shard_commit_seconds").recordNanoseconds(
-                started.duration(to: .now).nanoseconds)
+            Timer(label: "larder_shard_commit_seconds").record(duration: started.duration(to: .now))
             Recorder(label: "larder_shard_batch_writes").record(batch.count)
         } catch {
             try await failed(batch, error)
@@ -282,24 +297,19 @@ package struct ShardHandler: Sendable {
         }
     }
 
-    // MARK: - Surveys
+    // MARK: - Surveys and upkeep
 
     private func tell(_ items: [ShardInbox.Item]) async throws {
-        for (from, epoch, _, part) in items.flatMap(\.parts) {
-            guard let question = try? SurveyPayload(decoding: part.payload) else { continue }
-            // The router begins its survey anew when it has the table.
-            guard epoch >= keeper.epoch else { continue }
-            var result: SurveyResult?
-            do throws(ShardFailure) {
-                result = try await survey.answer(question, now: wallClockMilliseconds())
-            } catch {
-                if case .ownershipLost = error { throw error }
-                if !Task.isCancelled {
-                    logger.warning("A survey was not answered", metadata: ["error": "\(error)"])
-                }
-                result = .unknown
+        for (from, epoch, kind, part) in items.flatMap(\.parts) {
+            if kind == .tend {
+                guard !part.isLate(now: BusClock.now),
+                    let result = try await chores.tend(part.payload)
+                else { continue }
+                reply(.tended, result, to: part, from)
+            } else if epoch >= keeper.epoch, let result = try await chores.survey(part.payload) {
+                // With an older table the router begins its survey anew when it has the newer one.
+                reply(.surveyed, result, to: part, from)
             }
-            if let result { reply(.surveyed, result.encoded, to: part, from) }
         }
     }
 
@@ -327,11 +337,5 @@ extension ShardFailure {
         case .postgres(.server(let sqlState, _)): ["21", "22", "23"].contains(sqlState.prefix(2))
         case .postgres: false
         }
-    }
-}
-
-extension Duration {
-    fileprivate var nanoseconds: Int64 {
-        components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000
     }
 }

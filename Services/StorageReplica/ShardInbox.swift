@@ -26,21 +26,28 @@ final class ShardInbox: Sendable {
     private let bytesMax: Int
     private let waiting = Mutex(Line())
     private let filled = AsyncSignal()
-    private let emptied = AsyncSignal()
 
-    /// - Parameter bytesMax: bytes of payloads. While there are more, `put` waits.
+    /// - Parameter bytesMax: bytes of payloads. While there are more, nothing is added.
     init(capacity: Int, bytesMax: Int) { (self.capacity, self.bytesMax) = (capacity, bytesMax) }
 
-    /// Adds an envelope; waits while the queue is full.
-    func put(_ item: Item) async {
-        while waiting.withLock({ $0.items.count >= capacity || $0.bytes >= bytesMax }) {
-            guard await emptied.wait() else { return }
-        }
-        waiting.withLock { line in
+    /// Adds an envelope. It never waits, because the stream also has the requests for the other
+    /// queues. If this one is full, it returns what has no room: the oldest envelopes as far as
+    /// they are too late, or else the new one.
+    func put(_ item: Item, now: UInt64) -> [Item] {
+        defer { filled.raise() }
+        return waiting.withLock { line in
+            var dropped: [Item] = []
+            while line.items.count >= capacity || line.bytes >= bytesMax {
+                guard line.items[0].envelope.parts.allSatisfy({ $0.isLate(now: now) }) else {
+                    return dropped + [item]
+                }
+                line.bytes -= line.items[0].bytes
+                dropped.append(line.items.removeFirst())
+            }
             line.items.append(item)
             line.bytes += item.bytes
+            return dropped
         }
-        filled.raise()
     }
 
     /// Takes all waiting envelopes, up to about `partsMax` messages and `bytesMax` bytes. Waits for
@@ -48,10 +55,7 @@ final class ShardInbox: Sendable {
     func take(partsMax: Int, bytesMax: Int) async -> [Item]? {
         while true {
             let items = waiting.withLock { $0.cut(partsMax, bytesMax) }
-            if !items.isEmpty {
-                emptied.raise()
-                return items
-            }
+            if !items.isEmpty { return items }
             guard await filled.wait() else {
                 let rest = waiting.withLock { $0.cut(partsMax, bytesMax) }
                 return rest.isEmpty ? nil : rest

@@ -1,7 +1,7 @@
-import Bus
+package import Bus
 package import Logging
 import ListCRDT
-package import Ring
+import Ring
 import Synchronization
 package import ZeroMQ
 
@@ -36,8 +36,8 @@ package final class Bridges: Sendable {
     }
 
     /// Returns how many changes were dropped, because too many wait already.
-    package func publish(_ changes: [LiveChange]) -> Int {
-        let messages = changes.map(\.frames)
+    package func publish(_ job: SyncJob) -> Int {
+        let (changes, messages) = (job.changes, job.frames)
         var taken = encrypted.publish(
             all: zip(changes, messages).map { change, frames in
                 [Array(LiveChange.topic(of: change.document).utf8)] + frames.dropFirst()

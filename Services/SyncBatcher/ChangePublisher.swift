@@ -11,11 +11,16 @@ package struct ChangePublisher: Sendable {
     private let sender: BusSender
     private let bridges: Bridges
     private let logger: Logger
+    private let onInteractiveEdit: @Sendable () -> Void
     private let dropped = Counter(label: "larder_live_changes_dropped_total")
     private let untold = Counter(label: "larder_stream_changes_dropped_total")
     private let legacy = LegacyBatches()
 
-    package init(sender: BusSender, bridges: Bridges, logger: Logger) {
+    package init(
+        sender: BusSender, bridges: Bridges, logger: Logger,
+        onInteractiveEdit: @escaping @Sendable () -> Void = {}
+    ) {
+        self.onInteractiveEdit = onInteractiveEdit
         self.sender = sender
         self.bridges = bridges
         self.logger = logger
@@ -27,7 +32,10 @@ package struct ChangePublisher: Sendable {
         let outcomes = jobs.map { taken -> JobOutcome in
             if legacy.isAbandonedPush(taken.job) { return .completed }
             do throws(DecodingFailure) {
-                changes += try SyncJob(json: taken.job.data).changes
+                let job = try SyncJob(json: taken.job.data)
+                if !job.isBackground { onInteractiveEdit() }
+                announce(job)
+                changes += job.changes
                 return .completed
             } catch {
                 logger.error(
@@ -36,17 +44,14 @@ package struct ChangePublisher: Sendable {
                 return .failed(reason: "the job cannot be decoded: \(error)")
             }
         }
-        announce(changes)
         legacy.record(changes)
         for (taken, outcome) in zip(jobs, outcomes) { taken.finish(outcome) }
     }
 
-    private func announce(_ changes: [LiveChange]) {
-        let lost = bridges.publish(changes)
+    private func announce(_ job: SyncJob) {
+        let lost = bridges.publish(job)
         if lost > 0 { dropped.increment(by: lost) }
-        // One command at a time: a change for which there is no room is counted and does not affect
-        // the others.
-        for change in changes where !sender.post(commands(of: change)) { untold.increment() }
+        if !sender.post(job.changes.flatMap(commands)) { untold.increment(by: job.changes.count) }
     }
 
     private func commands(of change: LiveChange) -> [RedisCommand] {
@@ -55,7 +60,7 @@ package struct ChangePublisher: Sendable {
             .xadd(
                 Keys.changes,
                 [
-                    ("kind", "change"), ("document", .string(change.document.hex)),
+                    ("kind", "change"), ("document", .string(Words.hex([change.document]))),
                     ("by", .string(change.username)),
                     ("what", .string(ChangeWords.describe(change.delta))),
                     ("touches", .string(touches)),
@@ -86,7 +91,7 @@ package struct ChangePublisher: Sendable {
         dots.ranges.map { replica, range in
             let counters =
                 range.count == 1 ? "\(range.lowerBound)" : "\(range.lowerBound)-\(range.upperBound)"
-            return "\(replica.hex.prefix(8)):\(counters)"
+            return "\(hexDigits(replica.rawValue).prefix(8)):\(counters)"
         }.joined(separator: " ")
     }
 }

@@ -4,11 +4,12 @@ import JobQueue
 import Observability
 import ZeroMQ
 
-/// The service `sync-batcher`: takes committed changes from the queue `sync`, and announces them.
+/// The service `sync-batcher`: writes and reads for large syncs from the queue `bulk`, and announces
+/// the committed changes from the queue `sync`.
 package struct SyncBatcherCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "sync-batcher",
-        abstract: "Tells everybody who is to know what was committed.",
+        abstract: "Carries out large syncs, and tells everybody who is to know what was committed.",
         version: Release.description)
 
     @OptionGroup var common: CommonOptions
@@ -29,8 +30,11 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
             legacy.warn(context.logger)
             let bus = try BusServices(context, redisURL: common.redisURL.text)
             let bridges = try Bridges(logger: context.logger)
+            let ring = RequestClient(redis: bus.redis, sender: bus.sender, logger: context.logger)
+            let relay = BulkRelay(ring: ring, logger: context.logger)
             let changes = ChangePublisher(
-                sender: bus.sender, bridges: bridges, logger: context.logger)
+                sender: bus.sender, bridges: bridges, logger: context.logger,
+                onInteractiveEdit: relay.noteInteractiveEdit)
             var options = WorkerOptions(
                 name: context.identity.instance, batchMax: batchJobs, inFlightMax: 2 * batchJobs)
             options.lockDuration = .seconds(15)
@@ -46,8 +50,23 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
                 NamedService(
                     "bridges",
                     BridgeWatch(redis: bus.redis, bridges: bridges, logger: context.logger)),
-                NamedService("worker", worker),
+                NamedService("worker", worker), NamedService("request-client", ring),
+                NamedService("relay", relay),
+                NamedService("bulk", try Self.bulkWorker(relay, bus, context)),
             ]
         }
+    }
+
+    /// Jobs whose worker has died need no haste: their gateways have asked the ring themselves.
+    private static func bulkWorker(
+        _ relay: BulkRelay, _ bus: BusServices, _ context: ServiceContext
+    ) throws -> GuardedWorker {
+        let worker = JobWorker(
+            queue: try JobQueue(redis: bus.redis, name: BulkJob.queue, events: .none),
+            options: WorkerOptions(name: context.identity.instance, batchMax: 32, inFlightMax: 128)
+                .unhurried,
+            logger: context.logger
+        ) { relay.handle($0) }
+        return GuardedWorker(worker, logger: context.logger)
     }
 }

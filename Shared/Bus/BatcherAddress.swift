@@ -8,6 +8,9 @@ extension Instance {
         (key.map { "\(keyWord)\($0) " } ?? "") + "lost=\(lost)"
     }
 
+    /// Whether it is a sync-batcher that works on the queue `bulk`.
+    package var takesBulk: Bool { role == "sync-batcher" && !address.isEmpty }
+
     /// The public key of a sync-batcher. Nil for other programs, and if it cannot encrypt.
     package var batcherKey: String? {
         guard role == "sync-batcher", address.hasPrefix(Self.keyWord) else { return nil }

@@ -13,15 +13,9 @@ package final class BusSender: Service {
     package static let waitingBytesMax = 32 << 20
     private static let pipelineBytesMax = 4 << 20
 
-    private struct Heading: Hashable {
-        var stream: String
-        var kind: MessageKind
-        var epoch: UInt64
-    }
-
     private struct Waiting {
-        var order: [Heading] = []
-        var parts: [Heading: [MessagePart]] = [:]
+        /// One for each stream, kind and epoch. They are few, and searching is faster than hashing.
+        var letters: [(stream: String, envelope: Envelope)] = []
         var commands: [RedisCommand] = []
         var count = 0
         var bytes = 0
@@ -64,10 +58,14 @@ package final class BusSender: Service {
                 return false
             }
             waiting.bytes += bytes
-            let heading = Heading(stream: stream, kind: kind, epoch: epoch)
-            if waiting.parts[heading]?.append(contentsOf: parts) == nil {
-                waiting.parts[heading] = parts
-                waiting.order.append(heading)
+            let index = waiting.letters.lastIndex {
+                $0.envelope.kind == kind && $0.envelope.epoch == epoch && $0.stream == stream
+            }
+            if let index {
+                waiting.letters[index].envelope.parts += parts
+            } else {
+                waiting.letters.append(
+                    (stream, Envelope(kind: kind, from: instance, epoch: epoch, parts: parts)))
             }
             waiting.count += parts.count
             return true
@@ -129,9 +127,9 @@ package final class BusSender: Service {
         defer { for watcher in batch.watchers { watcher.resume() } }
         var commands: [RedisCommand] = []
         var bytes = 0
-        for heading in batch.order {
-            for envelope in envelopes(heading, batch.parts[heading] ?? []) {
-                commands.append(command(for: envelope, to: heading.stream))
+        for (stream, all) in batch.letters {
+            for envelope in all.divided() {
+                commands.append(.xadd(stream, envelope.fields))
                 bytes += envelope.parts.reduce(0) { $0 + $1.payload.count }
                 guard bytes >= Self.pipelineBytesMax else { continue }
                 await send(commands)
@@ -146,35 +144,6 @@ package final class BusSender: Service {
             (commands, bytes) = ([], 0)
         }
         if !commands.isEmpty { await send(commands) }
-    }
-
-    private func command(for envelope: Envelope, to stream: String) -> RedisCommand {
-        .xadd(stream, envelope.fields)
-    }
-
-    /// Divides messages into entries that keep to the limits of one entry.
-    private func envelopes(_ heading: Heading, _ parts: [MessagePart]) -> [Envelope] {
-        var envelopes: [Envelope] = []
-        var current: [MessagePart] = []
-        var bytes = 0
-        func close() {
-            guard !current.isEmpty else { return }
-            envelopes.append(
-                Envelope(kind: heading.kind, from: instance, epoch: heading.epoch, parts: current))
-            current = []
-            bytes = 0
-        }
-        for part in parts {
-            if current.count == StreamBounds.partsPerEntryMax
-                || bytes + part.payload.count > StreamBounds.entryBytesMax
-            {
-                close()
-            }
-            current.append(part)
-            bytes += part.payload.count
-        }
-        close()
-        return envelopes
     }
 
     /// Tries twice, since receiving a message twice is harmless. If both attempts fail the messages

@@ -18,6 +18,25 @@ package struct Envelope: Sendable, Equatable {
         self.epoch = epoch
         self.parts = parts
     }
+
+    /// Its messages in envelopes that keep to the limits of one entry. A single message may exceed
+    /// `bytesMax`.
+    package func divided(bytesMax: Int = StreamBounds.entryBytesMax) -> [Envelope] {
+        var envelopes: [Envelope] = []
+        var rest = parts[...]
+        while !rest.isEmpty {
+            var bytes = 0
+            let fitting = rest.prefix(StreamBounds.partsPerEntryMax).prefix { part in
+                bytes += part.payload.count
+                return bytes <= bytesMax
+            }
+            if fitting.count == parts.count { return [self] }
+            let next = rest.prefix(max(1, fitting.count))
+            envelopes.append(Envelope(kind: kind, from: from, epoch: epoch, parts: Array(next)))
+            rest = rest.dropFirst(next.count)
+        }
+        return envelopes
+    }
 }
 
 extension Envelope {
@@ -36,7 +55,7 @@ extension Envelope {
         ]
     }
 
-    private var body: [UInt8] {
+    var body: [UInt8] {
         var writer = ByteWriter(reservingCapacity: parts.reduce(16) { $0 + $1.payload.count + 48 })
         writer.byte(Self.version)
         writer.varint(UInt64(parts.count))
@@ -60,7 +79,7 @@ extension Envelope {
         self.init(kind: kind, from: from, epoch: epoch, parts: try Self.parts(body))
     }
 
-    private static func parts(_ body: [UInt8]) throws(DecodingFailure) -> [MessagePart] {
+    static func parts(_ body: [UInt8]) throws(DecodingFailure) -> [MessagePart] {
         var reader = ByteReader(body)
         let found = try reader.byte()
         guard found == version else { throw .unsupportedVersion(found) }

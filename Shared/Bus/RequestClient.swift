@@ -51,21 +51,30 @@ package final class RequestClient: Service {
         _ document: DocumentID, _ payload: ReadPayload, trace: UInt64, deadlineMilliseconds: UInt64
     ) async -> ReadResult {
         let answer = await withCheckedContinuation { continuation in
-            ask(1, deadlineMilliseconds: deadlineMilliseconds) { ids in
-                let parts = ids.map { id in
-                    MessagePart(
-                        id: id, document: document, trace: trace,
-                        deadlineMilliseconds: deadlineMilliseconds, payload: payload.encoded)
-                }
-                return sender.post(.read, parts, to: Keys.ring)
-            } then: {
-                continuation.resume(returning: $0[0])
-            }
+            ask(
+                .read, document, payload.encoded, trace: trace,
+                deadlineMilliseconds: deadlineMilliseconds
+            ) { continuation.resume(returning: $0) }
         }
         guard let answer, let result = try? ReadResult(decoding: answer) else {
             return ReadResult(.unreachable)
         }
         return result
+    }
+
+    /// Sends one request to the ring, and passes its answer to `then`, or nil if there is none.
+    package func ask(
+        _ kind: MessageKind, _ document: DocumentID, _ payload: [UInt8], trace: UInt64,
+        deadlineMilliseconds: UInt64, then: @escaping @Sendable ([UInt8]?) -> Void
+    ) {
+        ask(1, deadlineMilliseconds: deadlineMilliseconds) { ids in
+            let part = MessagePart(
+                id: ids[0], document: document, trace: trace,
+                deadlineMilliseconds: deadlineMilliseconds, payload: payload)
+            return sender.post(kind, part, to: Keys.ring)
+        } then: {
+            then($0[0])
+        }
     }
 
     /// Sends requests at once, each under an id of its own. When all are answered, or their
@@ -89,7 +98,12 @@ package final class RequestClient: Service {
         }
         guard let ids else { return then(Array(repeating: nil, count: count)) }
         alarm.set(at: deadlineMilliseconds)
-        if !send(ids) { for id in ids { settle(id, nil) } }
+        if !send(ids) { giveUp(ids) }
+    }
+
+    /// Ends requests without an answer, as their deadline would.
+    package func giveUp(_ ids: [UInt64]) {
+        for id in ids { settle(id, nil) }
     }
 
     private func settle(_ id: UInt64, _ payload: [UInt8]?) {

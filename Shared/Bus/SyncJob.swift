@@ -12,41 +12,46 @@ package struct SyncJob: Sendable, Equatable {
     /// Most changes in one job.
     package static let changesMax = 256
 
-    package var changes: [LiveChange]
+    package let changes: [LiveChange]
+    /// Those of each change, so that they are encoded only once on their way to the bridges.
+    package let frames: [[[UInt8]]]
+    /// Whether none of them is an edit of a list that took the short path. Bulk yields to those.
+    package var isBackground: Bool
 
-    package init(changes: [LiveChange]) { self.changes = changes }
+    package init(changes: [LiveChange], isBackground: Bool = false) {
+        self.changes = changes
+        frames = changes.map(\.frames)
+        self.isBackground = isBackground
+    }
 
     private struct Wire: Codable {
         var by, documents, traces: String
+        var background: Bool?
         var body: Data
     }
 
     package func json() throws(DecodingFailure) -> String {
         var writer = ByteWriter()
         writer.varint(UInt64(changes.count))
-        for frame in changes.lazy.flatMap(\.frames) { writer.bytes(frame) }
+        for frame in frames.joined() { writer.bytes(frame) }
         let wire = Wire(
             by: Words.distinct(changes.map(\.username)),
             documents: Words.hex(changes.map(\.document)),
-            traces: Words.hex(changes.map(\.trace)), body: Data(writer.bytes))
-        do { return String(decoding: try JSONEncoder().encode(wire), as: UTF8.self) } catch {
-            throw .malformed(.shape)
-        }
+            traces: Words.hex(changes.map(\.trace)), background: isBackground ? true : nil,
+            body: Data(writer.bytes))
+        return try JobData.json(wire)
     }
 
     package init(json: String) throws(DecodingFailure) {
-        guard let wire = try? JSONDecoder().decode(Wire.self, from: Data(json.utf8)) else {
-            throw .malformed(.shape)
-        }
+        let wire = try JobData.decode(Wire.self, json)
+        isBackground = wire.background ?? false
         var reader = ByteReader([UInt8](wire.body))
         let count = try reader.varint()
         guard count <= UInt64(Self.changesMax) else { throw .tooLarge }
-        changes = []
-        for _ in 0..<count {
-            var frames: [[UInt8]] = []
-            for _ in 0..<LiveChange.frameCount { frames.append(try reader.bytes()) }
-            changes.append(try LiveChange(frames: frames))
+        frames = try (0..<count).map { _ throws(DecodingFailure) in
+            try (0..<LiveChange.frameCount).map { _ throws(DecodingFailure) in try reader.bytes() }
         }
+        changes = try frames.map(LiveChange.init(frames:))
         guard reader.atEnd else { throw .trailingBytes }
     }
 }

@@ -19,7 +19,7 @@ package final class JobWorker: Service {
     /// How often the waiting jobs are counted for the metrics.
     private static let countInterval = Duration.seconds(10)
 
-    private let queue: JobQueue
+    let queue: JobQueue
     private let options: WorkerOptions
     private let limits: WorkerLimits
     private let handler: Handler

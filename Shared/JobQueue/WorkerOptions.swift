@@ -24,6 +24,14 @@ package struct WorkerOptions: Sendable {
         self.batchMax = min(max(batchMax, 1), 1_000)
         self.inFlightMax = max(inFlightMax, 1)
     }
+
+    /// The same for jobs that may wait minutes after a crash. Such a worker asks Redis less while
+    /// it is idle, and still takes new jobs at once.
+    package var unhurried: WorkerOptions {
+        var options = self
+        (options.stalledInterval, options.idleDuration) = (.seconds(120), .seconds(60))
+        return options
+    }
 }
 
 extension Duration {

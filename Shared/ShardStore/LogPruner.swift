@@ -18,9 +18,9 @@ package struct LogPruner: Sendable {
         self.memory = memory
     }
 
-    /// Removes some of the operations that were taken in more than so many days ago. Returns
-    /// whether there may be more of them.
-    package func prune(keepingDays days: Int, now: UInt64) async throws(ShardFailure) -> Bool {
+    /// Removes some of the operations that were taken in more than so many days ago. Returns how
+    /// many; if that is `operationsMax`, there may be more.
+    package func prune(keepingDays days: Int, now: UInt64) async throws(ShardFailure) -> Int {
         let today = now / Self.dayMilliseconds
         let first = today - min(today, UInt64(max(0, days)))
         do {
@@ -33,7 +33,7 @@ package struct LogPruner: Sendable {
             guard !noted.rows.isEmpty else { throw ShardFailure.ownershipLost }
             let removed = try await pool.query(
                 ShardStatements.prune, .int(Int64(first)), .int(Int64(Self.operationsMax)))
-            return try removed.rows.first?[0].int() == Int64(Self.operationsMax)
+            return Int(try removed.rows.first?[0].int() ?? 0)
         } catch { throw ShardFailure(error) }
     }
 }

@@ -91,7 +91,7 @@ struct ChangeInletTests {
         let changes = (others + [Self.list]).map { Self.change($0, trace: trace) }
         var topics: Set<String> = []
         try await eventually(within: .seconds(30), "the change arrives") {
-            _ = batcher.publish(changes)
+            _ = batcher.publish(SyncJob(changes: changes))
             let arrived = try notes.arrived.withLock { $0 }
                 .map { (topic: $0[0], change: try LiveChange(frames: $0)) }
                 .filter { $0.change.trace == trace }

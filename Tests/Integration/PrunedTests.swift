@@ -41,13 +41,12 @@ extension Integration {
                     _ = try await stack.query("UPDATE \(log) SET at = at - \(hundredDays)")
                 }
                 try stack.start("storage-replica-1")
-                let rest = logs.map { "(SELECT count(*) FROM \($0))" }.joined(separator: " + ")
-                try await eventually(within: .seconds(60), "the worker has removed them") {
-                    try await stack.query("SELECT \(rest)") == "0"
-                }
                 try await stack.awaitReady("storage-replica-1")
                 try stack.start("gateway")
                 try await stack.awaitReady("gateway")
+                _ = try await stack.runUpkeep("history")
+                let rest = logs.map { "(SELECT count(*) FROM \($0))" }.joined(separator: " + ")
+                #expect(try await stack.query("SELECT \(rest)") == "0")
 
                 try await stack.settle("bob", "ana")
                 try await stack.larder(

@@ -17,6 +17,8 @@ extension Integration {
             ("gateway", "SET larder:lease:s1 gateway-1"), ("gateway", "DEL larder:ring"),
             ("gateway", "XADD larder:shard:s1 * kind apply"),
             ("sync-batcher", "HSET larder:placement epoch 9"),
+            ("sync-batcher", "XADD larder:shard:s1 * kind apply"),
+            ("sync-batcher", "XREAD STREAMS larder:reply:gateway-1 0"),
             ("storage-replica", "DEL larder:session:1"),
             ("ring-router", "LRANGE bull:sync:wait 0 1"),
             ("bridge", "HGETALL larder:{sessions}:session:1"),

@@ -21,7 +21,7 @@ struct LogPrunerTests {
                 }
                 let results = try await shard.writer.apply(writes)
                 #expect(results.allSatisfy { $0.status == .committed })
-                while try await shard.pruner.prune(keepingDays: 90, now: now) {}
+                while try await shard.pruner.prune(keepingDays: 90, now: now) > 0 {}
                 try await shard.pool.withConnection {  // as autovacuum does
                     try await $0.execute("VACUUM document, entry, operation, owner")
                 }
@@ -59,7 +59,9 @@ struct LogPrunerTests {
             for shard in [pruned, whole] { try await shard.write(early + late) }
             try await restored.write(early)
             for shard in [pruned, restored] {
-                #expect(try await !shard.pruner.prune(keepingDays: 90, now: 200 * day))
+                #expect(
+                    try await shard.pruner.prune(keepingDays: 90, now: 200 * day)
+                        < LogPruner.operationsMax)
             }
 
             let history = try await pruned.read(list, .history(limit: 10))

@@ -130,7 +130,7 @@ extension Message: CustomStringConvertible {
             (try? ChangePayload(decoding: part.payload)).map {
                 " of epoch \($0.table.epoch): \("\($0.order)".prefix { $0 != "(" })"
             } ?? ""
-        case .surveyed, .changed: ""
+        case .surveyed, .changed, .tend, .tended: ""
         }
     }
 }

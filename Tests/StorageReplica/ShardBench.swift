@@ -75,7 +75,7 @@ struct ShardBench {
         let copy = PlacementKeeper.Copy(shard, StoredPlacement(pool: pool), memory)
         let handler = ShardHandler(
             lease: lease, keeper: keeper, copy: copy, redis: redis, sender: sender, pool: pool,
-            logger: quiet)
+            historyDays: 90, logger: quiet)
         return Owner(lease, handler, redis)
     }
 
@@ -88,12 +88,14 @@ struct ShardBench {
     }
 
     /// Sends requests to the shard in one envelope. Each concerns the document of its own id.
-    func ask(_ kind: MessageKind, _ ids: ClosedRange<UInt64>) async throws {
+    func ask(_ kind: MessageKind, _ ids: ClosedRange<UInt64>, payload: [UInt8]? = nil) async throws
+    {
         let parts = ids.map { id in
             MessagePart(
                 id: id, document: Self.document(id), trace: 0, deadlineMilliseconds: 0,
-                payload: kind == .fetch
-                    ? ReadPayload(.list, .access).encoded : Self.write(id).encoded)
+                payload: payload
+                    ?? (kind == .fetch
+                        ? ReadPayload(.list, .access).encoded : Self.write(id).encoded))
         }
         let envelope = Envelope(kind: kind, from: "router", epoch: 0, parts: parts)
         _ = try await redis.send(.xadd(Keys.shard(shard.id), envelope.fields))

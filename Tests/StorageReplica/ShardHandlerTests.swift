@@ -39,6 +39,66 @@ struct ShardHandlerTests {
         }
     }
 
+    @Test("While commits hang and their queue is full, reads are answered and writes turned away")
+    func fullInbox() async throws {
+        try await ShardBench.run { bench in
+            let owner = try await bench.own(as: "one")
+            try await bench.pool.withConnection { holder in
+                _ = try await holder.pipeline([
+                    (ShardStatements.begin, []),
+                    (Statement("wait", "SET LOCAL idle_in_transaction_session_timeout = 0"), []),
+                    (Statement("lock", "SELECT FROM owner FOR UPDATE"), []),
+                ])
+                try await bench.ask(.apply, 1...1)
+                for id in 2...30 as ClosedRange<UInt64> {
+                    try await bench.ask(
+                        .apply, id...id, payload: Array(repeating: 9, count: 1 << 20))
+                }
+                try await bench.ask(.fetch, 31...31)
+                var answers: [MessagePart] = []
+                while !answers.contains(where: { $0.id == 31 }) {
+                    answers = try await bench.answers(atLeast: answers.count + 1)
+                    try Task.checkCancellation()
+                }
+                #expect(!answers.contains { $0.id == 1 })
+                let writes = try answers.filter { $0.id < 31 }.map {
+                    try WriteResult(decoding: $0.payload)
+                }
+                #expect(writes.contains { $0.status == .unconfirmed })
+                _ = try await holder.pipeline([(ShardStatements.commit, [])])
+            }
+            let first = try #require(try await bench.answers(atLeast: 31).first { $0.id == 1 })
+            #expect(try WriteResult(decoding: first.payload).status == .committed)
+            try await owner.stop()
+        }
+    }
+
+    @Test("Upkeep finds the lists in the trash, on whichever page they are")
+    func trash() async throws {
+        try await ShardBench.run { bench in
+            let owner = try await bench.own(as: "one")
+            let last = UInt64(TrashFinder.listsMax) + 5
+            try await bench.ask(.apply, 1...last)
+            let dot = Dot(ReplicaID(rawValue: 1_000), 1)
+            var list = Document(kind: .list)
+            let delta = list.edit(
+                .head, [.set(.trashed, .bool(true))], dot: dot,
+                stamp: Stamp(time: 1 << 16, replica: dot.replica))
+            for id in [3, last] {
+                try await bench.ask(
+                    .apply, id...id,
+                    payload: WritePayload(kind: .list, operations: [], state: delta).encoded)
+            }
+            _ = try await bench.answers(atLeast: Int(last) + 2)
+            let finder = TrashFinder(pool: bench.pool)
+            let first = try await finder.trashed(after: .zero)
+            let second = try await finder.trashed(after: try #require(first.last))
+            #expect(first.lists == [ShardBench.document(3)])
+            #expect(second.lists == [ShardBench.document(last)] && second.last == nil)
+            try await owner.stop()
+        }
+    }
+
     enum Loss: CaseIterable { case ofLease, ofSchema }
 
     @Test(

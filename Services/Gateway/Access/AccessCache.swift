@@ -13,6 +13,8 @@ package final class AccessCache: Sendable {
     private struct Question: Hashable {
         var id: DocumentID
         var kind: DocumentKind
+        /// Nobody else shall wait as long as a bulk read may.
+        var isBulk: Bool
     }
 
     private struct State {
@@ -41,14 +43,16 @@ package final class AccessCache: Sendable {
     }
 
     /// - Parameter anew: read the shards again, whatever is remembered or being read already.
+    /// - Parameter bulk: the store of a large sync that asks.
     package func lookup(
-        _ id: DocumentID, _ kind: DocumentKind, anew: Bool = false, trace: UInt64
+        _ id: DocumentID, _ kind: DocumentKind, anew: Bool = false, trace: UInt64,
+        bulk: (any DocumentStore)? = nil
     ) async -> AccessLookup {
         let start = now()
         if !anew, let known = state.withLock({ $0.table.value(of: id, kind, now: start) }) {
             return .found(known)
         }
-        let question = Question(id: id, kind: kind)
+        let question = Question(id: id, kind: kind, isBulk: bulk != nil)
         let own = Flight()
         let flight = state.withLock { state -> Flight in
             if !anew, let other = state.flights[question] { return other }
@@ -56,7 +60,7 @@ package final class AccessCache: Sendable {
             return own
         }
         guard flight === own else { return (try? await flight.landing.value()) ?? .unreachable }
-        let answer = await ring.read(id, ReadPayload(kind, .access), trace: trace)
+        let answer = await (bulk ?? ring).read(id, ReadPayload(kind, .access), trace: trace)
         let lookup = AccessLookup(answer, kind, askedAt: start)
         land(own, question, lookup)
         if case .found(let access) = lookup { await onRead(id, access.document) }
@@ -80,7 +84,10 @@ package final class AccessCache: Sendable {
     package func forget(_ id: DocumentID) {
         state.withLock { state in
             state.table.forget(id)
-            for kind in DocumentKind.allCases { state.flights[Question(id: id, kind: kind)] = nil }
+            for kind in DocumentKind.allCases {
+                state.flights[Question(id: id, kind: kind, isBulk: false)] = nil
+                state.flights[Question(id: id, kind: kind, isBulk: true)] = nil
+            }
         }
     }
 

@@ -6,35 +6,70 @@ package import Ring
 internal import Synchronization
 
 /// Reaches the storage shards through the ring-routers. Has what was committed announced.
-package struct BusDocumentStore: DocumentStore {
+package final class BusDocumentStore: DocumentStore {
     private let requestClient: RequestClient
     private let pushes: PushOutbox
     private let changes: ChangeOutbox
+    private let bulk: BulkOutbox?
     private let room = ReadAdmission()
     private let outcomes = WriteResult.Status.allCases.map { status in
         (status, Counter(label: "larder_pushes_total", dimensions: [("outcome", "\(status)")]))
     }
 
-    package init(requestClient: RequestClient, changes: ChangeOutbox) {
+    /// The store of one large sync.
+    private struct Bulk: DocumentStore {
+        let store: BusDocumentStore
+        let outbox: BulkOutbox
+        let turn: BulkOutbox.Turn
+
+        func read(_ document: DocumentID, _ question: ReadPayload, trace: UInt64) async
+            -> ReadResult
+        {
+            await store.read(document, question, trace, self)
+        }
+
+        func write(_ submission: Submission, then: @escaping @Sendable ([WriteResult]) -> Void) {
+            store.write(submission, self, then)
+        }
+    }
+
+    package init(requestClient: RequestClient, changes: ChangeOutbox, bulk: BulkOutbox? = nil) {
         self.requestClient = requestClient
         self.changes = changes
+        self.bulk = bulk
         pushes = PushOutbox(sender: requestClient.sender)
     }
+
+    package func bulkStore(size: Int, username: String) -> (any DocumentStore)? {
+        guard let bulk, size > bulk.smallSyncMax else { return nil }
+        return Bulk(store: self, outbox: bulk, turn: BulkOutbox.Turn(username: username))
+    }
+
+    // MARK: Reading
 
     package func read(_ document: DocumentID, _ question: ReadPayload, trace: UInt64) async
         -> ReadResult
     {
-        let weight = await weight(of: document, question, trace)
+        await read(document, question, trace, nil)
+    }
+
+    private func read(
+        _ document: DocumentID, _ question: ReadPayload, _ trace: UInt64, _ bulk: Bulk?
+    ) async -> ReadResult {
+        let weight = await weight(of: document, question, trace, bulk)
         guard await room.enter(weight, for: document, isWhole: question.what == .whole) else {
             return ReadResult(.unreachable)
         }
         defer { room.leave(weight) }
-        return await ask(document, question, trace, weight)
+        let isLight = weight <= GatewayLimits.bulkReadWeightMax
+        return await ask(document, question, trace, isLight ? bulk : nil, weight)
     }
 
     /// How much the answer may weigh, in bytes. If the document has not been read lately, its
     /// shards are asked for its weight first.
-    private func weight(of document: DocumentID, _ question: ReadPayload, _ trace: UInt64) async
+    private func weight(
+        of document: DocumentID, _ question: ReadPayload, _ trace: UInt64, _ bulk: Bulk?
+    ) async
         -> Int
     {
         switch question.what {
@@ -43,39 +78,55 @@ package struct BusDocumentStore: DocumentStore {
             if let known = room.weight(of: document) { return known }
             // Gateways write these themselves and keep them light, but 0.2.0 filled the directory.
             if question.kind == .account, document != .directory { return 0 }
-            return await ask(document, ReadPayload(question.kind, .context), trace).weight
+            return await ask(document, ReadPayload(question.kind, .context), trace, bulk).weight
         }
     }
 
     private func ask(
-        _ document: DocumentID, _ question: ReadPayload, _ trace: UInt64, _ weight: Int = 0
+        _ document: DocumentID, _ question: ReadPayload, _ trace: UInt64, _ bulk: Bulk?,
+        _ weight: Int = 0
     ) async -> ReadResult {
         let more = UInt64(max(0, weight) / GatewayLimits.readWeightPerMillisecond)
-        let result = await requestClient.read(
-            document, question, trace: trace,
-            deadlineMilliseconds: BusClock.now + GatewayLimits.readPatienceMilliseconds
-                + more)
+        let result: ReadResult
+        if let bulk, let answer = await relayed(document, question, trace, bulk) {
+            result = (try? ReadResult(decoding: answer)) ?? ReadResult(.unreachable)
+        } else {
+            result = await requestClient.read(
+                document, question, trace: trace,
+                deadlineMilliseconds: BusClock.now + GatewayLimits.readPatienceMilliseconds + more)
+        }
         if result.status == .found { room.learn(result.weight, of: document) }
         return result
     }
 
+    private func relayed(
+        _ document: DocumentID, _ question: ReadPayload, _ trace: UInt64, _ bulk: Bulk
+    ) async -> [UInt8]? {
+        await withCheckedContinuation { continuation in
+            bulk.outbox.ask(
+                .read, [(document, question.encoded)], trace: trace,
+                patienceMilliseconds: GatewayLimits.readPatienceMilliseconds, in: bulk.turn
+            ) { continuation.resume(returning: $0[0]) }
+        }
+    }
+
+    // MARK: Writing
+
+    private typealias Push = (document: DocumentID, payload: [UInt8])
+
     package func write(_ submission: Submission, then: @escaping @Sendable ([WriteResult]) -> Void)
     {
-        let now = wallClockMilliseconds()
-        let deadline = BusClock.now + GatewayLimits.writePatienceMilliseconds
-        let number = Mutex<Int?>(nil)
-        requestClient.ask(submission.writes.count, deadlineMilliseconds: deadline) { ids in
-            let posted = pushes.post(
-                zip(submission.writes, ids).map { write, id in
-                    MessagePart(
-                        id: id, document: write.document, trace: submission.trace,
-                        deadlineMilliseconds: deadline,
-                        payload: submission.payload(of: write, atMilliseconds: now).encoded)
-                })
-            number.withLock { $0 = posted }
-            return posted != nil
-        } then: { answers in
-            if let number = number.withLock({ $0 }) { pushes.answered(number) }
+        write(submission, nil, then)
+    }
+
+    private func write(
+        _ submission: Submission, _ bulk: Bulk?, _ then: @escaping @Sendable ([WriteResult]) -> Void
+    ) {
+        let (now, trace, isBulk) = (wallClockMilliseconds(), submission.trace, bulk != nil)
+        let all = submission.writes.map {
+            Push($0.document, submission.payload(of: $0, atMilliseconds: now).encoded)
+        }
+        let finish = { @Sendable [self] (answers: [[UInt8]?]) in
             let results = answers.map { answer in
                 answer.flatMap { try? WriteResult(decoding: $0) } ?? WriteResult(.unconfirmed)
             }
@@ -84,7 +135,41 @@ package struct BusDocumentStore: DocumentStore {
                 let count = results.count { $0.status == status }
                 if count > 0 { counter.increment(by: count) }
             }
-            changes.post(submission.changes(committed: results, atMilliseconds: now))
+            changes.post(
+                submission.changes(committed: results, atMilliseconds: now), isBulk: isBulk)
+        }
+        guard let bulk else { return send(all, trace, finish) }
+        bulk.outbox.ask(
+            .write, all, trace: trace,
+            patienceMilliseconds: GatewayLimits.writePatienceMilliseconds, in: bulk.turn
+        ) { [self] answers in
+            let missing = answers.indices.filter { answers[$0] == nil }
+            send(missing.map { all[$0] }, trace) { later in
+                var answers = answers
+                for (index, answer) in zip(missing, later) { answers[index] = answer }
+                finish(answers)
+            }
+        }
+    }
+
+    /// The short path: with the next wave.
+    private func send(
+        _ all: [Push], _ trace: UInt64, _ then: @escaping @Sendable ([[UInt8]?]) -> Void
+    ) {
+        let deadline = BusClock.now + GatewayLimits.writePatienceMilliseconds
+        let number = Mutex<Int?>(nil)
+        requestClient.ask(all.count, deadlineMilliseconds: deadline) { ids in
+            let posted = pushes.post(
+                zip(all, ids).map { push, id in
+                    MessagePart(
+                        id: id, document: push.document, trace: trace,
+                        deadlineMilliseconds: deadline, payload: push.payload)
+                })
+            number.withLock { $0 = posted }
+            return posted != nil
+        } then: { [pushes] answers in
+            if let number = number.withLock({ $0 }) { pushes.answered(number) }
+            then(answers)
         }
     }
 }

@@ -26,6 +26,7 @@ package final class ChangeOutbox: Service {
     private struct Line {
         var changes: [LiveChange] = []
         var weight = 0
+        var hasInteractiveEdit = false
     }
 
     private let queue: JobQueue
@@ -39,13 +40,16 @@ package final class ChangeOutbox: Service {
         self.logger = logger
     }
 
-    func post(_ changes: [LiveChange]) {
+    func post(_ changes: [LiveChange], isBulk: Bool) {
         if changes.isEmpty { return }
         let isTaken = line.withLock { line in
             guard line.changes.count < Self.waitingMax, line.weight < Self.waitingWeightMax else {
                 return false
             }
             line.changes += changes
+            if !isBulk, changes.contains(where: { $0.delta.kind == .list }) {
+                line.hasInteractiveEdit = true
+            }
             line.weight += changes.reduce(0) { $0 + $1.delta.weight }
             return true
         }
@@ -64,9 +68,9 @@ package final class ChangeOutbox: Service {
     }
 
     private func flush() async {
-        var rest = line.withLock { line in
+        var (rest, isBackground) = line.withLock { line in
             defer { line = Line() }
-            return line.changes[...]
+            return (line.changes[...], !line.hasInteractiveEdit)
         }
         while !rest.isEmpty {
             var weight = 0
@@ -75,7 +79,7 @@ package final class ChangeOutbox: Service {
                 return weight < Self.jobWeightMax
             }
             rest = rest.dropFirst(job.count)
-            await add(SyncJob(changes: Array(job)))
+            await add(SyncJob(changes: Array(job), isBackground: isBackground))
         }
     }
 

@@ -8,9 +8,16 @@ package protocol DocumentStore: Sendable {
     /// Writes, and calls `then` once with the result of each write, in order. That may happen
     /// before this returns. `then` must not block.
     func write(_ submission: Submission, then: @escaping @Sendable ([WriteResult]) -> Void)
+
+    /// The store for one sync if that is bulk, which may wait for smaller ones. Nil if it is not.
+    ///
+    /// - Parameter size: the number of its documents and changed entries.
+    func bulkStore(size: Int, username: String) -> (any DocumentStore)?
 }
 
 extension DocumentStore {
+    package func bulkStore(size: Int, username: String) -> (any DocumentStore)? { nil }
+
     /// Writes, and returns the result of each write, in order.
     package func write(_ submission: Submission) async -> [WriteResult] {
         await withCheckedContinuation { continuation in

@@ -6,9 +6,9 @@ internal import Synchronization
 
 /// Deletes lists for good that have been in the trash for 30 days.
 ///
-/// Whoever reads such a list notes it here, and a job waits for that time. So the days count from
-/// when the servers first saw the list in the trash. A device may have put it there long before,
-/// offline or with a wrong clock.
+/// Whoever reads such a list notes it here, as `Upkeep` does daily, and a job waits for that time. So
+/// the days count from when the servers first saw the list in the trash. A device may have put it
+/// there long before, offline or with a wrong clock.
 ///
 /// The job first closes the list, so that nobody has a role in it any more. Only when no edit can be
 /// under way does it remove everything, by ordinary operations. An owner who takes the list out of
@@ -50,6 +50,16 @@ package final class TrashKeeper: Sendable {
     ///
     /// - Parameter document: at least the list's head and members.
     package func note(_ list: DocumentID, _ document: Document) async {
+        // If this fails, the list stays in the trash until it is noted again.
+        try? await plan(list, document)
+    }
+
+    /// The same for a list that nobody has read.
+    func look(at list: DocumentID) async throws {
+        try await plan(list, library.read(list, .list, .access, trace: 0).document)
+    }
+
+    private func plan(_ list: DocumentID, _ document: Document) async throws {
         guard let trashed = document.trashed,
             let owner = document.list.members.first(where: { $0.role == .owner })
         else { return }
@@ -60,12 +70,17 @@ package final class TrashKeeper: Sendable {
             if noted.day != today || noted.deletions.count >= Self.notedMax { noted = (today, []) }
             return noted.deletions.insert(deletion).inserted
         }
-        guard isNew, let data = try? JSONEncoder().encode(deletion) else { return }
-        // If this fails, the list stays in the trash until it is noted again.
-        try? await add(
-            NewJob(
-                name: "delete", data: String(decoding: data, as: UTF8.self), options: Self.options,
-                id: "\(list.hex)-\(trashed.time)"))
+        guard isNew else { return }
+        do {
+            let data = String(decoding: try JSONEncoder().encode(deletion), as: UTF8.self)
+            try await add(
+                NewJob(
+                    name: "delete", data: data, options: Self.options,
+                    id: "\(list.hex)-\(trashed.time)"))
+        } catch {
+            noted.withLock { _ = $0.deletions.remove(deletion) }
+            throw error
+        }
     }
 
     /// Carries out a job from the queue.

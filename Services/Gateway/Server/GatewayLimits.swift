@@ -83,6 +83,11 @@ package enum GatewayLimits {
     /// Pushes that may wait to be sent to the ring, and their bytes.
     package static let pushesWaitingMax = 10_000
     package static let pushBytesWaitingMax = 16 << 20
+    /// Payloads of large syncs that may wait for sync-batchers. More go to the ring directly.
+    package static let bulkBytesWaitingMax = 32 << 20
+    package static let bulkJobsAtOnceMax = 32
+    /// Heavier documents are read directly, so that their answers take no memory in sync-batchers.
+    package static let bulkReadWeightMax = 64 << 10
     /// Edits of one entry through the JSON API that may wait for one another.
     package static let editsWaitingMax = 64
 

@@ -11,7 +11,7 @@ extension SyncHandler {
         guard isOpen(part, to: sender.caller) else {
             return .settled(.init(id: part.id, status: .forbidden))
         }
-        switch await access.lookup(part.id, part.kind, trace: sender.caller.trace) {
+        switch await lookup(part, sender) {
         case .unreachable: return .settled(.init(id: part.id, status: .notConfirmed))
         case .otherKind: return .settled(.init(id: part.id, status: .forbidden))
         case .found(let access):
@@ -55,9 +55,7 @@ extension SyncHandler {
                 part, .invalid, "it replaces operations that are not known to be durable", access,
                 sender)
         case .unknownDots:
-            let lookup = await self.access.lookup(
-                part.id, part.kind, anew: true, trace: sender.caller.trace)
-            guard case .found(let latest) = lookup else {
+            guard case .found(let latest) = await lookup(part, anew: true, sender) else {
                 return .settled(.init(id: part.id, status: .notConfirmed))
             }
             return await judge(delta, part, latest, sender, isLastWord: true)
@@ -74,8 +72,7 @@ extension SyncHandler {
         let verdict = rules.judge(delta, to: part.id, against: access)
         guard case .refused(.clockAhead, _) = verdict, access.exists else { return verdict }
         rates.charge(sender.caller.user, bytes: access.weight)
-        let question = ReadPayload(part.kind, .whole)
-        let result = await ring.read(part.id, question, trace: sender.caller.trace)
+        let result = await read(part, .whole, sender)
         guard result.status == .found else { return nil }
         rules.latestMilliseconds = result.delta?.latestStamp?.milliseconds ?? 0
         return rules.judge(delta, to: part.id, against: access)
@@ -138,8 +135,7 @@ extension SyncHandler {
         }
         guard mayWrite(sender) else { return postpone(part, access, sender) }
         let isWithinLimit = await quota.allows(delta, to: part.id, access.context) {
-            let question = ReadPayload(part.kind, .whole)
-            let result = await ring.read(part.id, question, trace: sender.caller.trace)
+            let result = await read(part, .whole, sender)
             guard result.status == .found else { return nil }
             var document = Document(kind: part.kind)
             if let delta = result.delta { document.merge(delta) }
@@ -172,9 +168,7 @@ extension SyncHandler {
     /// They are told as they came. Joined with what others have done since, nothing would be left
     /// of those that were removed. The document's newest context tells what to leave out.
     private func tellUnheard(_ part: SyncRequest.Part, _ sender: Sender) async -> Step {
-        let lookup = await access.lookup(
-            part.id, part.kind, anew: true, trace: sender.caller.trace)
-        guard case .found(let latest) = lookup else {
+        guard case .found(let latest) = await lookup(part, anew: true, sender) else {
             return .settled(.init(id: part.id, status: .notConfirmed))
         }
         var unheard = Context()

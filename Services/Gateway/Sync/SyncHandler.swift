@@ -12,7 +12,7 @@ internal import Synchronization
 ///
 /// Documents do not affect one another: if one fails, the others still succeed. In the common case,
 /// one document of which the device lacks nothing, a sync takes one write and no read.
-package struct SyncHandler: Sendable {
+package final class SyncHandler: Sendable {
     let ring: any DocumentStore
     let access: AccessCache
     let quota: ItemQuota
@@ -43,6 +43,8 @@ package struct SyncHandler: Sendable {
     struct Sender: Sendable {
         let caller: Caller
         let replica: ReplicaID
+        /// Where a large sync reads and writes.
+        let bulk: (any DocumentStore)?
     }
 
     /// How far the handler has come with a document.
@@ -63,13 +65,16 @@ package struct SyncHandler: Sendable {
     package func answer(
         _ request: SyncRequest, of caller: Caller, then: @escaping @Sendable (SyncResponse) -> Void
     ) {
-        let sender = Sender(caller: caller, replica: request.replica)
+        let size = request.documents.reduce(0) { $0 + 1 + ($1.delta?.entries.count ?? 0) }
+        let sender = Sender(
+            caller: caller, replica: request.replica,
+            bulk: ring.bulkStore(size: size, username: caller.username))
         let steps = request.documents.map { judgeAtOnce($0, sender) }
         let isJudged = steps.allSatisfy { if case .begun = $0 { false } else { true } }
         if isJudged { return write(steps, sender, then) }
-        Task(executorPreference: executor) {
+        Task(executorPreference: executor) { [self] in
             let judged = await steps.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
-                if case .begun(let part) = $0 { await judge(part, sender) } else { $0 }
+                if case .begun(let part) = $0 { await self.judge(part, sender) } else { $0 }
             }
             write(judged, sender, then)
         }
@@ -121,7 +126,7 @@ package struct SyncHandler: Sendable {
         }
         guard !writes.isEmpty else { return read(steps, sender, then) }
         let sentAt = now()
-        ring.write(submission(writes, sender)) { results in
+        (sender.bulk ?? ring).write(submission(writes, sender)) { [self] results in
             var next = results.makeIterator()
             let written = steps.map { step in
                 guard case .push(let part, let delta, let known) = step else { return step }
@@ -168,6 +173,20 @@ package struct SyncHandler: Sendable {
 
     // MARK: Reading
 
+    func read(_ part: SyncRequest.Part, _ what: ReadPayload.What, _ sender: Sender) async
+        -> ReadResult
+    {
+        await (sender.bulk ?? ring).read(
+            part.id, ReadPayload(part.kind, what), trace: sender.caller.trace)
+    }
+
+    func lookup(_ part: SyncRequest.Part, anew: Bool = false, _ sender: Sender) async
+        -> AccessLookup
+    {
+        await access.lookup(
+            part.id, part.kind, anew: anew, trace: sender.caller.trace, bulk: sender.bulk)
+    }
+
     /// Reads what the device lacks, and responds.
     private func read(
         _ steps: [Step], _ sender: Sender, _ then: @escaping @Sendable (SyncResponse) -> Void
@@ -176,10 +195,10 @@ package struct SyncHandler: Sendable {
         if settled.count == steps.count {
             return then(SyncResponse(serverTimeMilliseconds: now(), documents: settled))
         }
-        Task(executorPreference: executor) {
+        Task(executorPreference: executor) { [self] in
             let told = Told()
             let settled = await steps.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
-                await pull($0, sender, told)
+                await self.pull($0, sender, told)
             }
             then(SyncResponse(serverTimeMilliseconds: now(), documents: settled))
         }
@@ -201,8 +220,7 @@ package struct SyncHandler: Sendable {
             return .init(id: part.id, status: .notConfirmed)
         case .pull(let part, let durable, let known, let status):
             let had = part.delta.map { part.context.union($0.context) } ?? part.context
-            let question = ReadPayload(part.kind, .missing(since: had))
-            let result = await ring.read(part.id, question, trace: sender.caller.trace)
+            let result = await read(part, .missing(since: had), sender)
             guard result.status == .found else {
                 // A failed read costs work as well, so it counts against the person's rate limit.
                 let weight = access.known(part.id, part.kind)?.weight ?? 0

@@ -15,7 +15,7 @@ struct JobsCommand: AsyncParsableCommand {
         ],
         defaultSubcommand: JobsListCommand.self)
 
-    static let queues = [SyncJob.queue, "membership", "trash"]
+    static let queues = [SyncJob.queue, "membership", "trash", BulkJob.queue, "upkeep"]
 }
 
 extension RedisOptions {

@@ -90,6 +90,9 @@ struct TailFilter: Sendable {
             let orders = parts.compactMap { try? ChangePayload(decoding: $0.payload).order }
             return "change: \(tally(orders.map { String("\($0)".prefix { $0 != "(" }) }))"
         case .changed: return "changed"
+        case .tend, .tended:
+            let steps = parts.compactMap { try? UpkeepMessage(decoding: $0.payload).content }
+            return "\(envelope.kind): \(tally(steps.map { String("\($0)".prefix { $0 != "(" }) }))"
         }
     }
 

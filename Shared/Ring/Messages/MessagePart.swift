@@ -19,7 +19,10 @@ package enum MessageKind: String, Sendable, CaseIterable {
     case survey
     /// To a shard: a step of a change of the ring. Payload: `ChangePayload`. Answered by `changed`.
     case change
-    case written, applied, answer, fetched, surveyed, changed
+    /// Through the ring to one shard: a step of upkeep. Payload: `UpkeepMessage`. Answered by
+    /// `tended`.
+    case tend
+    case written, applied, answer, fetched, surveyed, changed, tended
 }
 
 /// A message about one document. Several travel together in one entry of a Redis stream.

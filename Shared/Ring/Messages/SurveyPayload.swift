@@ -178,14 +178,14 @@ extension DocumentMark {
 }
 
 extension ByteWriter {
-    fileprivate mutating func identifier(_ id: Identifier) {
+    mutating func identifier(_ id: Identifier) {
         fixed64(id.high)
         fixed64(id.low)
     }
 }
 
 extension ByteReader {
-    fileprivate mutating func identifier() throws(DecodingFailure) -> Identifier {
+    mutating func identifier() throws(DecodingFailure) -> Identifier {
         Identifier(high: try fixed64(), low: try fixed64())
     }
 }

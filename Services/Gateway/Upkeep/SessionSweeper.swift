@@ -4,38 +4,49 @@ internal import Logging
 internal import Redis
 internal import ServiceLifecycle
 
-/// Takes into the ring the sessions that only Redis knows, when the gateway starts and then every
-/// hour: gateways of earlier versions may still serve beside this one.
+/// Takes into the ring the sessions that only Redis knows: as a service when the gateway starts, and
+/// as `Upkeep` later, since gateways of earlier versions may still serve beside this one.
 struct SessionSweeper: Service {
     private static let retryPause = Duration.seconds(2)
-    private static let interval = Duration.seconds(3_600)
 
     let sessions: Sessions
     let logger: Logger
 
     func run() async throws {
         await cancelWhenGracefulShutdown {
-            while (try? await Task.sleep(for: await sweep())) != nil {}
+            while await !isSwept(), (try? await Task.sleep(for: Self.retryPause)) != nil {}
+        }
+        try await gracefulShutdown()
+    }
+
+    private func isSwept() async -> Bool {
+        // By this machine's own clock, sessions could be stored as expired.
+        guard BusClock.isSet else { return false }
+        do {
+            _ = try await sweep()
+            return true
+        } catch {
+            logger.info("The sweep of sessions is retried", metadata: ["error": "\(error)"])
+            return false
         }
     }
 
-    /// Returns the time until the next attempt.
-    private func sweep() async -> Duration {
-        // By this machine's own clock, sessions could be stored as expired.
-        guard BusClock.isSet else { return Self.retryPause }
+    /// Returns how many sessions it took.
+    func sweep() async throws -> Int {
+        guard BusClock.isSet else { throw APIError.redisAway }
         do throws(SessionError) {
             let count = try await sessions.adoptAll { BusClock.now }
             if count > 0 {
                 logger.info("Sessions were taken into the ring", metadata: ["sessions": "\(count)"])
             }
+            return count
         } catch {
             guard case .unavailable(let refusal) = error, refusal.code == "NOPERM" else {
-                logger.info("The sweep of sessions is retried", metadata: ["error": "\(error)"])
-                return Self.retryPause
+                throw error
             }
             // During a rolling upgrade Redis still has the users of 0.2.0.
             logger.notice("Redis allows no SCAN: earlier sessions enter the ring when they refresh")
+            return 0
         }
-        return Self.interval
     }
 }

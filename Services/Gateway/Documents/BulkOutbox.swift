@@ -1,0 +1,193 @@
+package import Bus
+package import JobQueue
+internal import ListCRDT
+package import Logging
+internal import Metrics
+internal import Observability
+package import Redis
+internal import Ring
+internal import ServiceLifecycle
+internal import Synchronization
+
+/// Puts the reads and writes of large syncs on the queue `bulk`, and waits for their answers.
+///
+/// An answer is nil if no sync-batcher gave it in time, none runs, or the queue is paused or
+/// refuses the job. The caller then asks the ring itself; being asked twice does it no harm.
+package final class BulkOutbox: Service {
+    /// How long it is believed that the queue is served, or that it is not.
+    private static let lookInterval = Duration.milliseconds(500)
+    /// The payloads of one job. A job with a single request may have more.
+    private static let jobBytesMax = 128 << 10
+
+    /// One large sync.
+    struct Turn: Sendable {
+        let username: String
+        let untilMilliseconds = BusClock.now + BulkJob.waitMilliseconds
+    }
+
+    /// What requests must have in common to share a job.
+    private struct Heading: Hashable {
+        let username: String
+        let kind: MessageKind
+        let patienceMilliseconds: UInt64
+    }
+
+    private struct State {
+        var unqueued: [(heading: Heading, parts: [MessagePart])] = []
+        /// The ids of unanswered requests, by account.
+        var open: [String: Set<UInt64>] = [:]
+        var bytes = 0
+    }
+
+    /// The most documents and changed entries that a sync may have together without being bulk.
+    let smallSyncMax: Int
+    private let queue: JobQueue
+    private let instances: Instances
+    private let requests: RequestClient
+    private let logger: Logger
+    private let state = Mutex(State())
+    private let alarm = DeadlineTimer()
+    private let relayed = Counter(
+        label: "larder_bulk_requests_total", dimensions: [("way", "queue")])
+    private let bypassed = Counter(
+        label: "larder_bulk_requests_total", dimensions: [("way", "direct")])
+
+    package init(smallSyncMax: Int, redis: RedisClient, requests: RequestClient, logger: Logger)
+        throws(JobQueueError)
+    {
+        self.smallSyncMax = smallSyncMax
+        queue = try JobQueue(redis: redis, name: BulkJob.queue, events: .none)
+        instances = Instances(redis: redis)
+        self.requests = requests
+        self.logger = logger
+    }
+
+    /// Calls `then` once with the answers, in order.
+    func ask(
+        _ kind: MessageKind, _ questions: [(document: DocumentID, payload: [UInt8])],
+        trace: UInt64, patienceMilliseconds: UInt64, in turn: Turn,
+        then: @escaping @Sendable ([[UInt8]?]) -> Void
+    ) {
+        let heading = Heading(
+            username: turn.username, kind: kind, patienceMilliseconds: patienceMilliseconds)
+        let bytes = questions.reduce(0) { $0 + $1.payload.count }
+        let taken = Mutex<[UInt64]?>(nil)
+        requests.ask(questions.count, deadlineMilliseconds: turn.untilMilliseconds) { ids in
+            let parts = zip(ids, questions).map { id, question in
+                MessagePart(
+                    id: id, document: question.document, trace: trace,
+                    deadlineMilliseconds: turn.untilMilliseconds, payload: question.payload)
+            }
+            guard BusClock.now < turn.untilMilliseconds, take(parts, bytes, heading) else {
+                return false
+            }
+            taken.withLock { $0 = ids }
+            alarm.set(at: 0)
+            return true
+        } then: { [self] answers in
+            if let ids = taken.withLock({ $0 }) { close(ids, bytes, of: turn.username) }
+            let missing = answers.count { $0 == nil }
+            relayed.increment(by: answers.count - missing)
+            bypassed.increment(by: missing)
+            then(answers)
+        }
+    }
+
+    private func take(_ parts: [MessagePart], _ bytes: Int, _ heading: Heading) -> Bool {
+        state.withLock { state in
+            guard state.bytes + bytes <= GatewayLimits.bulkBytesWaitingMax else { return false }
+            state.bytes += bytes
+            state.open[heading.username, default: []].formUnion(parts.map(\.id))
+            state.unqueued.append((heading, parts))
+            return true
+        }
+    }
+
+    private func close(_ ids: [UInt64], _ bytes: Int, of username: String) {
+        state.withLock { state in
+            state.bytes -= bytes
+            state.open[username]?.subtract(ids)
+            if state.open[username]?.isEmpty == true { state.open[username] = nil }
+        }
+    }
+
+    /// Start it before the server, so that it stops after the last sync was answered.
+    package func run() async {
+        await cancelWhenGracefulShutdown { [self] in
+            var (isServed, believedUntil) = (false, ContinuousClock.now)
+            while await alarm.wait() {
+                guard state.withLock({ !$0.open.isEmpty || !$0.unqueued.isEmpty }) else { continue }
+                if believedUntil <= .now {
+                    isServed = await isQueueServed()
+                    believedUntil = .now + Self.lookInterval
+                }
+                if isServed { await enqueue() } else { giveUpAll() }
+                alarm.set(atNext: Self.lookInterval)
+            }
+        }
+    }
+
+    private func isQueueServed() async -> Bool {
+        do {
+            guard try await !queue.isPaused() else { return false }
+            return try await instances.live().contains(where: \.takesBulk)
+        } catch {
+            // During a rolling upgrade Redis still has the users of 0.2.0.
+            logger.debug("The queue bulk is out of reach", metadata: ["error": "\(error)"])
+            return false
+        }
+    }
+
+    private func giveUpAll() {
+        let ids = state.withLock { state in
+            state.unqueued = []
+            return state.open.values.joined().sorted()
+        }
+        requests.giveUp(ids)
+    }
+
+    private func enqueue() async {
+        let jobs = state.withLock { Self.jobs(from: &$0, sender: requests.instance) }
+        for start in stride(from: 0, to: jobs.count, by: GatewayLimits.bulkJobsAtOnceMax) {
+            let some = jobs[start...].prefix(GatewayLimits.bulkJobsAtOnceMax)
+            do {
+                _ = try await queue.add(
+                    some.map { job, priority in
+                        let options = JobOptions(
+                            removeOnComplete: .none, removeOnFail: .newest(20), priority: priority)
+                        return NewJob(name: BulkJob.name, data: try job.json(), options: options)
+                    })
+            } catch {
+                logger.warning("Large syncs cannot be queued", metadata: ["error": "\(error)"])
+                requests.giveUp(some.flatMap { $0.job.envelope.parts.map(\.id) })
+            }
+        }
+    }
+
+    /// A job's priority is the number of its account's requests that are ahead of it. So accounts
+    /// take turns in the queue as well, when it has more than the sync-batchers can hold.
+    private static func jobs(from state: inout State, sender: String) -> [(
+        job: BulkJob, priority: UInt64
+    )] {
+        var order: [Heading] = []
+        var parts: [Heading: [MessagePart]] = [:]
+        var ahead: [String: Int] = [:]
+        for (heading, more) in state.unqueued {
+            if parts[heading] == nil { order.append(heading) }
+            parts[heading, default: []] += more
+            ahead[heading.username, default: state.open[heading.username]?.count ?? 0] -= more.count
+        }
+        state.unqueued = []
+        return order.flatMap { heading in
+            let all = Envelope(
+                kind: heading.kind, from: sender, epoch: 0, parts: parts[heading] ?? [])
+            return all.divided(bytesMax: jobBytesMax).map { envelope in
+                defer { ahead[heading.username, default: 0] += envelope.parts.count }
+                let job = BulkJob(
+                    username: heading.username, envelope: envelope,
+                    patienceMilliseconds: heading.patienceMilliseconds)
+                return (job, UInt64(clamping: ahead[heading.username] ?? 0))
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+import Abuse
+import Foundation
+import ListCRDT
+import SyncProtocol
+import TestStack
+import TestSupport
+import Testing
+
+extension Stack {
+    /// Has the next job of a schedule run now, and returns its result.
+    func runUpkeep(_ name: String) async throws -> String {
+        var due = ""
+        try await eventually(within: .seconds(40), "\(name) is scheduled") {
+            due = try await askRedis("ZSCORE", "bull:upkeep:repeat", name)
+            return !due.isEmpty
+        }
+        let id = "repeat:\(name):\(due)"
+        // It may just have become due by itself.
+        try await larder("jobs", "promote", "upkeep", id)
+        var result = ""
+        try await eventually(within: .seconds(60), every: .milliseconds(100), "\(id) is done") {
+            result = try await askRedis("HGET", "bull:upkeep:\(id)", "returnvalue")
+            return !result.isEmpty
+        }
+        return result
+    }
+
+    fileprivate func count(_ series: String, of service: String) async -> Int {
+        let line = await metrics(of: service).split(separator: "\n").first { $0.hasPrefix(series) }
+        return line?.split(separator: " ").last.flatMap { Double($0) }.map(Int.init) ?? 0
+    }
+
+    fileprivate func bulkRequests(_ way: String) async -> Int {
+        await count(#"larder_bulk_requests_total{way="\#(way)"}"#, of: "gateway")
+    }
+}
+
+extension Integration {
+    @Suite("Large syncs and upkeep")
+    struct BulkTests {
+        private func backlog(_ name: String, of person: Person, in list: String) throws -> RawDevice
+        {
+            var device = RawDevice(list: try #require(DocumentID(hex: list)), of: person.id)
+            for number in 1...100 { device.add("\(name) \(number)", now: currentMilliseconds()) }
+            return device
+        }
+
+        private func push(_ device: RawDevice, by person: Person, _ stack: Stack) async throws
+            -> SyncStatus?
+        {
+            var request = device.request()
+            request.documents[0].acknowledgedCounter = .max
+            let answer = try await person.sync(request.encoded(), at: stack)
+            return try SyncResponse(decoding: answer?.body ?? []).documents.first?.status
+        }
+
+        @Test(
+            "They go through the sync-batchers, and are saved as well when the queue is paused or its worker dies"
+        )
+        func ways() async throws {
+            var layout = Stack.Layout()
+            (layout.shards, layout.workers) = (3, 1)
+            try await Stack.run(layout) { stack in
+                let ana = try await Person.registered("ana", at: stack)
+                let list = try await ana.newList("Party")
+                var small = RawDevice(list: try #require(DocumentID(hex: list)), of: ana.id)
+                small.add("small", now: currentMilliseconds())
+                #expect(try await push(small, by: ana, stack) == .ok)
+                #expect(await stack.bulkRequests("queue") + stack.bulkRequests("direct") == 0)
+
+                let first = try backlog("first", of: ana, in: list)
+                #expect(try await push(first, by: ana, stack) == .ok)
+                #expect(await stack.bulkRequests("queue") > 0)
+                try await joined(ana, list, cloneOf: first, stack)
+
+                try await stack.larder("jobs", "pause", "bulk")
+                let before = await stack.bulkRequests("direct")
+                #expect(try await push(backlog("paused", of: ana, in: list), by: ana, stack) == .ok)
+                #expect(await stack.bulkRequests("direct") > before)
+                try await stack.larder("jobs", "resume", "bulk")
+
+                try await stack.end("sync-batcher", SIGKILL)
+                #expect(try await push(backlog("killed", of: ana, in: list), by: ana, stack) == .ok)
+                let items = try await ana.items(of: list)
+                #expect(items.count == 501 && !items.contains("clone 1"))
+            }
+        }
+
+        /// Two good pushes and one that uses another's dots wait for the sync-batcher together.
+        private func joined(_ ana: Person, _ list: String, cloneOf first: RawDevice, _ stack: Stack)
+            async throws
+        {
+            var clone = RawDevice(list: first.list, replica: first.replica)
+            for number in 1...100 { clone.add("clone \(number)", now: currentMilliseconds()) }
+            let devices =
+                try [clone] + ["second", "third"].map { try backlog($0, of: ana, in: list) }
+            try await stack.pause("sync-batcher")
+            let pushes = devices.map { device in Task { try await push(device, by: ana, stack) } }
+            try await Task.sleep(for: .seconds(1))
+            stack.signal("sync-batcher", SIGCONT)
+            var statuses: [SyncStatus?] = []
+            for push in pushes { statuses.append(try await push.value) }
+            #expect(statuses == [.staleReplica, .ok, .ok])
+        }
+
+        @Test("Upkeep is scheduled, and finds trash that nobody has synced")
+        func upkeep() async throws {
+            var layout = Stack.Layout()
+            (layout.shards, layout.workers) = (3, 1)
+            try await Stack.run(layout) { stack in
+                let ana = try await Person.registered("ana", at: stack)
+                let (old, kept) = (try await ana.newList("Old"), try await ana.newList("Kept"))
+                var device = RawDevice(list: try #require(DocumentID(hex: old)), of: ana.id)
+                device.edit(.head, [.set(.trashed, .bool(true))], now: currentMilliseconds())
+                #expect(try await push(device, by: ana, stack) == .ok)
+
+                #expect(try await stack.runUpkeep("trash") != #"{"lists":0}"#)
+                let planned = try await stack.askRedis("ZRANGE", "bull:trash:delayed", "0", "-1")
+                #expect(planned.contains(old) && !planned.contains(kept))
+                #expect(try await stack.runUpkeep("sessions") == #"{"sessions":0}"#)
+                let schedules = try await stack.larder("jobs").output
+                for name in ["history", "trash", "sessions"] {
+                    #expect(
+                        schedules.contains(try Regex("\(name) +upkeep .* every")), "\(schedules)")
+                }
+            }
+        }
+    }
+}
