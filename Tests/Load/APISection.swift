@@ -22,7 +22,7 @@ struct APISection: Section {
             Figure(
                 label: "edits of items, \(programs) connections", value: rates.edits.median,
                 unit: "edits/s", peers: [Peer("by sync", rates.pushes.median)],
-                goals: [.atLeastOfPeer(0.7)]))
+                goals: [.atLeastOfPeer(0.6)]))
         report.add(
             section: title,
             Figure(

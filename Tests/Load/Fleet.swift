@@ -100,6 +100,33 @@ actor Fleet {
         }
     }
 
+    /// Lets devices push so many new items each, all at once, and again if they are not confirmed.
+    /// Returns how long that took, and how many of the items the server lacks then.
+    func comeBack(devices count: Int, items: Int) async throws -> (seconds: Double, missing: Int) {
+        var all = try await deliver(
+            (0..<count).map { number in
+                let person = people[number % people.count]
+                return Device(person: person, editors: [founded(by: person)])
+            })
+        for index in all.indices { all[index].editors[0].add(items) }
+        let began = NIODeadline.now()
+        var orders = PushOrders(
+            measuredFrom: began, until: began + .seconds(120), port: stack.gatewayPort)
+        (orders.editsPerPush, orders.pushesMax) = (0, 1)
+        var waiting = all
+        while !waiting.isEmpty, NIODeadline.now() < orders.until {
+            waiting = try await run(waiting.map { ($0, orders) }).map(\.device)
+                .filter { !$0.editors[0].device.pending.isEmpty }
+        }
+        let seconds = Double((NIODeadline.now() - began).nanoseconds) / 1e9
+        var missing = 0
+        for device in all {
+            missing +=
+                try await items - device.person.items(of: device.editors[0].device.list.hex).count
+        }
+        return (seconds, missing)
+    }
+
     private func take(_ count: Int, items: Int) async throws -> [Device] {
         try await found(count, items: items)
         defer { devices[items]?.removeFirst(count) }

@@ -10,7 +10,8 @@ struct LoadCommand: AsyncParsableCommand {
         [
             ThroughputSection.self, APISection.self, LiveSection.self, BroadcastSection.self,
             FollowingSection.self, AccountsSection.self, GrowthSection.self,
-            ShardsSection.self, CostSection.self, HealingSection.self, AbuseSection.self,
+            ShardsSection.self, CostSection.self, ReleaseSection.self, BulkSection.self,
+            HealingSection.self, AbuseSection.self,
             JobsSection.self,
             DocumentSection.self,
         ]
@@ -34,6 +35,12 @@ struct LoadCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Where to write the tables, as Markdown.", valueName: "file"))
     var markdown: String?
 
+    @Option(help: ArgumentHelp("Compare with the programs of a release.", valueName: "folder"))
+    var release: String?
+
+    @Option(help: ArgumentHelp("What to import: a list of names on each line.", valueName: "file"))
+    var baskets: String?
+
     func validate() throws {
         let names = LoadCommand.sections.map { $0.name }
         for name in only where !names.contains(name) {
@@ -45,7 +52,8 @@ struct LoadCommand: AsyncParsableCommand {
     func run() async throws {
         let bench = Bench(
             quick: quick, python: ProcessInfo.processInfo.environment["LARDER_BENCH_PYTHON"],
-            folder: URL(filePath: #filePath).deletingLastPathComponent())
+            folder: URL(filePath: #filePath).deletingLastPathComponent(), release: release,
+            baskets: baskets)
         var report = Report()
         var failed: [String] = []
         for section in LoadCommand.sections where only.isEmpty || only.contains(section.name) {

@@ -16,6 +16,13 @@ extension Stack.Layout {
         ]
         return layout
     }
+
+    /// The same with the programs of a release.
+    static func measured(release folder: String) -> Stack.Layout {
+        var layout = measured
+        layout.release = folder
+        return layout
+    }
 }
 
 extension Stack {

@@ -21,6 +21,11 @@ struct Bench: Sendable {
     let python: String?
     /// The folder that contains `peers`.
     let folder: URL
+    /// A folder with the programs of a release, and a file of baskets to import.
+    let release, baskets: String?
+
+    /// Of how many measurements the median is taken.
+    var rounds: Int { quick ? 1 : 3 }
 
     /// The time for which to keep up a load.
     func duration(seconds: Int) -> Duration {

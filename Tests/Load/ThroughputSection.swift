@@ -7,6 +7,8 @@ struct ThroughputSection: Section {
     static let title = "Acknowledged pushes"
     private static let editsPerPush = 50
     private static let connections = [1, 8, 64, 256]
+    /// Shares of the peer's rate, by connections.
+    private static let goals = [64: 0.8, 256: 1.0]
     private static let quantiles = [("p50", 0.5), ("p99", 0.99), ("p99.9", 0.999)]
 
     /// The label under which `report.value(section:label:)` finds the rate with so many
@@ -54,7 +56,7 @@ struct ThroughputSection: Section {
                 Figure(
                     label: label(connections), value: rounds.pushes.median, unit: "pushes/s",
                     peers: [Peer("PostgreSQL", rounds.upserts.median)],
-                    goals: isMeasure ? [.atLeastOfPeer(0.5)] : []))
+                    goals: goals[connections].map { [.atLeastOfPeer($0)] } ?? []))
             if isMeasure {
                 for (name, ratio) in [
                     ("least", rounds.ratios.min()), ("greatest", rounds.ratios.max()),

@@ -26,6 +26,8 @@ package final class Stack: Sendable {
         package var clocks: [String: Int] = [:]
         /// Programs to run in place of a service, by the service's name.
         package var programs: [String: String] = [:]
+        /// A folder with `larderd` and `larder` of a release, to run in place of this build.
+        package var release: String?
 
         package init() {}
 
@@ -126,6 +128,7 @@ package final class Stack: Sendable {
         let service =
             ["storage-replica", "ring-router", "bridge"].first { name.hasPrefix($0) } ?? name
         var command = [Programs.path(layout.programs[name] ?? service)]
+        if let release = layout.release { command = ["\(release)/larderd", service] }
         if name == "gateway" { command += ["--listen", "127.0.0.1:\(gatewayPort)"] }
         if let port = livePorts[name] { command += ["--listen", "127.0.0.1:\(port)"] }
         let environment = environment.merging([
@@ -245,7 +248,8 @@ package final class Stack: Sendable {
         var environment = environment
         if let person { environment["LARDER_DATA"] = directory.file("data-\(person)").path }
         return try await CommandResult.of(
-            Programs.path("larder"), arguments, environment: environment.merging(more) { $1 })
+            layout.release.map { "\($0)/larder" } ?? Programs.path("larder"), arguments,
+            environment: environment.merging(more) { $1 })
     }
 }
 
