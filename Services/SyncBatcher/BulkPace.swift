@@ -5,29 +5,30 @@ internal import Bus
 package struct BulkPace: Sendable, Equatable {
     /// For this long after an interactive edit, more are expected.
     private static let attentionMilliseconds: UInt64 = 5_000
+    /// Such a slice holds up an edit hardly longer than another edit would.
+    private static let smallSliceBytes = 4 << 10
+    private static let restFactorMax = 8.0
 
     /// Bytes of a slice, as `BulkLine` counts them.
     package let sliceBytes: Int
     /// What a slice may take without a rest.
     private let free: Duration
     /// The rest, in multiples of what the slice took beyond that.
-    private let restFactor: Int
+    private let restFactor: Double
 
-    /// While people edit: slices that hold up an edit hardly longer than another edit would.
-    package static let yielding = BulkPace(sliceBytes: 4 << 10, free: .zero, restFactor: 2)
     /// As fast as the ring goes, until it slows down.
     package static let full = BulkPace(
         sliceBytes: 256 << 10, free: .milliseconds(250), restFactor: 1)
 
-    /// Bulk yields for half of the time that its gateways wait. Otherwise they would send all of it
-    /// to the ring at once.
+    /// While people edit, bulk yields as much as its time allows: rests shrink from half of the time
+    /// that gateways wait, and end at five sixths. Otherwise those would send all of it at once.
     ///
     /// - Parameter deadline: the earliest of what waits.
     package static func pace(lastEdit: UInt64?, deadline: UInt64, now: UInt64) -> BulkPace {
-        guard let lastEdit, now < lastEdit + attentionMilliseconds,
-            now + BulkJob.waitMilliseconds / 2 < deadline
-        else { return .full }
-        return .yielding
+        let left = Double(deadline - min(deadline, now)) / Double(BulkJob.waitMilliseconds)
+        let ease = min(1, 3 * left - 0.5)
+        guard let lastEdit, now < lastEdit + attentionMilliseconds, ease > 0 else { return .full }
+        return BulkPace(sliceBytes: smallSliceBytes, free: .zero, restFactor: ease * restFactorMax)
     }
 
     package func rest(after latency: Duration) -> Duration {

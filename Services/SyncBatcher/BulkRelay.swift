@@ -11,23 +11,18 @@ import Synchronization
 /// Works on the queue `bulk`: sends the requests of its jobs to the ring in slices, and the answers
 /// to the gateways that wait for them. It decides nothing about a request.
 package final class BulkRelay: Service {
-    /// The next slice waits no longer than this, so that a slow document holds up no others.
+    /// The next slice waits no longer than this, so that a slow document holds up no others. No
+    /// rest is longer either.
     private static let sliceTime = Duration.milliseconds(500)
 
-    /// Writes and reads have one each, so that neither waits for the other.
+    /// Writes and reads have one each, and take turns.
     private final class Lane: Sendable {
         let kind, answerKind: MessageKind
         let line: Mutex<BulkLine>
-        let signal = AsyncSignal()
 
         init(_ kind: MessageKind, answeredBy answerKind: MessageKind) {
             (self.kind, self.answerKind) = (kind, answerKind)
             line = Mutex(BulkLine(kind))
-        }
-
-        func add(_ requests: [BulkLine.Request]) {
-            line.withLock { $0.add(requests) }
-            signal.raise()
         }
     }
 
@@ -44,6 +39,7 @@ package final class BulkRelay: Service {
     private let logger: Logger
     private let writes = Lane(.write, answeredBy: .written)
     private let reads = Lane(.read, answeredBy: .answer)
+    private let signal = AsyncSignal()
     private let lastEdit = Mutex<UInt64?>(nil)
     private let joined = Counter(label: "larder_bulk_joined_total")
     private let slices = Timer(label: "larder_bulk_slice_seconds")
@@ -74,7 +70,8 @@ package final class BulkRelay: Service {
         guard !job.envelope.parts.isEmpty else { return taken.finish(.completed) }
         let lane = job.envelope.kind == .write ? writes : reads
         let (open, stream) = (Countdown(job.envelope.parts.count), Keys.reply(job.envelope.from))
-        lane.add(
+        add(
+            to: lane,
             job.envelope.parts.map { part in
                 BulkLine.Request(
                     account: job.username, part: part,
@@ -90,30 +87,38 @@ package final class BulkRelay: Service {
             })
     }
 
+    private func add(to lane: Lane, _ requests: [BulkLine.Request]) {
+        lane.line.withLock { $0.add(requests) }
+        signal.raise()
+    }
+
     /// Start it before the worker, so that it stops after that has finished its jobs.
     package func run() async {
         await cancelWhenGracefulShutdown { [self] in
-            await withDiscardingTaskGroup { group in
-                for lane in [writes, reads] {
-                    group.addTask { while await lane.signal.wait() { await self.drain(lane) } }
+            while await signal.wait() {
+                while !Task.isCancelled, earliestDeadline != nil {
+                    for lane in [reads, writes] { await takeTurn(lane) }
                 }
             }
         }
     }
 
-    private func drain(_ lane: Lane) async {
-        while !Task.isCancelled, let deadline = lane.line.withLock({ $0.earliestDeadline }) {
-            let now = BusClock.now
-            let pace = BulkPace.pace(
-                lastEdit: lastEdit.withLock { $0 }, deadline: deadline, now: now)
-            let (slice, late) = lane.line.withLock { $0.take(bytesMax: pace.sliceBytes, now: now) }
-            for request in late { request.answer(nil) }
-            if slice.isEmpty { continue }
-            let latency = await ContinuousClock().measure { await send(slice, lane) }
-            slices.record(duration: latency)
-            let rest = pace.rest(after: latency)
-            if rest > .zero, (try? await ServiceThread.shared.sleep(for: rest)) == nil { return }
-        }
+    private var earliestDeadline: UInt64? {
+        [reads, writes].compactMap { $0.line.withLock { $0.earliestDeadline } }.min()
+    }
+
+    private func takeTurn(_ lane: Lane) async {
+        guard let deadline = earliestDeadline else { return }
+        let now = BusClock.now
+        let pace = BulkPace.pace(lastEdit: lastEdit.withLock { $0 }, deadline: deadline, now: now)
+        let (slice, late) = lane.line.withLock { $0.take(bytesMax: pace.sliceBytes, now: now) }
+        for request in late { request.answer(nil) }
+        if slice.isEmpty { return }
+        let latency = await ContinuousClock().measure { await send(slice, lane) }
+        slices.record(duration: latency)
+        let rest = min(pace.rest(after: latency), Self.sliceTime)
+        // This throws only at shutdown, which the caller notices.
+        if rest > .zero { try? await ServiceThread.shared.sleep(for: rest) }
     }
 
     /// Returns when all of the slice is answered, or after `sliceTime`.
@@ -128,7 +133,7 @@ package final class BulkRelay: Service {
                 lane.kind, part.document, question.payload, trace: part.trace,
                 deadlineMilliseconds: BusClock.now + question.first.patienceMilliseconds
             ) { answer in
-                Self.settle(question, answer ?? [], lane)
+                self.settle(question, answer ?? [], lane)
                 if open.step() { over.raise() }
             }
         }
@@ -137,7 +142,7 @@ package final class BulkRelay: Service {
 
     /// One bad write makes the shards refuse all that were joined with it. Then each is sent again
     /// by itself.
-    private static func settle(_ question: BulkLine.Question, _ answer: [UInt8], _ lane: Lane) {
+    private func settle(_ question: BulkLine.Question, _ answer: [UInt8], _ lane: Lane) {
         guard lane.kind == .write, !question.joined.isEmpty,
             (try? WriteResult(decoding: answer))?.isRefusal == true
         else {
@@ -146,6 +151,6 @@ package final class BulkRelay: Service {
         }
         var requests = question.requests
         for index in requests.indices { requests[index].isAlone = true }
-        lane.add(requests)
+        add(to: lane, requests)
     }
 }

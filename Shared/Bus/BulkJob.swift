@@ -9,7 +9,8 @@ package struct BulkJob: Sendable, Equatable {
     package static let queue = "bulk"
     package static let name = "relay"
     /// How long a sync may wait for the sync-batchers. After that, its gateway asks the ring itself.
-    package static let waitMilliseconds: UInt64 = 8_000
+    /// With the time that this may take, it has to stay below the 20 s that the app waits.
+    package static let waitMilliseconds: UInt64 = 12_000
 
     package var username: String
     /// The requests, whose deadlines say until when the gateway waits for a sync-batcher.

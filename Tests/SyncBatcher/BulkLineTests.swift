@@ -101,7 +101,7 @@ struct BulkLineTests {
         #expect(left.sorted() == Array(1...1_000) && joined > 0 && late > 0)
     }
 
-    @Test("Bulk yields while people edit, until half of its time is over")
+    @Test("Bulk yields while people edit, and less as its time runs out")
     func pace() {
         func pace(lastEdit: UInt64?, waited: UInt64) -> BulkPace {
             .pace(
@@ -110,9 +110,12 @@ struct BulkLineTests {
         }
         #expect(
             pace(lastEdit: nil, waited: 0) == .full && pace(lastEdit: 4_000, waited: 0) == .full)
-        #expect(pace(lastEdit: 9_000, waited: 3_900) == .yielding)
-        #expect(pace(lastEdit: 9_000, waited: 4_100) == .full)
-        #expect(BulkPace.yielding.rest(after: .milliseconds(5)) >= .milliseconds(5))
+        let rests = [0, 6_000, 8_000].map {
+            pace(lastEdit: 9_000, waited: $0).rest(after: .seconds(1))
+        }
+        #expect(rests.map { ($0 / .milliseconds(1)).rounded() } == [8_000, 8_000, 4_000])
+        #expect(pace(lastEdit: 9_000, waited: 9_900).sliceBytes < BulkPace.full.sliceBytes)
+        #expect(pace(lastEdit: 9_000, waited: 10_100) == .full)
         #expect(BulkPace.full.rest(after: .milliseconds(100)) == .zero)
         #expect(BulkPace.full.rest(after: .milliseconds(400)) == .milliseconds(150))
     }
