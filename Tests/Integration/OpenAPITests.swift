@@ -28,7 +28,7 @@ extension Integration.BadInputTests {
             [
                 "-m", "schemathesis.cli", "--config-file", configuration.path, "--no-color", "run",
                 "\(address)/v1/openapi.json", "--url", address, "--phases",
-                isKnown ? "coverage,fuzzing" : "fuzzing",
+                isKnown ? rounds("fuzzing", full: "coverage,fuzzing") : "fuzzing",
                 "--no-shrink",
                 "--seed", "\(Self.requestSeed)", "--max-examples", "\(Self.examples)",
                 "--suppress-health-check", "all",
