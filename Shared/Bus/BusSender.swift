@@ -13,9 +13,15 @@ package final class BusSender: Service {
     package static let waitingBytesMax = 32 << 20
     private static let pipelineBytesMax = 4 << 20
 
+    private struct Heading: Hashable {
+        var stream: String
+        var kind: MessageKind
+        var epoch: UInt64
+    }
+
     private struct Waiting {
-        /// One for each stream, kind and epoch. They are few, and searching is faster than hashing.
-        var letters: [(stream: String, envelope: Envelope)] = []
+        var order: [Heading] = []
+        var parts: [Heading: [MessagePart]] = [:]
         var commands: [RedisCommand] = []
         var count = 0
         var bytes = 0
@@ -58,14 +64,10 @@ package final class BusSender: Service {
                 return false
             }
             waiting.bytes += bytes
-            let index = waiting.letters.lastIndex {
-                $0.envelope.kind == kind && $0.envelope.epoch == epoch && $0.stream == stream
-            }
-            if let index {
-                waiting.letters[index].envelope.parts += parts
-            } else {
-                waiting.letters.append(
-                    (stream, Envelope(kind: kind, from: instance, epoch: epoch, parts: parts)))
+            let heading = Heading(stream: stream, kind: kind, epoch: epoch)
+            if waiting.parts[heading]?.append(contentsOf: parts) == nil {
+                waiting.parts[heading] = parts
+                waiting.order.append(heading)
             }
             waiting.count += parts.count
             return true
@@ -127,9 +129,12 @@ package final class BusSender: Service {
         defer { for watcher in batch.watchers { watcher.resume() } }
         var commands: [RedisCommand] = []
         var bytes = 0
-        for (stream, all) in batch.letters {
+        for heading in batch.order {
+            let all = Envelope(
+                kind: heading.kind, from: instance, epoch: heading.epoch,
+                parts: batch.parts[heading] ?? [])
             for envelope in all.divided() {
-                commands.append(.xadd(stream, envelope.fields))
+                commands.append(command(for: envelope, to: heading.stream))
                 bytes += envelope.parts.reduce(0) { $0 + $1.payload.count }
                 guard bytes >= Self.pipelineBytesMax else { continue }
                 await send(commands)
@@ -144,6 +149,10 @@ package final class BusSender: Service {
             (commands, bytes) = ([], 0)
         }
         if !commands.isEmpty { await send(commands) }
+    }
+
+    private func command(for envelope: Envelope, to stream: String) -> RedisCommand {
+        .xadd(stream, envelope.fields)
     }
 
     /// Tries twice, since receiving a message twice is harmless. If both attempts fail the messages

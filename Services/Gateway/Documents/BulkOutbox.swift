@@ -34,8 +34,8 @@ package final class BulkOutbox: Service {
 
     private struct State {
         var unqueued: [(heading: Heading, parts: [MessagePart])] = []
-        /// The ids of unanswered requests, by account.
-        var open: [String: Set<UInt64>] = [:]
+        /// Unanswered requests by account: the bytes of each id's payload.
+        var open: [String: [UInt64: Int]] = [:]
         var bytes = 0
     }
 
@@ -70,22 +70,19 @@ package final class BulkOutbox: Service {
     ) {
         let heading = Heading(
             username: turn.username, kind: kind, patienceMilliseconds: patienceMilliseconds)
-        let bytes = questions.reduce(0) { $0 + $1.payload.count }
-        let taken = Mutex<[UInt64]?>(nil)
+        let asked = Mutex<[UInt64]>([])
         requests.ask(questions.count, deadlineMilliseconds: turn.untilMilliseconds) { ids in
             let parts = zip(ids, questions).map { id, question in
                 MessagePart(
                     id: id, document: question.document, trace: trace,
                     deadlineMilliseconds: turn.untilMilliseconds, payload: question.payload)
             }
-            guard BusClock.now < turn.untilMilliseconds, take(parts, bytes, heading) else {
-                return false
-            }
-            taken.withLock { $0 = ids }
+            asked.withLock { $0 = ids }
+            guard BusClock.now < turn.untilMilliseconds, take(parts, heading) else { return false }
             alarm.set(at: 0)
             return true
         } then: { [self] answers in
-            if let ids = taken.withLock({ $0 }) { close(ids, bytes, of: turn.username) }
+            close(asked.withLock { $0 }, of: turn.username)
             let missing = answers.count { $0 == nil }
             relayed.increment(by: answers.count - missing)
             bypassed.increment(by: missing)
@@ -93,20 +90,22 @@ package final class BulkOutbox: Service {
         }
     }
 
-    private func take(_ parts: [MessagePart], _ bytes: Int, _ heading: Heading) -> Bool {
-        state.withLock { state in
+    private func take(_ parts: [MessagePart], _ heading: Heading) -> Bool {
+        let bytes = parts.reduce(0) { $0 + $1.payload.count }
+        return state.withLock { state in
             guard state.bytes + bytes <= GatewayLimits.bulkBytesWaitingMax else { return false }
             state.bytes += bytes
-            state.open[heading.username, default: []].formUnion(parts.map(\.id))
+            for part in parts {
+                state.open[heading.username, default: [:]][part.id] = part.payload.count
+            }
             state.unqueued.append((heading, parts))
             return true
         }
     }
 
-    private func close(_ ids: [UInt64], _ bytes: Int, of username: String) {
+    private func close(_ ids: [UInt64], of username: String) {
         state.withLock { state in
-            state.bytes -= bytes
-            state.open[username]?.subtract(ids)
+            for id in ids { state.bytes -= state.open[username]?.removeValue(forKey: id) ?? 0 }
             if state.open[username]?.isEmpty == true { state.open[username] = nil }
         }
     }
@@ -141,7 +140,7 @@ package final class BulkOutbox: Service {
     private func giveUpAll() {
         let ids = state.withLock { state in
             state.unqueued = []
-            return state.open.values.joined().sorted()
+            return state.open.values.flatMap(\.keys).sorted()
         }
         requests.giveUp(ids)
     }

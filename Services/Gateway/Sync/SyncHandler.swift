@@ -12,7 +12,7 @@ internal import Synchronization
 ///
 /// Documents do not affect one another: if one fails, the others still succeed. In the common case,
 /// one document of which the device lacks nothing, a sync takes one write and no read.
-package final class SyncHandler: Sendable {
+package struct SyncHandler: Sendable {
     let ring: any DocumentStore
     let access: AccessCache
     let quota: ItemQuota
@@ -72,9 +72,9 @@ package final class SyncHandler: Sendable {
         let steps = request.documents.map { judgeAtOnce($0, sender) }
         let isJudged = steps.allSatisfy { if case .begun = $0 { false } else { true } }
         if isJudged { return write(steps, sender, then) }
-        Task(executorPreference: executor) { [self] in
+        Task(executorPreference: executor) {
             let judged = await steps.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
-                if case .begun(let part) = $0 { await self.judge(part, sender) } else { $0 }
+                if case .begun(let part) = $0 { await judge(part, sender) } else { $0 }
             }
             write(judged, sender, then)
         }
@@ -126,7 +126,7 @@ package final class SyncHandler: Sendable {
         }
         guard !writes.isEmpty else { return read(steps, sender, then) }
         let sentAt = now()
-        (sender.bulk ?? ring).write(submission(writes, sender)) { [self] results in
+        (sender.bulk ?? ring).write(submission(writes, sender)) { results in
             var next = results.makeIterator()
             let written = steps.map { step in
                 guard case .push(let part, let delta, let known) = step else { return step }
@@ -195,10 +195,10 @@ package final class SyncHandler: Sendable {
         if settled.count == steps.count {
             return then(SyncResponse(serverTimeMilliseconds: now(), documents: settled))
         }
-        Task(executorPreference: executor) { [self] in
+        Task(executorPreference: executor) {
             let told = Told()
             let settled = await steps.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
-                await self.pull($0, sender, told)
+                await pull($0, sender, told)
             }
             then(SyncResponse(serverTimeMilliseconds: now(), documents: settled))
         }

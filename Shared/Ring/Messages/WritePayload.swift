@@ -37,7 +37,7 @@ package struct WritePayload: Sendable, Equatable {
     }
 
     package var encoded: [UInt8] {
-        var writer = ByteWriter(reservingCapacity: 256)
+        var writer = ByteWriter()
         writer.byte(kind.rawValue)
         LoggedOperation.encode(operations, into: &writer)
         if let state { writer.bytes(state.encoded()) }
