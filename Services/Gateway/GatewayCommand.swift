@@ -171,7 +171,7 @@ package struct GatewayCommand: AsyncParsableCommand {
         var options = WorkerOptions(name: context.identity.instance, batchMax: 1, inFlightMax: 1)
         options.closeDuration = .milliseconds(500)
         let worker = JobWorker(
-            queue: try JobQueue(redis: redis, name: Upkeep.queue, events: .none),
+            queue: try JobQueue(redis: redis, name: Upkeep.queue, events: .none) { BusClock.now },
             options: options.unhurried, logger: context.logger, each: upkeep.work)
         return [
             NamedService("sessions", sessions),

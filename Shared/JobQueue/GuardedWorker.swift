@@ -60,7 +60,7 @@ package struct GuardedWorker: Service {
         var pause: Duration
         repeat {
             do {
-                for schedule in schedules { try await worker.queue.set(schedule) }
+                for schedule in schedules { try await worker.queue.keep(schedule) }
                 pause = Self.scheduleInterval
             } catch {
                 if Task.isCancelled { return }

@@ -27,6 +27,18 @@ extension JobQueue {
         }
     }
 
+    /// Like `set`, but a schedule begins anew if its next job is more than a step ahead. It is when
+    /// it was set by a clock that has been put back since.
+    package func keep(_ schedule: JobSchedule) async throws(JobQueueError) {
+        if case .every(let step, _) = schedule.rule,
+            let standing = try await schedules().first(where: { $0.schedule.id == schedule.id }),
+            standing.dueMilliseconds > max(now(), schedule.start ?? 0) + step
+        {
+            try await endSchedule(schedule.id)
+        }
+        try await set(schedule)
+    }
+
     private static let isOver = JobQueueError.invalidSchedule("none of its jobs would ever be due")
 
     /// Ends a schedule. Returns false if there was none. A job that a worker has already goes on.

@@ -33,6 +33,21 @@ struct JobScheduleTests {
         }
     }
 
+    @Test("A schedule that was set by a clock a year ahead is due within a step once it is kept")
+    func wrongClock() async throws {
+        try await withQueue { queue in
+            let schedule = JobSchedule(id: "tick", .every(1_000, offset: 1), name: "x")
+            let ahead = try JobQueue(redis: queue.redis, name: queue.queue.keys.queue) {
+                queue.clock.now + 365 * 86_400_000
+            }
+            try await ahead.keep(schedule)
+            for _ in 0..<2 { try await queue.queue.keep(schedule) }
+            queue.clock.advance(by: 1_000)
+            #expect(try await queue.take(5).jobs.count == 1)
+            #expect(try await queue.counts() == JobCounts(active: 1, delayed: 1))
+        }
+    }
+
     @Test("A schedule that is ended and set anew goes on beside the job that a worker has")
     func anew() async throws {
         try await withQueue { queue in

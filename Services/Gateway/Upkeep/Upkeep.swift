@@ -103,13 +103,15 @@ struct Upkeep: Sendable {
     {
         let began = ContinuousClock.now
         let message = UpkeepMessage(shard: shard, asker: requests.instance, content)
-        let answer = await withCheckedContinuation { continuation in
-            requests.ask(
-                .tend, .zero, message.encoded, trace: 0,
-                deadlineMilliseconds: BusClock.now + Self.patienceMilliseconds
-            ) { continuation.resume(returning: $0) }
+        // This wait can be cancelled, so that a silent shard does not keep the gateway from stopping.
+        let arrival = OneShot<[UInt8]?>()
+        requests.ask(
+            .tend, .zero, message.encoded, trace: 0,
+            deadlineMilliseconds: BusClock.now + Self.patienceMilliseconds
+        ) { arrival.settle(.success($0)) }
+        guard let answer = try await arrival.value() else {
+            throw Failure(description: "the shard \(shard) did not answer")
         }
-        guard let answer else { throw Failure(description: "the shard \(shard) did not answer") }
         try await ServiceThread.shared.sleep(for: began.duration(to: .now) * Self.restFactor)
         return try UpkeepMessage(decoding: answer).content
     }
