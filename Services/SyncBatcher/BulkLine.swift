@@ -50,6 +50,9 @@ package struct BulkLine: Sendable {
     /// - Parameter kind: `write` or `read`.
     package init(_ kind: MessageKind) { self.kind = kind }
 
+    /// About how many accounts have requests waiting; at least 1 if any has.
+    package var accountCount: Int { byAccount.count }
+
     /// The earliest deadline of a request whose turn is next in its account. Nil if none waits.
     package var earliestDeadline: UInt64? {
         byAccount.values.lazy.compactMap { numbers in

@@ -24,11 +24,17 @@ package struct BulkPace: Sendable, Equatable {
     /// that gateways wait, and end at five sixths. Otherwise those would send all of it at once.
     ///
     /// - Parameter deadline: the earliest of what waits.
-    package static func pace(lastEdit: UInt64?, deadline: UInt64, now: UInt64) -> BulkPace {
+    /// - Parameter accounts: how many wait. Each gets a small slice, so that a few backlogs do not
+    ///   wait as long as an import.
+    package static func pace(lastEdit: UInt64?, deadline: UInt64, accounts: Int, now: UInt64)
+        -> BulkPace
+    {
         let left = Double(deadline - min(deadline, now)) / Double(BulkJob.waitMilliseconds)
         let ease = min(1, 3 * left - 0.5)
         guard let lastEdit, now < lastEdit + attentionMilliseconds, ease > 0 else { return .full }
-        return BulkPace(sliceBytes: smallSliceBytes, free: .zero, restFactor: ease * restFactorMax)
+        return BulkPace(
+            sliceBytes: min(accounts * smallSliceBytes, full.sliceBytes), free: .zero,
+            restFactor: ease * restFactorMax)
     }
 
     package func rest(after latency: Duration) -> Duration {

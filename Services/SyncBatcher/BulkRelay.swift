@@ -110,7 +110,9 @@ package final class BulkRelay: Service {
     private func takeTurn(_ lane: Lane) async {
         guard let deadline = earliestDeadline else { return }
         let now = BusClock.now
-        let pace = BulkPace.pace(lastEdit: lastEdit.withLock { $0 }, deadline: deadline, now: now)
+        let pace = BulkPace.pace(
+            lastEdit: lastEdit.withLock { $0 }, deadline: deadline,
+            accounts: lane.line.withLock { $0.accountCount }, now: now)
         let (slice, late) = lane.line.withLock { $0.take(bytesMax: pace.sliceBytes, now: now) }
         for request in late { request.answer(nil) }
         if slice.isEmpty { return }

@@ -27,8 +27,6 @@ package final class Stage: Sendable {
             // Switches the limit of requests for each person off, since five people edit as much as
             // hundreds.
             stack.environment["LARDER_USER_REQUESTS"] = "0"
-            // What devices have gathered during a fault goes through the sync-batchers.
-            stack.environment["LARDER_SMALL_SYNC"] = "8"
             stack.postgres = [
                 "max_connections": "100", "max_wal_size": "96MB", "min_wal_size": "32MB",
                 "shared_buffers": "32MB",

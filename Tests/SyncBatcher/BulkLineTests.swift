@@ -103,9 +103,10 @@ struct BulkLineTests {
 
     @Test("Bulk yields while people edit, and less as its time runs out")
     func pace() {
-        func pace(lastEdit: UInt64?, waited: UInt64) -> BulkPace {
+        func pace(lastEdit: UInt64?, waited: UInt64, accounts: Int = 1) -> BulkPace {
             .pace(
                 lastEdit: lastEdit, deadline: 10_000 + BulkJob.waitMilliseconds - waited,
+                accounts: accounts,
                 now: 10_000)
         }
         #expect(
@@ -114,7 +115,10 @@ struct BulkLineTests {
             pace(lastEdit: 9_000, waited: $0).rest(after: .seconds(1))
         }
         #expect(rests.map { ($0 / .milliseconds(1)).rounded() } == [8_000, 8_000, 4_000])
-        #expect(pace(lastEdit: 9_000, waited: 9_900).sliceBytes < BulkPace.full.sliceBytes)
+        let slices = [1, 5, 1_000].map {
+            pace(lastEdit: 9_000, waited: 9_900, accounts: $0).sliceBytes
+        }
+        #expect(slices == [4 << 10, 20 << 10, 256 << 10])
         #expect(pace(lastEdit: 9_000, waited: 10_100) == .full)
         #expect(BulkPace.full.rest(after: .milliseconds(100)) == .zero)
         #expect(BulkPace.full.rest(after: .milliseconds(400)) == .milliseconds(150))
