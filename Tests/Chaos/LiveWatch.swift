@@ -14,6 +14,7 @@ final class LiveWatch: Sendable {
     private let address: String
     private let wire: Wire
     private let changes = Atomic(0)
+    private let last = Mutex("nothing")
 
     init(_ address: String, _ wire: Wire) {
         self.address = address
@@ -22,6 +23,9 @@ final class LiveWatch: Sendable {
 
     /// The number of live updates so far.
     var changeCount: Int { changes.load(ordering: .relaxed) }
+
+    /// The last message or error, which tells why updates do not come.
+    var lastNews: String { last.withLock { $0 } }
 
     /// Follows the list until the task is cancelled. Faults end the connection sooner or later, so
     /// errors are ignored and only updates count.
@@ -34,14 +38,16 @@ final class LiveWatch: Sendable {
                 (token, since) = (fresh, .now)
             }
             let live = LiveConnection(address: address, token: token)
-            try? await live.run(following: list, since: Context()) { message in
-                switch message {
-                case .change: changes.add(1, ordering: .relaxed)
-                // The bridge could not ask the ring whether the person may follow the list.
-                case .error, .unfollowed: throw TestSupportError("not followed")
-                default: break
+            do {
+                try await live.run(following: list, since: Context()) { message in
+                    switch message {
+                    case .change: changes.add(1, ordering: .relaxed)
+                    // The bridge could not ask the ring whether the person may follow the list.
+                    case .error, .unfollowed: throw TestSupportError("not followed: \(message)")
+                    default: last.withLock { $0 = String("\(message)".prefix(200)) }
+                    }
                 }
-            }
+            } catch { last.withLock { $0 = "\(error)" } }
         } while (try? await Task.sleep(for: Self.pause)) != nil
     }
 }

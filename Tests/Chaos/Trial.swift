@@ -93,7 +93,11 @@ package actor Inspector {
             try await eventually(within: patience.settling, "an edit comes live") {
                 stage.watch.changeCount > heard
             }
-        } catch { violations.append(.unsettled("\(error)")) }
+        } catch {
+            let ended = stage.stack.layout.services.filter { !stage.stack.isRunning($0) }
+            violations.append(
+                .unsettled("\(error); last heard: \(stage.watch.lastNews); ended: \(ended)"))
+        }
         let stopped = ContinuousClock.now
         await stage.setEditing(false)
         trial.evidence = await fault.evidence(stage, before)

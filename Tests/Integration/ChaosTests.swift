@@ -18,7 +18,8 @@ extension Integration {
                 for fault in Faults.few(layout.stack, using: &dice) {
                     let trial = try await inspector.attempt(fault)
                     print(Report.line(trial))
-                    #expect(
+                    // Throwing ends the round, and shows the services' logs.
+                    try #require(
                         trial.isWell,
                         "scripts/chaos --brief --seed \(seed): \(trial.fault): \(trial.violations)")
                     #expect(trial.acknowledged > 0 && trial.skipped == nil)
