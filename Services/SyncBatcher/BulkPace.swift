@@ -8,6 +8,8 @@ package struct BulkPace: Sendable, Equatable {
     /// Such a slice holds up an edit hardly longer than another edit would.
     private static let smallSliceBytes = 4 << 10
     private static let restFactorMax = 8.0
+    /// A ring that is slow because of other work would otherwise starve the bulk.
+    private static let restMax = Duration.milliseconds(100)
 
     /// Bytes of a slice, as `BulkLine` counts them.
     package let sliceBytes: Int
@@ -38,6 +40,6 @@ package struct BulkPace: Sendable, Equatable {
     }
 
     package func rest(after latency: Duration) -> Duration {
-        max(.zero, latency - free) * restFactor
+        min(max(.zero, latency - free) * restFactor, Self.restMax)
     }
 }

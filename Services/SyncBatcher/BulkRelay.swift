@@ -11,8 +11,7 @@ import Synchronization
 /// Works on the queue `bulk`: sends the requests of its jobs to the ring in slices, and the answers
 /// to the gateways that wait for them. It decides nothing about a request.
 package final class BulkRelay: Service {
-    /// The next slice waits no longer than this, so that a slow document holds up no others. No
-    /// rest is longer either.
+    /// The next slice waits no longer than this, so that a slow document holds up no others.
     private static let sliceTime = Duration.milliseconds(500)
 
     /// Writes and reads have one each, and take turns.
@@ -118,7 +117,7 @@ package final class BulkRelay: Service {
         if slice.isEmpty { return }
         let latency = await ContinuousClock().measure { await send(slice, lane) }
         slices.record(duration: latency)
-        let rest = min(pace.rest(after: latency), Self.sliceTime)
+        let rest = pace.rest(after: latency)
         // This throws only at shutdown, which the caller notices.
         if rest > .zero { try? await ServiceThread.shared.sleep(for: rest) }
     }
