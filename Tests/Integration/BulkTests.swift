@@ -1,6 +1,8 @@
 import Abuse
+import Bus
 import Foundation
 import ListCRDT
+import Ring
 import SyncProtocol
 import TestStack
 import TestSupport
@@ -28,6 +30,18 @@ extension Stack {
     fileprivate func count(_ series: String, of service: String) async -> Int {
         let line = await metrics(of: service).split(separator: "\n").first { $0.hasPrefix(series) }
         return line?.split(separator: " ").last.flatMap { Double($0) }.map(Int.init) ?? 0
+    }
+
+    /// How many syncs have unfinished jobs on the queue `bulk`.
+    fileprivate func queuedSyncs() async throws -> Int {
+        var traces: Set<UInt64> = []
+        for id in 1...(Int(try await askRedis("GET", "bull:bulk:id")) ?? 1) {
+            let data = try await askRedis("HGET", "bull:bulk:\(id)", "data")
+            if !data.isEmpty {
+                traces.formUnion(try BulkJob(json: data).envelope.parts.map(\.trace))
+            }
+        }
+        return traces.count
     }
 
     fileprivate func bulkRequests(_ way: String) async -> Int {
@@ -94,9 +108,12 @@ extension Integration {
             for number in 1...100 { clone.add("clone \(number)", now: currentMilliseconds()) }
             let devices =
                 try [clone] + ["second", "third"].map { try backlog($0, of: ana, in: list) }
+            try await eventually("earlier jobs are finished") { try await stack.queuedSyncs() == 0 }
             try await stack.pause("sync-batcher")
             let pushes = devices.map { device in Task { try await push(device, by: ana, stack) } }
-            try await Task.sleep(for: .seconds(1))
+            try await eventually(within: .seconds(20), "all three are queued") {
+                try await stack.queuedSyncs() == devices.count
+            }
             stack.signal("sync-batcher", SIGCONT)
             var statuses: [SyncStatus?] = []
             for push in pushes { statuses.append(try await push.value) }
