@@ -85,7 +85,7 @@ extension Integration {
                 let first = try backlog("first", of: ana, in: list)
                 #expect(try await push(first, by: ana, stack) == .ok)
                 #expect(await stack.bulkRequests("queue") > 0)
-                try await joined(ana, list, cloneOf: first, stack)
+                let added = try await joined(ana, list, cloneOf: first, stack)
 
                 try await stack.larder("jobs", "pause", "bulk")
                 let before = await stack.bulkRequests("direct")
@@ -96,28 +96,37 @@ extension Integration {
                 try await stack.end("sync-batcher", SIGKILL)
                 #expect(try await push(backlog("killed", of: ana, in: list), by: ana, stack) == .ok)
                 let items = try await ana.items(of: list)
-                #expect(items.count == 501 && !items.contains("clone 1"))
+                #expect(items.count == 301 + added && !items.contains("clone 1"))
             }
         }
 
         /// Two good pushes and one that uses another's dots wait for the sync-batcher together.
+        /// If they wait for one read of the list's members instead, they may arrive one by one.
+        /// So this is repeated until some were joined. Returns the number of items that it added.
         private func joined(_ ana: Person, _ list: String, cloneOf first: RawDevice, _ stack: Stack)
-            async throws
+            async throws -> Int
         {
             var clone = RawDevice(list: first.list, replica: first.replica)
             for number in 1...100 { clone.add("clone \(number)", now: currentMilliseconds()) }
-            let devices =
-                try [clone] + ["second", "third"].map { try backlog($0, of: ana, in: list) }
-            try await eventually("earlier jobs are finished") { try await stack.queuedSyncs() == 0 }
-            try await stack.pause("sync-batcher")
-            let pushes = devices.map { device in Task { try await push(device, by: ana, stack) } }
-            try await eventually(within: .seconds(20), "all three are queued") {
-                try await stack.queuedSyncs() == devices.count
+            var rounds = 0
+            try await eventually(within: .seconds(120), "pushes are joined") {
+                rounds += 1
+                let good = try ["second", "third"].map {
+                    try backlog("\($0) \(rounds)", of: ana, in: list)
+                }
+                try await stack.pause("sync-batcher")
+                let pushes = ([clone] + good).map { device in
+                    Task { try await push(device, by: ana, stack) }
+                }
+                let end = ContinuousClock.now + .seconds(2)
+                while ContinuousClock.now < end, try await stack.queuedSyncs() < pushes.count {}
+                stack.signal("sync-batcher", SIGCONT)
+                var statuses: [SyncStatus?] = []
+                for push in pushes { statuses.append(try await push.value) }
+                #expect(statuses == [.staleReplica, .ok, .ok])
+                return await stack.count("larder_bulk_joined_total", of: "sync-batcher") > 0
             }
-            stack.signal("sync-batcher", SIGCONT)
-            var statuses: [SyncStatus?] = []
-            for push in pushes { statuses.append(try await push.value) }
-            #expect(statuses == [.staleReplica, .ok, .ok])
+            return 200 * rounds
         }
 
         @Test("Upkeep is scheduled, and finds trash that nobody has synced")
