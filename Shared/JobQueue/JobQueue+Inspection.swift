@@ -45,19 +45,24 @@ extension JobQueue {
         let reads = JobState.allCases.map {
             RedisCommand($0.isList ? "LLEN" : "ZCARD", .string(keys.key($0)))
         }
-        let counts = try await pipeline(reads).map { Int($0.int ?? 0) }
-        guard counts.count == reads.count else {
+        let counts = try await pipeline(reads + [pauseQuestion]).map { Int($0.int ?? 0) }
+        guard counts.count == reads.count + 1 else {
             throw .unexpectedReply("\(counts.count) counts")
         }
+        let held = counts[8] == 1 ? counts[0] : 0
         return JobCounts(
-            waiting: counts[0], paused: counts[1], active: counts[2], delayed: counts[3],
-            prioritized: counts[4], waitingChildren: counts[5], completed: counts[6],
-            failed: counts[7])
+            waiting: counts[0] - held, paused: counts[1] + held, active: counts[2],
+            delayed: counts[3], prioritized: counts[4], waitingChildren: counts[5],
+            completed: counts[6], failed: counts[7])
     }
 
     /// Whether somebody has paused the queue.
     package func isPaused() async throws(JobQueueError) -> Bool {
-        try await pipeline([RedisCommand("HEXISTS", .string(keys.meta), "paused")]).first?.int == 1
+        try await pipeline([pauseQuestion]).first?.int == 1
+    }
+
+    private var pauseQuestion: RedisCommand {
+        RedisCommand("HEXISTS", .string(keys.meta), "paused")
     }
 
     /// Returns a job; nil if it does not exist, or was finished and not kept.
@@ -70,7 +75,9 @@ extension JobQueue {
         let looks = JobState.allCases.map {
             RedisCommand($0.isList ? "LPOS" : "ZSCORE", .string(keys.key($0)), .string(id))
         }
-        return zip(JobState.allCases, try await pipeline(looks)).first { $1.text != nil }?.0
+        let replies = try await pipeline(looks + [pauseQuestion])
+        let state = zip(JobState.allCases, replies).first { $1.text != nil }?.0
+        return state == .waiting && replies.last?.int == 1 ? .paused : state
     }
 
     /// Returns jobs in a state: of finished ones the newest first, of others those whose turn is
@@ -80,13 +87,19 @@ extension JobQueue {
     ) async throws(JobQueueError) -> [Job] {
         let last = offset + min(limit, Self.jobsPerCallMax) - 1
         guard offset >= 0, last >= offset else { return [] }
+        var key = keys.key(state)
+        if state == .waiting || state == .paused, try await isPaused() {
+            guard state == .paused else { return [] }
+            let exists = try await pipeline([RedisCommand("EXISTS", .string(keys.paused))])
+            if exists.first?.int == 0 { key = keys.wait }
+        }
         // The end of a list is its head.
         let (name, from, to) =
             state.isList
             ? ("LRANGE", -last - 1, -offset - 1)
             : (state.isFinished ? "ZREVRANGE" : "ZRANGE", offset, last)
         let range = RedisCommand(
-            name, .string(keys.key(state)), RedisArgument(from), RedisArgument(to))
+            name, .string(key), RedisArgument(from), RedisArgument(to))
         let ids = try await pipeline([range]).first?.strings() ?? []
         return try await jobs(state.isList ? ids.reversed() : ids)
     }

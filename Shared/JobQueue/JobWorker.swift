@@ -18,6 +18,7 @@ package final class JobWorker: Service {
 
     /// How often the waiting jobs are counted for the metrics.
     private static let countInterval = Duration.seconds(10)
+    private static let listingInterval = Duration.seconds(60)
 
     let queue: JobQueue
     private let options: WorkerOptions
@@ -74,6 +75,7 @@ package final class JobWorker: Service {
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.beat() }
                 group.addTask { await self.countWaiting() }
+                group.addTask { await self.stayListed() }
                 mailbox.wake()
                 loop: for await _ in mailbox.wakes {
                     for effect in mailbox.effects() {
@@ -107,6 +109,18 @@ package final class JobWorker: Service {
             guard let found = try? await queue.redis.poll(lengths) else { continue }
             counts.waiting.record(found.compactMap(\.int).reduce(0, +))
         } while (try? await ServiceThread.shared.sleep(untilNext: Self.countInterval)) != nil
+    }
+
+    /// Keeps a second connection open, until cancelled. Bull's clients find workers by the names of
+    /// connections, and disagree on those. Using it now and then makes it follow a failover.
+    private func stayListed() async {
+        let connection = queue.redis.dedicatedConnection(
+            named: "listing", clientName: queue.keys.plainClientName(worker: options.name))
+        repeat {
+            do {
+                _ = try await connection.send(RedisCommand("EXISTS", .string(queue.keys.meta)))
+            } catch { logger.debug("the worker is not listed: \(error)") }
+        } while (try? await ServiceThread.shared.sleep(untilNext: Self.listingInterval)) != nil
     }
 
     private func carryOut(_ effect: WorkerCore.Effect, _ connection: DedicatedConnection) async {

@@ -43,6 +43,9 @@ package struct QueueKeys: Sendable, Hashable {
         "bull:\(Data(storedName.utf8).base64EncodedString()):w:\(worker)"
     }
 
+    /// The name by which Bull's client for Python knows a worker instead.
+    func plainClientName(worker: String) -> String { "\(base)w:\(worker)" }
+
     /// The keys passed to every script, in the order in which `Lua.keys` names them.
     var forScripts: [String] {
         [

@@ -60,11 +60,11 @@ struct BullFeatureTests {
             _ = try await queue.finish(next, .completed)
 
             let ours = JobOptions(deduplication: Deduplication(id: "ours", keepsLast: true))
-            _ = try await queue.add(job("1", ours, more: #","until":"go""#))
+            _ = try await queue.add(job("1", ours, more: #","until":"bull:go""#))
             let worker = try bull.start("work", "2")
             try await eventually(within: .seconds(20)) { try await queue.counts().active == 1 }
             for name in ["2", "3"] { _ = try await queue.add(job(name, ours)) }
-            try await queue.send("SET", "go", "1")
+            try await queue.send("SET", "bull:go", "1")
             #expect(try await done(by: worker) == ["1", "3"])
         }
     }
@@ -226,6 +226,13 @@ struct BullFeatureTests {
             _ = try await queue.add(NewJob(name: "x", data: "{}"))
             try await bull.call(#"["resume"]"#)
             #expect(try await queue.take(1).jobs.map(\.id) == ["2"])
+            // Bull's resume replaces one list by the other, and must find all jobs there.
+            try await queue.queue.pause()
+            _ = try await queue.add(NewJob(name: "x", data: "{}"))
+            _ = try await bull.add()
+            _ = try await queue.add(NewJob(name: "x", data: "{}"))
+            try await bull.call(#"["resume"]"#)
+            #expect(try await queue.take(9).jobs.map(\.id) == ["3", "4", "5"])
 
             try await queue.queue.report(progress: "50", of: "1")
             for line in ["begun", "half done"] { try await queue.queue.log(line, of: "1") }

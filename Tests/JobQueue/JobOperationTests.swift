@@ -70,13 +70,18 @@ struct JobOperationTests {
         try await withQueue { queue in
             _ = try await queue.add([job("1"), job("2")])
             try await queue.queue.pause()
+            #expect(try await queue.send("LLEN", queue.queue.keys.wait).int == 2)
+            #expect(try await queue.queue.jobs(.paused).map(\.id) == ["1", "2"])
+            #expect(try await queue.queue.jobs(.waiting).isEmpty)
+            #expect(try await queue.queue.state(of: "1") == .paused)
             _ = try await queue.add(job("3"))
-            // As a client does that pauses without moving jobs.
-            _ = try await queue.send("RPOPLPUSH", queue.queue.keys.paused, queue.queue.keys.wait)
+            // As if a client of BullMQ v5 had added that one.
+            try await queue.send(
+                "LMOVE", queue.queue.keys.wait, queue.queue.keys.paused, "LEFT", "LEFT")
             let reply = try await queue.take(5)
             #expect(reply.jobs.isEmpty && !reply.more)
             #expect(try await queue.queue.isPaused())
-            #expect(try await queue.counts() == JobCounts(waiting: 1, paused: 2))
+            #expect(try await queue.counts() == JobCounts(paused: 3))
             try await queue.queue.resume()
             #expect(try await queue.take(5).jobs.map(\.data) == ["1", "2", "3"])
             let events = try await queue.events()

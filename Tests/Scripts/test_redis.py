@@ -61,7 +61,7 @@ def test_all_keys_survive_a_stop_and_a_crash_and_nobody_is_logged_out():
         anna.add(anna.create_list("Groceries"), "milk")
         servers.stop(*servers.services())
         before = contents(servers)
-        for prefix in "larder:session:", "larder:placement", "bull:sync:paused":
+        for prefix in "larder:session:", "larder:placement", "bull:sync:wait":
             assert any(key.startswith(prefix) for key in before), prefix
 
         for signal in "TERM", "KILL":

@@ -22,7 +22,8 @@ extension Lua {
                 local turn = call("INCR", queue .. "pc") % 0x100000000
                 call("ZADD", queue .. "prioritized", plain(priority * 0x100000000 + turn), id)
             else
-                call("RPUSH", queue .. (rests and "paused" or "wait"), id)
+                local isMoved = rests and call("EXISTS", queue .. "paused") == 1
+                call("RPUSH", queue .. (isMoved and "paused" or "wait"), id)
             end
             if not rests then call("ZADD", queue .. "marker", 0, "0") end
             tell("waiting", "prev", "waiting-children")

@@ -82,12 +82,22 @@ enum Lua {
         end
         """#
 
-    /// The list in which jobs wait. While the queue is paused it is `paused`, from which no worker
-    /// takes.
+    /// The list in which jobs wait. That is `wait`, also while the queue is paused, since clients of
+    /// BullMQ v6 look nowhere else. But a client of v5 resumes by renaming `paused` over `wait`. So
+    /// once such a client has made that list, all jobs go there.
     static let waiting = #"""
         local rules = call("HMGET", metaHash, "paused", "concurrency", "max", "duration")
         local isPaused = rules[1] ~= false
-        local target = isPaused and pausedList or waitList
+        local target = waitList
+        if isPaused and call("EXISTS", pausedList) == 1 then
+            target = pausedList
+            local ids = call("LRANGE", waitList, 0, 999)
+            while #ids > 0 do
+                call("RPUSH", pausedList, unpack(ids))
+                call("LTRIM", waitList, #ids, -1)
+                ids = call("LRANGE", waitList, 0, 999)
+            end
+        end
 
         -- "LPUSH" puts a job behind the others, "RPUSH" before them; one with a priority among those of its priority.
         local function enqueue(push, id, priority)

@@ -98,26 +98,22 @@ extension Scripts {
 
     /// Pauses the queue, or lets it go on. Argument: `1` to pause.
     ///
-    /// Guarantee: every job that waits is in the one list from which, or into which, the queue now
-    /// works, whatever other clients have left in either. While paused no job is taken.
+    /// Guarantee: while paused no job is taken. Afterwards every job that waits is in `wait`,
+    /// whatever other clients have left in `paused`.
     static let pause = script(
         "pause", Lua.keys, Lua.evenIfFull, Lua.events, Lua.waiting, Lua.delaying,
         #"""
-        local from, to = pausedList, waitList
         isPaused = ARGV[4] == "1"
         if isPaused then
-            from, to = waitList, pausedList
             call("HSET", metaHash, "paused", 1)
             call("DEL", markerSet)
         else
             call("HDEL", metaHash, "paused")
-        end
-        local ids = call("RPOP", from, 1000)
-        while ids and #ids > 0 do
-            call("LPUSH", to, unpack(ids))
-            ids = call("RPOP", from, 1000)
-        end
-        if not isPaused then
+            local ids = call("RPOP", pausedList, 1000)
+            while ids and #ids > 0 do
+                call("LPUSH", waitList, unpack(ids))
+                ids = call("RPOP", pausedList, 1000)
+            end
             if call("EXISTS", waitList, prioritizedSet) > 0 then mark() end
             markNextDue()
         end
