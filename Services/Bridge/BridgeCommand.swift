@@ -81,9 +81,11 @@ package struct BridgeCommand: AsyncParsableCommand {
             let presence = PresenceExchange(
                 redis: bus.redis, instance: context.identity.instance, logger: context.logger)
             let access = LiveAccess(requestClient: requestClient)
+            let deliveries = DeliveryLog(
+                redis: bus.redis, instance: context.identity.instance, logger: context.logger)
             let hub = LiveHub(
                 subscriber: subscriber, access: access, presence: presence, logger: context.logger,
-                isClockSet: { BusClock.isSet })
+                isClockSet: { BusClock.isSet }, onDelivery: deliveries.note)
             let verifier = await AccessTokenVerifier(key, sessions: access)
             let endings = NewsTail(
                 bus.redis, stream: EndedSessions.stream, from: .after("0"), logger: context.logger
@@ -109,7 +111,7 @@ package struct BridgeCommand: AsyncParsableCommand {
                 NamedService("request-client", requestClient),
                 NamedService("subscriber", subscriber),
                 NamedService("open", presence), NamedService("hub", hub),
-                NamedService("inlet", inlet),
+                NamedService("deliveries", deliveries), NamedService("inlet", inlet),
                 NamedService("ended-sessions", endings),
                 NamedService("server", server),
             ]

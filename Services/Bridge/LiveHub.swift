@@ -1,3 +1,4 @@
+package import Bus
 import ListCRDT
 package import Logging
 import Metrics
@@ -42,6 +43,7 @@ package final class LiveHub: Service {
     let now: @Sendable () -> ContinuousClock.Instant
     private let subscriber: ZeroMQSubscriber
     private let logger: Logger
+    private let onDelivery: @Sendable (Delivery) -> Void
     private let follows: Mutex<Follows>
     private let checks = AsyncStream.makeStream(of: Check.self)
     private let received = Counter(label: "larder_live_changes_received_total")
@@ -52,8 +54,10 @@ package final class LiveHub: Service {
     package init(
         subscriber: ZeroMQSubscriber, access: LiveAccess, presence: PresenceExchange,
         logger: Logger, isClockSet: @escaping @Sendable () -> Bool = { true },
-        now: @escaping @Sendable () -> ContinuousClock.Instant = { .now }
+        now: @escaping @Sendable () -> ContinuousClock.Instant = { .now },
+        onDelivery: @escaping @Sendable (Delivery) -> Void = { _ in }
     ) {
+        self.onDelivery = onDelivery
         self.now = now
         follows = Mutex(Follows(subscriptions: Subscriptions(subscriber), doubtedUntil: now()))
         self.isClockSet = isClockSet
@@ -160,6 +164,7 @@ package final class LiveHub: Service {
             checks.continuation.yield(.membersChanged(change.document))
         }
         passed.increment(by: sessions.count)
+        onDelivery(Delivery(change, atMilliseconds: BusClock.now, followers: sessions.count))
     }
 
     private func tellPresence() async {

@@ -6,7 +6,7 @@ package import Redis
 extension Keys {
     private static let prefix = "larder:"
     /// These are used one at a time, and spread over the nodes.
-    private static let spread = [ring, changes, access, events, dead]
+    private static let spread = [ring, changes, deliveries, access, events, dead]
     private static let spreadPrefixes = ["shard:", "reply:", "claim:"]
     private static let tags = [
         ("session", "sessions"), ("limit:", "limits"), ("open:", "presence"),

@@ -9,6 +9,8 @@ package enum Keys {
     package static let shardGroup = "owner"
     /// Stream: one readable entry for each committed change, for people and tools.
     package static let changes = "larder:changes"
+    /// Stream: the changes that bridges passed on, for traces. See `Delivery`.
+    package static let deliveries = "larder:deliveries"
     /// Stream: documents whose head (such as a list's name) or members changed, so that gateways
     /// discard their cached access rights.
     package static let access = "larder:access"
