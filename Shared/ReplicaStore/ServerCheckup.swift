@@ -23,7 +23,9 @@ extension Administration {
     }
 
     /// Throws only if this person may not ask. A server that does not answer is a finding.
-    package func checks() async throws -> [CheckAnswer] {
+    ///
+    /// - Parameter ofTheWay: whether to judge also the way from here to the server.
+    package func checks(ofTheWay: Bool = true) async throws -> [CheckAnswer] {
         let client = try await client()
         let report: Report
         do { report = try await ask(.POST, "/v1/admin/checks") } catch let error as DeviceError
@@ -35,6 +37,7 @@ extension Administration {
                 : "See that Redis and Postgres run and have room: larder ring status"
             return [CheckAnswer("services", "fault", error.description, advice)]
         }
+        guard ofTheWay else { return report.checks }
         return report.checks + [
             Self.address(asked: client.server, told: report.address), Self.https(report.address),
             await Self.webSocket(client),

@@ -1,3 +1,4 @@
+import Bus
 import Gateway
 import Redis
 import Testing

@@ -1,4 +1,4 @@
-internal import Bus
+package import Bus
 package import Redis
 
 extension Check {

@@ -9,8 +9,9 @@ package enum ChangeWords {
     /// single one may have any number of code points.
     private static let textMax = 100
 
-    package static func describe(_ delta: Delta) -> String {
-        let named = delta.entries.prefix(entriesMax).map { describe($0.key, $0.value) }
+    /// - Parameter withLegacy: whether to add the phrases that readers of the stream rely on.
+    package static func describe(_ delta: Delta, withLegacy: Bool = true) -> String {
+        let named = delta.entries.prefix(entriesMax).map { describe($0.key, $0.value, withLegacy) }
         let more = delta.entries.count - named.count
         return (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
     }
@@ -24,7 +25,7 @@ package enum ChangeWords {
         return words.joined(separator: " ")
     }
 
-    private static func name(of collection: DocumentCollection) -> String {
+    package static func name(of collection: DocumentCollection) -> String {
         switch collection {
         case .head: "head"
         case .items: "items"
@@ -34,7 +35,9 @@ package enum ChangeWords {
         }
     }
 
-    private static func describe(_ key: EntryKey, _ change: EntryDelta) -> String {
+    private static func describe(_ key: EntryKey, _ change: EntryDelta, _ withLegacy: Bool)
+        -> String
+    {
         guard let fields = change.versions.last?.fields else {
             return "\(subject(key, nil)): removed"
         }
@@ -44,7 +47,7 @@ package enum ChangeWords {
                 words($0.field, $0.field.readable($0.content.value))
             }
             + fields.counters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }
-        let phrases = news + LegacyChangeWords.phrases(fields)
+        let phrases = news + (withLegacy ? LegacyChangeWords.phrases(fields) : [])
         return "\(subject(key, fields)): \(phrases.joined(separator: ", "))"
     }
 
@@ -68,7 +71,7 @@ package enum ChangeWords {
         }
     }
 
-    static func text(of value: Value) -> String {
+    package static func text(of value: Value) -> String {
         value.text.map(cut) ?? value.integer.map(String.init)
             ?? (value.truth.map { "\($0)" } ?? "-")
     }

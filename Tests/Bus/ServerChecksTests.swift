@@ -1,5 +1,4 @@
 import Bus
-import Gateway
 import Testing
 
 @Suite("Checks of servers that tests cannot start")

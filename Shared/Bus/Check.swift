@@ -8,15 +8,15 @@ package struct Check: Encodable, Equatable, Sendable {
     /// What to do. Nil if all is well.
     package let advice: String?
 
-    static func ok(_ name: String, _ finding: String) -> Check {
+    package static func ok(_ name: String, _ finding: String) -> Check {
         Check(name: name, state: .ok, finding: finding, advice: nil)
     }
 
-    static func warning(_ name: String, _ finding: String, _ advice: String) -> Check {
+    package static func warning(_ name: String, _ finding: String, _ advice: String) -> Check {
         Check(name: name, state: .warning, finding: finding, advice: advice)
     }
 
-    static func fault(_ name: String, _ finding: String, _ advice: String) -> Check {
+    package static func fault(_ name: String, _ finding: String, _ advice: String) -> Check {
         Check(name: name, state: .fault, finding: finding, advice: advice)
     }
 }

@@ -1,5 +1,3 @@
-package import Bus
-
 /// Judges what the instances tell of themselves and of their servers. Pure.
 package struct ServerChecks: Sendable {
     private static let backupHoursMax: UInt64 = 48

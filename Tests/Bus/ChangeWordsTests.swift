@@ -1,5 +1,5 @@
+import Bus
 import ListCRDT
-import SyncBatcher
 import Testing
 
 @Suite("A change in words")
