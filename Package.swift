@@ -227,7 +227,7 @@ let package = Package(
                     "Accounts", "Bus", "CZlib", "ItemRules", "JobQueue", "ListCRDT", "ListFiles",
                     "Observability", "PlainText", "Postgres", "Redis",
                     "ReplicaCore", "ReplicaStore", "Ring", "ShardStore", "SyncProtocol", crypto,
-                    logging,
+                    hummingbird, logging, nioCore, serviceLifecycle,
                 ], excluding: ["Files/CZlib"]),
             program("LarderMain", in: "Larder/Main", ["Larder"]),
 
@@ -269,7 +269,8 @@ let package = Package(
                     serviceLifecycle,
                 ]),
             tests(
-                "JobQueue", ["JobQueue", "Redis", "TestSupport", logging, serviceLifecycle],
+                "JobQueue",
+                ["JobQueue", "Redis", "TestStack", "TestSupport", logging, serviceLifecycle],
                 excluding: ["Interoperability"]
             ),
             tests(
@@ -347,7 +348,7 @@ let package = Package(
             .testTarget(
                 name: "SimulationTests", dependencies: ["Simulation", "TestStack", "TestSupport"],
                 path: "Tests/Simulation/Checks", swiftSettings: settings),
-            tests("Larder", ["Bus", "Larder", "Ring", "TestSupport"]),
+            tests("Larder", ["Bus", "Larder", "ListCRDT", "Redis", "Ring", "TestSupport"]),
             tests(
                 "Integration",
                 [

@@ -21,7 +21,7 @@ RUN_PACKAGES=(redis-server postgresql curl openssl)
 # What the tests need besides.
 TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell webkit2gtk-driver xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji faketime glewlwyd prometheus shellcheck caddy nginx pgbouncer)
 # What building the list app needs.
-WEB_PACKAGES=(wasi-libc lld binaryen nodejs esbuild node-typescript node-react node-react-dom node-hash.js terser zopfli)
+WEB_PACKAGES=(wasi-libc lld binaryen nodejs esbuild node-typescript node-react node-react-dom node-hash.js node-chart.js terser zopfli)
 
 say() { printf '\033[1m%s\033[0m %s\n' '──' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
@@ -57,6 +57,7 @@ install_python() { # FOLDER REQUIREMENTS [OPTION-OF-PIP...]
 need_test_tools() {
   install_packages "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
   install_python "$TEST_PYTHON" "$ROOT/Tests/requirements.txt"
+  install_python "$ROOT/.build/bull" "$ROOT/Tests/Scripts/bull-v6.txt" --no-compile
   install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps --no-compile
 }
 
@@ -83,9 +84,11 @@ build_everything() {
 
 # Ends the script unless these programs and the list app have been built.
 need_built() { # PROGRAM...
-  local program
+  local program page
   for program in "$@"; do [ -x "$BIN/$program" ] || die "$BIN/$program is missing: scripts/build makes it"; done
-  [ -e "$ROOT/.build/webapp/index.html" ] || die "$ROOT/.build/webapp is missing: scripts/build-webapp makes it"
+  for page in webapp studio; do
+    [ -e "$ROOT/.build/$page/index.html" ] || die "$ROOT/.build/$page is missing: scripts/build-webapp makes it"
+  done
 }
 
 # The two copies of BoringSSL have 500 files of C++, and much of their time would go into reading the
@@ -231,9 +234,9 @@ postgres_folder() {
   if [ "$(id -u)" = 0 ]; then echo "/var/lib/larder/$(tr -d '\n' <"$LARDER_HOME/folder" | cksum | cut -d' ' -f1)"; else echo "$LARDER_HOME/postgres"; fi
 }
 
-# The programs that have a user of their own in Redis. compose/servers/larder-redis-users says what
+# The programs and tools that have a user of their own in Redis. compose/servers/larder-redis-users says what
 # each may do.
-REDIS_USERS=(gateway ring-router storage-replica sync-batcher bridge operator)
+REDIS_USERS=(gateway ring-router storage-replica sync-batcher bridge operator bull streams)
 
 start_redis() {
   mkdir -p "$LARDER_HOME/redis"

@@ -21,6 +21,11 @@ extension Integration {
             ("sync-batcher", "XREAD STREAMS larder:reply:gateway-1 0"),
             ("storage-replica", "DEL larder:session:1"),
             ("ring-router", "LRANGE bull:sync:wait 0 1"),
+            ("bull", "XRANGE larder:changes - +"), ("bull", "HGETALL larder:session:1"),
+            ("bull", "RENAME bull:sync:wait larder:ring"), ("bull", "SCAN 0"),
+            ("streams", "XADD larder:ring * kind write"), ("streams", "XTRIM larder:ring MAXLEN 0"),
+            ("streams", "XREADGROUP GROUP routers me STREAMS larder:ring >"),
+            ("streams", "XRANGE larder:sessions-ended - +"), ("streams", "LLEN bull:sync:wait"),
             ("bridge", "HGETALL larder:{sessions}:session:1"),
             ("gateway", "SET larder:{ring}:lease:s1 gateway-1"),
         ]

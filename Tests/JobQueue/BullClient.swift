@@ -1,5 +1,6 @@
 import Foundation
 import JobQueue
+import TestStack
 import TestSupport
 import Testing
 
@@ -39,8 +40,9 @@ struct Bull {
     init(_ queue: QueueFixture) throws {
         let script = URL(filePath: #filePath).deletingLastPathComponent().appending(
             path: "Interoperability/bull.py")
+        let url = queue.server.url(as: "bull", password: RedisUsers.password(of: "bull"))
         command = [
-            try #require(Self.python), script.path, "\(queue.server.port)", queue.queue.keys.queue,
+            try #require(Self.python), script.path, url, queue.queue.keys.queue,
         ]
         directory = try TemporaryDirectory("bull")
     }

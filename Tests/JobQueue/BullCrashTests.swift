@@ -46,7 +46,7 @@ struct BullCrashTests {
             let bull = try Bull(queue)
             // Bull's worker never finishes this job, so at least one crash hits a job.
             let held = try await bull.run(
-                "call", #"[["add","greet",{"until":"no such key"}]]"#, as: [String].self)
+                "call", #"[["add","greet",{"until":"bull:never"}]]"#, as: [String].self)
             _ = try await bull.run("flow", Self.flows, as: [String].self)
             let producer = try bull.start("call", Self.jobs)
             for round in 0..<4 {

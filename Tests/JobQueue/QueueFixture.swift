@@ -3,6 +3,7 @@ import Logging
 import Redis
 import ServiceLifecycle
 import Synchronization
+import TestStack
 import TestSupport
 
 /// A job queue on a private Redis, whose clock only the test moves.
@@ -66,11 +67,16 @@ final class TestClock: Sendable {
 
 let quiet = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
 
+/// Bull's own client logs in as one of these.
+private let shippedUsers = Task { try await RedisUsers.lines() }
+
 /// - Parameter time: the queue's clock; nil means the test's own.
 func withQueue(
     _ serverOptions: RedisServer.Options = .init(), events: JobQueue.Events = .all,
     time: (@Sendable () -> UInt64)? = nil, _ body: (QueueFixture) async throws -> Void
 ) async throws {
+    var serverOptions = serverOptions
+    serverOptions.users = try await shippedUsers.value
     let server = try await RedisServer.started(serverOptions)
     try await withService(
         try RedisClient(RedisConfiguration(url: server.url), name: "test", logger: quiet)

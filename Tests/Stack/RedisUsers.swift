@@ -5,9 +5,10 @@ package import TestSupport
 /// `compose/servers/larder-redis-users`. Every test of all services thereby shows that these rights
 /// suffice.
 package enum RedisUsers {
-    /// The services, and the operator's command line.
+    /// The services, the operator's command line, and other people's tools.
     package static let names = [
         "gateway", "ring-router", "storage-replica", "sync-batcher", "bridge", "operator",
+        "bull", "streams",
     ]
 
     package static func password(of user: String) -> String { "password-of-\(user)" }

@@ -1,14 +1,14 @@
 """Plays the other side with Bull's own Python client (bullmq on PyPI).
 
-bull.py PORT QUEUE add COUNT      adds jobs, prints their ids
-bull.py PORT QUEUE work COUNT     works off COUNT jobs, prints of each [id, name, data, attempts made]
-bull.py PORT QUEUE schedule RULES sets a job scheduler for each member of this JSON object
-bull.py PORT QUEUE schedulers ""  prints the job schedulers as this client reads them
-bull.py PORT QUEUE serve ""       works off jobs until it is killed; others find its jobs within a second
-bull.py PORT QUEUE call CALLS     calls methods of the queue, [[name, argument...]...], prints what they return as texts
-bull.py PORT QUEUE flow FLOWS     adds flows in one call, prints the ids of their parents
-bull.py PORT QUEUE read ID        prints a job's fields as this client reads them
-bull.py PORT QUEUE listen EVENT   prints ready, then the first such event
+bull.py URL QUEUE add COUNT      adds jobs, prints their ids
+bull.py URL QUEUE work COUNT     works off COUNT jobs, prints of each [id, name, data, attempts made]
+bull.py URL QUEUE schedule RULES sets a job scheduler for each member of this JSON object
+bull.py URL QUEUE schedulers ""  prints the job schedulers as this client reads them
+bull.py URL QUEUE serve ""       works off jobs until it is killed; others find its jobs within a second
+bull.py URL QUEUE call CALLS     calls methods of the queue, [[name, argument...]...], prints what they return as texts
+bull.py URL QUEUE flow FLOWS     adds flows in one call, prints the ids of their parents
+bull.py URL QUEUE read ID        prints a job's fields as this client reads them
+bull.py URL QUEUE listen EVENT   prints ready, then the first such event
 One line of JSON each.
 """
 
@@ -112,7 +112,7 @@ async def read(queue, options, job_id):
 
 async def blocked(connection):
     """Waits until a client stands in a blocking read of a stream."""
-    server = Redis(**connection)
+    server = Redis.from_url(connection)
     async with asyncio.timeout(30):
         while not any(client["cmd"] == "xread" and "b" in client["flags"] for client in await server.client_list()):
             await asyncio.sleep(0.01)
@@ -134,7 +134,7 @@ async def listen(queue, options, event):
     await events.close()
 
 
-port, queue, what, argument = sys.argv[1:]
-options = {"connection": {"host": "127.0.0.1", "port": int(port)}}
+url, queue, what, argument = sys.argv[1:]
+options = {"connection": url}
 commands = [add, schedule, schedulers, call, flow, work, serve, read, listen]
 asyncio.run({command.__name__: command for command in commands}[what](queue, options, argument))
