@@ -11,7 +11,7 @@ struct LoadCommand: AsyncParsableCommand {
             ThroughputSection.self, APISection.self, LiveSection.self, BroadcastSection.self,
             FollowingSection.self, AccountsSection.self, GrowthSection.self,
             ShardsSection.self, CostSection.self, ReleaseSection.self, BulkSection.self,
-            HealingSection.self, AbuseSection.self,
+            HealingSection.self, StudioSection.self, AbuseSection.self,
             JobsSection.self,
             DocumentSection.self,
         ]
