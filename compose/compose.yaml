@@ -84,6 +84,8 @@ x-redis-environment: &redis-environment
   LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}
   LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}
   LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_BULL_PASSWORD: ${LARDER_REDIS_BULL_PASSWORD:-}
+  LARDER_REDIS_STREAMS_PASSWORD: ${LARDER_REDIS_STREAMS_PASSWORD:-}
   LARDER_REDIS_PASSWORD: ${LARDER_REDIS_PASSWORD:-}
   LARDER_REDIS_FORMER_PASSWORDS: ${LARDER_REDIS_FORMER_PASSWORDS:-}
 
@@ -323,7 +325,7 @@ services:
     user: root
     cap_add: [CHOWN, DAC_OVERRIDE]
     environment:
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
+      LARDER_REDIS_URL: &operator-url ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
       LARDER_POSTGRES_URLS: *postgres-urls
       LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
       LARDER_BACKUP_HOURS: ${LARDER_BACKUP_HOURS:-24}
@@ -337,6 +339,21 @@ services:
     deploy:
       mode: replicated
       replicas: ${LARDER_BACKUPS:-0}
+
+  # compose/studio runs it for as long as somebody looks.
+  studio:
+    <<: *safe
+    profiles: [studio]
+    image: localhost/larder:${LARDER_VERSION:-latest}
+    restart: "no"
+    command: larder studio --listen 0.0.0.0:5555
+    environment:
+      LARDER_REDIS_URL: *operator-url
+      LARDER_POSTGRES_URLS: *postgres-urls
+      LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
+      LARDER_SERVER: http://gateway:8080
+    tmpfs: [/tmp]
+    volumes: ["keys:/var/lib/larder/keys:ro"]
 
 volumes:
   redis:

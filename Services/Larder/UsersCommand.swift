@@ -28,25 +28,10 @@ struct AdministratorOptions: ParsableArguments {
     )
     var asOperator = false
 
-    @Option(
-        variable: "LARDER_SIGNING_KEY",
-        help: "File of the key with which gateways sign access tokens, for --as-operator.",
-        valueName: "file")
-    var signingKey = "larder-signing-key.pem"
-
-    @Option(
-        variable: "LARDER_SERVER", help: "The server's address, for --as-operator.",
-        valueName: "url")
-    var server = EntryOptions.standardServer
-
-    func validate() throws { try OptionEnvironment.current.validate() }
+    @OptionGroup var key: OperatorKeyOptions
 
     func administration() async throws -> Administration {
-        guard asOperator else { return Administration(try await device.open()) }
-        let issuer = await AccessTokenIssuer(try SigningKey.load(path: signingKey))
-        let token = try await issuer.issue(
-            user: .operators, username: "operators", family: .zero, now: wallClockMilliseconds())
-        return Administration(server: server, token: token)
+        asOperator ? try await key.administration() : Administration(try await device.open())
     }
 }
 

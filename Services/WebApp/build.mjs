@@ -2,7 +2,7 @@
 // in their names, except those that are found by a fixed name, and compressed copies beside them.
 // Fails if a first visit would download more than one of the budgets.
 //
-// Usage: node build.mjs folder-of-the-wasm-modules folder
+// Usage: node build.mjs folder-of-the-wasm-modules folder folder-of-the-studio
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -21,7 +21,7 @@ const logInBytesMax = 120 * 1024;
 const gzippedBytesMax = 350 * 1024;
 /** The module for import and export. Only the service worker fetches it before it is needed. */
 const fileFormatsBytesMax = 200 * 1024;
-const [wasm, folder] = process.argv.slice(2);
+const [wasm, folder, studio] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
 
 /** Where Debian keeps modules for Node. */
@@ -100,7 +100,7 @@ function shakeReact() {
  * Fills the working folder with what esbuild reads: the sources and the files generated for them.
  */
 function prepare() {
-    for (const name of ["src", "react.mjs"]) cpSync(join(app, name), join(work, name), { recursive: true });
+    for (const name of ["src", "studio", "react.mjs"]) cpSync(join(app, name), join(work, name), { recursive: true });
     cpSync(join(app, "public"), out, { recursive: true });
     for (const path of ["core/listcrdt.wasm", "core/rules.wasm", "io/files.wasm"]) cpSync(join(wasm, basename(path)), join(work, "src", path));
     shakeReact();
@@ -121,6 +121,14 @@ function prepare() {
     writeFileSync(join(work, "src/i18n/laterWords.js"), `export default ${JSON.stringify(later)};`);
 }
 
+/** The page of `larder studio`. It comes over loopback, so it is neither split nor compressed. */
+function buildStudio() {
+    esbuild("studio/main.tsx", `--outfile=${join(studio, "studio.js")}`, "--jsx=automatic", "--loader:.json=empty",
+        `--define:WORDS=${readFileSync(join(app, "messages/en.json"), "utf8")}`);
+    esbuild("studio/studio.css", `--outfile=${join(studio, "studio.css")}`);
+    for (const path of ["studio/index.html", "public/icon.svg"]) cpSync(join(app, path), join(studio, basename(path)));
+}
+
 function files(root, under = "") {
     return readdirSync(join(root, under), { withFileTypes: true }).flatMap((found) => {
         const path = join(under, found.name);
@@ -134,6 +142,7 @@ const work = mkdtempSync(join(dirname(folder), ".webapp-"));
 const out = join(work, "out");
 try {
     prepare();
+    buildStudio();
     const named = (...kinds) => kinds.map((kind) => `--${kind}-names=assets/[name]-[hash]`);
     const loaders = ["--loader:.wasm=file", "--loader:.json=file"];
     const built = bundle(["src/main.tsx", "src/ui/style.css"], "--splitting", ...loaders, ...named("entry", "asset", "chunk"));

@@ -1,4 +1,5 @@
-"""Takes the README's pictures: one list on Anna's desktop and on Ben's phone while both use it.
+"""Takes the README's pictures: one list on Anna's desktop and on Ben's phone while both use it,
+and the studio.
 
 `scripts/pictures` runs this file. It is no test of the app: pytest reads it only where it is named.
 """
@@ -10,6 +11,7 @@ from playwright.sync_api import expect
 
 from api import Person
 from device import Device
+from studio import Operator, Studio
 
 FOLDER = Path(os.environ["LARDER_PICTURES"])
 DESKTOP = {"viewport": {"width": 1200, "height": 800}, "device_scale_factor": 2}
@@ -58,6 +60,20 @@ def test_pictures(stack, open_device):
 
     take_while_ticked(desktop, by=phone, item="Feta", file="desktop.png")
     take_while_ticked(phone, by=desktop, item="Sourdough bread", file="phone.png")
+
+
+def test_the_studio(stack, browser):
+    studio = Studio(stack)
+    try:
+        studio.wait_well()
+        operator = Operator(browser.new_context(viewport={"width": 1200, "height": 810}), studio)
+        operator.view("ring")
+        expect(operator.page.get_by_role("heading", name="Zone z3")).to_be_visible()
+        operator.page.screenshot(path=FOLDER / "studio.png")
+        operator.context.close()
+    finally:
+        studio.stop()
+    compress(FOLDER / "studio.png")
 
 
 def fill(person: Person, name: str, items: list[str], done: int) -> None:

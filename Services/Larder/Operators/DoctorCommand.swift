@@ -36,7 +36,7 @@ struct DoctorCommand: AsyncParsableCommand {
 
     private func administration() async throws -> Administration {
         do { return try await options.administration() } catch {
-            guard FileManager.default.isReadableFile(atPath: options.signingKey) else {
+            guard FileManager.default.isReadableFile(atPath: options.key.signingKey) else {
                 throw error
             }
             var options = options

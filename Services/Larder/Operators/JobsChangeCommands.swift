@@ -9,22 +9,41 @@ struct ChosenJobs: ParsableArguments {
     @Argument(help: "The queue.") var queue: String
     @Argument(help: "Ids of jobs.") var jobs: [String]
 
-    /// - Parameter change: returns the ids of the jobs that it changed.
-    /// - Parameter condition: what jobs must be to be changed.
-    func change(
-        _ done: TerminalText, condition: String,
-        _ change: @escaping @Sendable (JobQueue, [String]) async throws -> [String]
-    ) async throws {
+    func change(_ change: JobChange, _ done: TerminalText) async throws {
         let jobs = jobs
-        let changed = try await redis.withQueue(queue) { try await change($0, jobs) }
+        let changed = try await redis.withQueue(queue) { try await change.apply(to: jobs, in: $0) }
         try report.write(
             ["jobs": changed],
             changed.isEmpty ? "no job was changed" : "\(done): \(changed.joined(separator: " "))")
-        let others = Set(jobs).subtracting(changed).sorted()
-        guard others.isEmpty else {
-            throw DeviceError.refused(
-                "not_changed", "Not \(condition): \(others.joined(separator: " "))")
+        try change.require(jobs, changed: changed)
+    }
+}
+
+/// What an operator can do with jobs.
+enum JobChange: String {
+    case retry, promote, remove
+
+    /// Returns the ids of the jobs that it changed.
+    func apply(to jobs: [String], in queue: JobQueue) async throws -> [String] {
+        switch self {
+        case .retry: try await queue.retryFailed(jobs)
+        case .promote: try await queue.promote(jobs)
+        case .remove: try await queue.remove(jobs)
         }
+    }
+
+    /// Throws unless all jobs were changed.
+    func require(_ jobs: [String], changed: [String]) throws {
+        let others = Set(jobs).subtracting(changed).sorted()
+        if others.isEmpty { return }
+        let condition =
+            switch self {
+            case .retry: "failed"
+            case .promote: "delayed"
+            case .remove: "there, or not to be removed"
+            }
+        throw DeviceError.refused(
+            "not_changed", "Not \(condition): \(others.joined(separator: " "))")
     }
 }
 
@@ -34,9 +53,7 @@ struct JobsRetryCommand: AsyncParsableCommand {
     @OptionGroup var chosen: ChosenJobs
 
     func run() async throws {
-        try await chosen.change("waiting again", condition: "failed") {
-            try await $0.retryFailed($1)
-        }
+        try await chosen.change(.retry, "waiting again")
     }
 }
 
@@ -46,7 +63,7 @@ struct JobsPromoteCommand: AsyncParsableCommand {
     @OptionGroup var chosen: ChosenJobs
 
     func run() async throws {
-        try await chosen.change("waiting now", condition: "delayed") { try await $0.promote($1) }
+        try await chosen.change(.promote, "waiting now")
     }
 }
 
@@ -57,9 +74,7 @@ struct JobsRemoveCommand: AsyncParsableCommand {
     @OptionGroup var chosen: ChosenJobs
 
     func run() async throws {
-        try await chosen.change("removed", condition: "there, or not to be removed") {
-            try await $0.remove($1)
-        }
+        try await chosen.change(.remove, "removed")
     }
 }
 

@@ -38,87 +38,13 @@ struct JobsListCommand: AsyncParsableCommand {
     @OptionGroup var redis: RedisOptions
     @OptionGroup var report: ReportOptions
 
-    private struct Queue: Encodable {
-        static let heads = [
-            "QUEUE", "WAITING", "PRIORITIZED", "ACTIVE", "DELAYED", "PARENTS", "COMPLETED",
-            "FAILED", "PAUSED",
-        ]
-
-        var queue: String
-        var waiting, prioritized, active, delayed, waitingChildren, completed, failed, paused: Int
-        var isPaused: Bool
-
-        init(_ queue: String, _ counts: JobCounts, isPaused: Bool) {
-            self.queue = queue
-            (waiting, prioritized) = (counts.waiting, counts.prioritized)
-            (active, delayed, paused) = (counts.active, counts.delayed, counts.paused)
-            waitingChildren = counts.waitingChildren
-            (completed, failed) = (counts.completed, counts.failed)
-            self.isPaused = isPaused
-        }
-
-        var cells: [String] {
-            let counts = [
-                waiting, prioritized, active, delayed, waitingChildren, completed, failed,
-            ]
-            return [queue] + counts.map(String.init) + [isPaused ? "\(paused)" : "no"]
-        }
-    }
-
-    private struct Report: Encodable {
-        var queues: [Queue] = []
-        var schedules: [ScheduleReport] = []
-    }
-
     func run() async throws {
-        let found = try await redis.withRedis { client in
-            var found = Report()
-            for name in JobsCommand.queues {
-                let queue = try JobQueue(redis: client, name: name)
-                found.queues.append(
-                    Queue(name, try await queue.counts(), isPaused: try await queue.isPaused()))
-                found.schedules += try await queue.schedules().map {
-                    ScheduleReport($0, queue: name, now: wallClockMilliseconds())
-                }
-            }
-            return found
-        }
-        var lines = TextTable.lines([Queue.heads] + found.queues.map(\.cells))
+        let found = try await redis.withRedis { try await QueuesReport($0) }
+        var lines = TextTable.lines([QueuesReport.Queue.heads] + found.queues.map(\.cells))
         if !found.schedules.isEmpty {
             let heads = ["SCHEDULE", "QUEUE", "JOB", "NEXT", "RULE", "RAN"]
             lines += [""] + TextTable.lines([heads] + found.schedules.map(\.cells))
         }
         try report.write(found, lines.joined(separator: "\n"))
-    }
-}
-
-/// What operators are told about a schedule.
-struct ScheduleReport: Encodable {
-    let schedule, queue, job: String
-    /// When its next job is due, in milliseconds since 1970.
-    let next: UInt64
-    let rule: String
-    /// How many of its jobs have been due.
-    let ran: Int
-
-    init(_ standing: StandingSchedule, queue: String, now: UInt64) {
-        schedule = standing.schedule.id
-        self.queue = queue
-        job = standing.schedule.name
-        next = standing.dueMilliseconds
-        rule = Self.words(standing.schedule.rule)
-        ran = standing.added - (next > now ? 1 : 0)
-    }
-
-    var cells: [String] { [schedule, queue, job, Terminal.date(next), rule, "\(ran)"] }
-
-    private static func words(_ rule: JobSchedule.Rule) -> String {
-        switch rule {
-        case .pattern(let pattern, let zone): "\(pattern) \(zone ?? "UTC")"
-        case .every(let step, _):
-            [(86_400_000, "d"), (3_600_000, "h"), (60_000, "min"), (1_000, "s")].first {
-                step % $0.0 == 0
-            }.map { "every \(step / $0.0) \($0.1)" } ?? "every \(step) ms"
-        }
     }
 }

@@ -6,11 +6,11 @@ import ReplicaStore
 extension JobState: ExpressibleByArgument {}
 
 /// What operators are told about a job.
-private struct JobReport: Encodable {
+struct JobReport: Encodable {
     let id, name: String
     let state: String
     /// JSON texts.
-    let data: String
+    var data: String
     let result, progress: String?
     let attempts, attemptsMade: Int
     let priority: UInt64
@@ -32,6 +32,15 @@ private struct JobReport: Encodable {
         added = job.timestampMilliseconds
         (taken, finished) = (job.processedMilliseconds, job.finishedMilliseconds)
         (worker, reason, failures) = (job.worker, job.failedReason, job.stackTrace)
+    }
+
+    /// One job with its log. Throws if there is none.
+    init(_ id: String, in queue: JobQueue) async throws {
+        guard let state = try await queue.state(of: id), let job = try await queue.job(id) else {
+            throw DeviceError.refused("no_job", "There is no job \(id), or it was not kept.")
+        }
+        self.init(job, state)
+        log = try await queue.log(of: id)
     }
 
     var line: TerminalText {
@@ -96,16 +105,7 @@ struct JobsShowCommand: AsyncParsableCommand {
 
     func run() async throws {
         let id = job
-        let found: JobReport? = try await redis.withQueue(queue) { queue in
-            guard let state = try await queue.state(of: id), let job = try await queue.job(id)
-            else { return nil }
-            var found = JobReport(job, state)
-            found.log = try await queue.log(of: id)
-            return found
-        }
-        guard let found else {
-            throw DeviceError.refused("no_job", "There is no job \(id), or it was not kept.")
-        }
+        let found = try await redis.withQueue(queue) { try await JobReport(id, in: $0) }
         try report.write(found, found.page)
     }
 }

@@ -52,6 +52,8 @@ extension ZoneList {
         return url
     }
 
+    var addresses: [ServerID: String] { servers.reduce(into: [:]) { $0[$1] = address(of: $1) } }
+
     /// The server as host:port, which several names may share. Nil if its URL cannot be read.
     func address(of server: ServerID) -> String? {
         guard let url = url(of: server), let address = try? PostgresConfiguration(url: url).address

@@ -11,7 +11,7 @@ struct OpenShard: Sendable {
     let server: String
     let connection: PostgresConnection
 
-    private init(_ shard: Shard, _ zones: ZoneList) throws {
+    init(_ shard: Shard, _ zones: ZoneList) throws {
         let url = try zones.knownURL(of: shard.server)
         self.shard = shard
         server = url
@@ -22,8 +22,7 @@ struct OpenShard: Sendable {
         var configuration = configuration
         // Report at once that a server cannot be reached, instead of trying for a while.
         configuration.reconnectTimeout = .zero
-        let quiet = Logger(label: "larder") { _ in SwiftLogNoOpLogHandler() }
-        return PostgresConnection(configuration, logger: quiet)
+        return PostgresConnection(configuration, logger: .quiet)
     }
 
     /// Asks all shards at the same time. If some do not answer, the answers of the others are

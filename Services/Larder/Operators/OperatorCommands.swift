@@ -4,7 +4,6 @@ import ArgumentParser
 enum OperatorCommands {
     static let group: [any ParsableCommand.Type] = [
         DoctorCommand.self, RingCommand.self, ShardsCommand.self, JobsCommand.self,
-        TailCommand.self,
-        BackupCommand.self,
+        TailCommand.self, StudioCommand.self, BackupCommand.self,
     ]
 }

@@ -22,14 +22,20 @@ struct RedisOptions: ParsableArguments {
     ) async throws
         -> Result
     {
-        let quiet = Logger(label: "larder") { _ in SwiftLogNoOpLogHandler() }
-        let redis = RedisClient(
-            try .ofLarder(url: redisURL.text), name: "larder-operator", logger: quiet)
+        let redis = try client()
         return try await redis.whileRunning {
             do { return try await body(redis) } catch let error as RedisError {
-                throw DeviceError.tryAgain("redis", "Redis at \(redisURL): \(error)")
+                throw explaining(error)
             }
         }
+    }
+
+    func client() throws -> RedisClient {
+        RedisClient(try .ofLarder(url: redisURL.text), name: "larder-operator", logger: .quiet)
+    }
+
+    func explaining(_ error: RedisError) -> DeviceError {
+        .tryAgain("redis", "Redis at \(redisURL): \(error)")
     }
 
     /// Returns the current placement table, which says where documents are stored. Throws if there
@@ -40,6 +46,10 @@ struct RedisOptions: ParsableArguments {
         }
         return table
     }
+}
+
+extension Logger {
+    static let quiet = Logger(label: "larder") { _ in SwiftLogNoOpLogHandler() }
 }
 
 extension DeviceError {

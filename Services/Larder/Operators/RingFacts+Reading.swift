@@ -16,6 +16,7 @@ extension RingFacts {
             // The last report may come from an earlier owner.
             if let report = reports[index], report.owner == holders[shard] {
                 facts.shards[index].sinceMilliseconds = report.sinceMilliseconds
+                facts.shards[index].partitionsBehind = report.partitionsBehind
             }
         }
         facts.requestsWaiting = waiting[0]
@@ -37,19 +38,9 @@ extension RingFacts {
 
     /// How many entries of each stream nobody has read or acknowledged. 0 for a stream that does not
     /// exist yet.
-    private static func backlogs(of streams: [String], _ redis: RedisClient) async throws -> [Int64]
-    {
-        let replies = try await redis.pipeline(
-            streams.map { RedisCommand("XINFO", "GROUPS", .string($0)) })
-        return replies.map { reply in
-            let group = reply.array?.first?.array ?? []
-            return value(of: "pending", in: group) + value(of: "lag", in: group)
+    static func backlogs(of streams: [String], _ redis: RedisClient) async throws -> [Int64] {
+        try await StreamGroup.of(streams, redis).map { groups in
+            groups.first.map { $0.pending + ($0.lag ?? 0) } ?? 0
         }
-    }
-
-    private static func value(of name: String, in group: [RedisValue]) -> Int64 {
-        guard let index = group.firstIndex(where: { $0.string == name }), index + 1 < group.count
-        else { return 0 }
-        return group[index + 1].int ?? 0
     }
 }

@@ -13,6 +13,8 @@ package struct RingFacts: Sendable {
         package var sinceMilliseconds: UInt64?
         /// Messages that the owner has not dealt with.
         package var backlog: Int64 = 0
+        /// Partitions in which it may lack operations that it once acknowledged.
+        package var partitionsBehind = 0
 
         init(_ shard: Shard) { self.shard = shard }
     }

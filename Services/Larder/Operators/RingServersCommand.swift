@@ -1,6 +1,5 @@
 import ArgumentParser
 import Observability
-import Postgres
 import ReplicaStore
 import Ring
 import ShardStore
@@ -15,38 +14,12 @@ struct RingServersCommand: AsyncParsableCommand {
     @OptionGroup var postgres: PostgresOptions
     @OptionGroup var report: ReportOptions
 
-    private struct Row: Encodable {
-        var server, zone: String
-        var shards: [String]
-        /// Of 256, each with about equally many documents.
-        var partitions: Int
-        var bytes: Int64?
-        /// Why the server did not answer.
-        var trouble: String?
-
-        var cells: [String] {
-            [
-                server, "\(partitions)", bytes.map { "\(($0 + (1 << 19)) >> 20) MiB" } ?? "?",
-                shards.isEmpty ? "none" : shards.joined(separator: " "),
-            ]
-        }
-    }
-
-    private struct Report: Encodable { var servers: [Row] }
+    private struct Report: Encodable { var servers: [ServerReport] }
 
     func run() async throws {
         let table = try await redis.withRedis { try await redis.placement($0) }
-        var rows: [Row] = []
-        for server in Set(postgres.postgresUrls.servers + table.shards.map(\.server)).sorted() {
-            let shards = table.shards.filter { $0.server == server }.map(\.id)
-            var row = Row(
-                server: server.name, zone: server.zone.name, shards: shards.map(\.name),
-                partitions: shards.reduce(0) { $0 + table.partitions(of: $1).count })
-            do {
-                row.bytes = try await OpenServer(server, postgres.postgresUrls).bytes(of: shards)
-            } catch { row.trouble = DeviceError(explaining: error).description }
-            rows.append(row)
-        }
+        let zones = postgres.postgresUrls
+        let rows = await ServerReport.all(zones, table) { try OpenServer($0, zones) }
         let troubles = rows.compactMap { row in
             row.trouble.map {
                 "\(Terminal.yellow("no answer from \(row.server):")) \($0)" as TerminalText

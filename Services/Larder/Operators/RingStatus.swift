@@ -16,6 +16,7 @@ struct RingStatus: Encodable {
         var host: String?
         var partitions: Int
         var backlog: Int64
+        var partitionsBehind: Int
     }
 
     struct Program: Encodable {
@@ -48,7 +49,7 @@ struct RingStatus: Encodable {
                 owner: served.owner,
                 since: served.sinceMilliseconds, host: served.owner.flatMap { hosts[$0] },
                 partitions: facts.table.partitions(of: served.shard.id).count,
-                backlog: served.backlog)
+                backlog: served.backlog, partitionsBehind: served.partitionsBehind)
         }
         withoutOwner = facts.unserved.map(\.id.name)
         moves = ShardMove.all(in: facts)

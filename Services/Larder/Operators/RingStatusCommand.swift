@@ -31,7 +31,6 @@ struct RingStatusCommand: AsyncParsableCommand {
     /// the default may not be where the shards are.
     private static var servers: [ServerID: String] {
         let zones = OptionEnvironment.current.value(of: "LARDER_POSTGRES_URLS", as: ZoneList.self)
-        guard let zones else { return [:] }
-        return zones.servers.reduce(into: [:]) { $0[$1] = zones.address(of: $1) }
+        return zones?.addresses ?? [:]
     }
 }

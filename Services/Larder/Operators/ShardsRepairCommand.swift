@@ -22,32 +22,36 @@ struct ShardsRepairCommand: AsyncParsableCommand {
         let bar = ProgressBar(silent: report.json)
         let copies = try await redis.withRedis { client in
             _ = try await redis.placement(client)
-            return try await follow(SurveyBoard(redis: client), bar)
+            return try await SurveyBoard(redis: client).repair(wait: wait) { done, total in
+                bar.show("compared", done, of: total, unit: "partitions")
+            }
         }
         bar.end()
         try report.write(copies, copies.lines.joined(separator: "\n"))
         if !copies.isWhole { throw ExitCode(ExitStatus.refused) }
     }
+}
 
+extension SurveyBoard {
     /// Returns what the first whole survey has found that began after this call, or the last one
     /// when the time is over.
-    private func follow(_ board: SurveyBoard, _ bar: ProgressBar) async throws -> RingCopies {
+    func repair(wait: Int, progress: (_ done: Int, _ total: Int) -> Void) async throws -> RingCopies
+    {
         let deadline = ContinuousClock.now + .seconds(wait)
-        var (seen, total) = (try await board.latest(), 0)
+        var (seen, total) = (try await self.latest(), 0)
         // The first survey to end may have begun before this call, and looked too early.
         var isFresh = false
-        try await board.hurry()
+        try await self.hurry()
         while .now < deadline {
             try await Task.sleep(for: .milliseconds(200))
-            guard let latest = try await board.latest(), latest.at != seen?.at else { continue }
+            guard let latest = try await self.latest(), latest.at != seen?.at else { continue }
             seen = latest
             total = max(total, latest.report.partitionsLeft)
-            bar.show(
-                "compared", total - latest.report.partitionsLeft, of: total, unit: "partitions")
+            progress(total - latest.report.partitionsLeft, total)
             guard latest.report.isOver else { continue }
             if isFresh, latest.report.isWhole { break }
             isFresh = true
-            try await board.hurry()
+            try await self.hurry()
         }
         guard isFresh else {
             throw DeviceError.tryAgain(

@@ -11,19 +11,19 @@ struct TailFilter: Sendable {
     let trace: String?
     let document: String?
 
-    func show(_ stream: String, _ entry: StreamEntry) {
-        let traces = words(entry, "trace")
-        let documents = words(entry, "document")
-        if let trace, !traces.contains(trace) { return }
-        if let document, !documents.contains(where: { $0.hasPrefix(document) }) { return }
-        let arrow = Terminal.paint(arrow(stream, entry).padding(49), colour(stream))
-        Terminal.out(
-            "\(entry.time) \(arrow) \(what(stream, entry).padding(48)) \(brief(documents, 8)) \(brief(traces, 16))"
-        )
+    func admits(_ entry: StreamEntry) -> Bool {
+        if let trace, !entry.words("trace").contains(trace) { return false }
+        guard let document else { return true }
+        return entry.words("document").contains { $0.hasPrefix(document) }
     }
 
-    private func words(_ entry: StreamEntry, _ field: String) -> [String] {
-        (entry.text(field) ?? "").split(separator: " ").map(String.init)
+    func show(_ stream: String, _ entry: StreamEntry) {
+        guard admits(entry) else { return }
+        let arrow = Terminal.paint(Self.arrow(stream, entry).padding(49), colour(stream))
+        let (documents, traces) = (entry.words("document"), entry.words("trace"))
+        Terminal.out(
+            "\(entry.time) \(arrow) \(Self.what(stream, entry).padding(48)) \(brief(documents, 8)) \(brief(traces, 16))"
+        )
     }
 
     private func brief(_ words: [String], _ length: Int) -> String {
@@ -32,13 +32,13 @@ struct TailFilter: Sendable {
     }
 
     /// The sender and the receiver: `ring-router-4f3a → shard s2`.
-    private func arrow(_ stream: String, _ entry: StreamEntry) -> String {
-        let target = stream.replacing("larder:shard:", with: "shard ").replacing(
-            "larder:reply:", with: ""
-        )
-        .replacing("larder:", with: "")
-        let source = entry.text("from") ?? entry.text("by") ?? ""
-        return "\(source) → \(target)"
+    static func arrow(_ stream: String, _ entry: StreamEntry) -> String {
+        "\(entry.text("from") ?? entry.text("by") ?? "") → \(receiver(of: stream))"
+    }
+
+    static func receiver(of stream: String) -> String {
+        stream.replacing("larder:shard:", with: "shard ").replacing("larder:reply:", with: "")
+            .replacing("larder:", with: "")
     }
 
     private func colour(_ stream: String) -> Int {
@@ -51,8 +51,12 @@ struct TailFilter: Sendable {
         }
     }
 
-    private func what(_ stream: String, _ entry: StreamEntry) -> String {
+    static func what(_ stream: String, _ entry: StreamEntry) -> String {
         if stream == Keys.changes { return entry.text("what") ?? "" }
+        if stream == Keys.deliveries {
+            let followers = Delivery.all(in: entry).map { Self.words(followers: $0.followers) }
+            return "delivered: \(tally(followers))"
+        }
         if let envelope = try? Envelope(entry) { return Self.what(envelope) }
         let facts = entry.fields.filter {
             !["kind", "from", "document", "trace", "body"].contains($0.name)
@@ -61,13 +65,15 @@ struct TailFilter: Sendable {
         return ([entry.text("kind") ?? ""] + shown).joined(separator: " ")
     }
 
-    private static func what(_ envelope: Envelope) -> String {
+    static func words(followers: Int) -> String {
+        "to \(followers) \(followers == 1 ? "follower" : "followers")"
+    }
+
+    static func what(_ envelope: Envelope) -> String {
         let parts = envelope.parts
         switch envelope.kind {
         case .write, .apply, .mend:
-            let operations = parts.reduce(0) {
-                $0 + ((try? WritePayload(decoding: $1.payload))?.operations.count ?? 0)
-            }
+            let operations = envelope.operationCount
             return "\(envelope.kind): \(operations) \(operations == 1 ? "operation" : "operations")"
         case .read, .fetch:
             let questions = parts.compactMap { try? ReadPayload(decoding: $0.payload) }.map {
@@ -138,37 +144,5 @@ struct TailFilter: Sendable {
         }
         return counts.map { words.count == 1 ? $0.word : "\($0.count) \($0.word)" }.joined(
             separator: ", ")
-    }
-}
-
-extension StreamEntry {
-    static func list(_ reply: RedisValue?) -> [StreamEntry] {
-        (reply?.array ?? []).compactMap { item in
-            guard let pair = item.array, pair.count == 2, let id = pair[0].string,
-                let flat = pair[1].array
-            else {
-                return nil
-            }
-            let fields = stride(from: 0, to: flat.count - 1, by: 2).map { index in
-                (name: flat[index].string ?? "", value: flat[index + 1].bytes ?? [])
-            }
-            return StreamEntry(id: id, fields: fields)
-        }
-    }
-
-    /// A number made of the milliseconds and the sequence number of the id, by which entries of
-    /// several streams are sorted.
-    var order: UInt64 {
-        let parts = id.split(separator: "-").compactMap { UInt64($0) }
-        return (parts.first ?? 0) << 16 | min(parts.last ?? 0, 0xFFFF)
-    }
-
-    /// The entry's time of day in UTC: `23:04:50.060`.
-    var time: String {
-        let milliseconds = UInt64(id.split(separator: "-").first ?? "") ?? 0
-        let seconds = milliseconds / 1000 % 86_400
-        return String(
-            format: "%02d:%02d:%02d.%03d", seconds / 3600, seconds / 60 % 60, seconds % 60,
-            milliseconds % 1000)
     }
 }

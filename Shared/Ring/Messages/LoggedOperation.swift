@@ -79,8 +79,9 @@ extension LoggedOperation {
         writer.bytes(encodedDelta)
     }
 
-    package static func decode(from reader: inout ByteReader) throws(DecodingFailure)
-        -> [LoggedOperation]
+    /// Reads what precedes the operations.
+    static func heading(from reader: inout ByteReader) throws(DecodingFailure)
+        -> (authors: [UserID], count: UInt64)
     {
         let authorCount = try reader.varint()
         guard authorCount <= UInt64(reader.remaining) else { throw .truncated }
@@ -90,6 +91,13 @@ extension LoggedOperation {
         }
         let count = try reader.varint()
         guard count <= UInt64(reader.remaining) else { throw .truncated }
+        return (authors, count)
+    }
+
+    package static func decode(from reader: inout ByteReader) throws(DecodingFailure)
+        -> [LoggedOperation]
+    {
+        let (authors, count) = try heading(from: &reader)
         var operations: [LoggedOperation] = []
         operations.reserveCapacity(Int(min(count, 1_024)))
         for _ in 0..<count {

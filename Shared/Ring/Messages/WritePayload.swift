@@ -49,6 +49,13 @@ package struct WritePayload: Sendable, Equatable {
         return writer.bytes
     }
 
+    /// How many operations an encoded payload has, without decoding them.
+    package static func operationCount(in payload: [UInt8]) throws(DecodingFailure) -> Int {
+        var reader = ByteReader(payload)
+        _ = try reader.byte()
+        return Int(try LoggedOperation.heading(from: &reader).count)
+    }
+
     package init(decoding payload: [UInt8]) throws(DecodingFailure) {
         var reader = ByteReader(payload)
         guard let kind = DocumentKind(rawValue: try reader.byte()) else { throw .malformed(.shape) }
