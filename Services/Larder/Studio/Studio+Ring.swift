@@ -27,8 +27,8 @@ struct RingPicture: Encodable {
             table.home(of: partition).map { (places[$0]?.name ?? "", $0.name) }.sorted(by: <).map(
                 \.1)
         }
-        let present = Set(table.change?.moves ?? [])
-        moves = table.plannedMoves.map {
+        let present = table.change?.moves ?? []
+        moves = (present + table.plannedMoves).map {
             Move(
                 partition: $0.partition.number, from: $0.from.name, to: $0.to.name,
                 isUnderWay: present.contains($0))

@@ -1,5 +1,6 @@
 // Zones, servers, shards, workers and partitions; what is behind, and what moves.
 import { useState } from "react";
+import { compareNames } from "../src/i18n/i18n";
 import { Notice, Progress } from "../src/ui/kit";
 import { useAnswer } from "./api";
 import { Answered, Badge, counted, date, Fault, number, Panel, size, Table } from "./parts";
@@ -26,7 +27,7 @@ export function Ring() {
 function Drawn({ picture, servers }: { picture: RingPicture; servers: Server[] }) {
     const [chosen, choose] = useState<string>();
     const { status, trouble, homes } = picture;
-    const shards = [...new Set([...homes.flat(), ...servers.flatMap((server) => server.shards)])].sort();
+    const shards = [...new Set([...homes.flat(), ...servers.flatMap((server) => server.shards)])].sort(compareNames);
     const isDown = (shard: string) => servers.some((server) => server.trouble && server.shards.includes(shard))
         || (status?.shards.some((served) => served.shard === shard && !served.owner) ?? false);
     return (
@@ -38,7 +39,7 @@ function Drawn({ picture, servers }: { picture: RingPicture; servers: Server[] }
                 <Panel title="Partitions">
                     {homes.length > 0 ? <Wheel picture={picture} shards={shards} chosen={chosen} isDown={isDown} /> : <p>No placement table can be read.</p>}
                     <small>
-                        Each spoke is a partition, and each band one of its copies. Red stubs are not served; dots mark what moves.{" "}
+                        Each spoke is a partition, and each band one of its copies. Red stubs are not served; dots mark what moves, large ones now.{" "}
                         {status && surveyWords(status.copies)} <a href={link("data")}>Compare documents</a>
                     </small>
                 </Panel>
@@ -50,7 +51,7 @@ function Drawn({ picture, servers }: { picture: RingPicture; servers: Server[] }
                                     <h3>Postgres server {server} {bytes !== undefined && <small>{size(bytes)}</small>}</h3>
                                     {trouble && <Fault>It does not answer. {trouble}</Fault>}
                                     <ul className="shards">
-                                        {own.map((shard) => (
+                                        {[...own].sort(compareNames).map((shard) => (
                                             <li key={shard} style={{ borderColor: colourOf(shard, shards) }} onPointerEnter={() => choose(shard)}
                                                 onPointerLeave={() => choose(undefined)} onFocus={() => choose(shard)} onBlur={() => choose(undefined)}>
                                                 <ShardFacts shard={shard} picture={picture} />
