@@ -95,7 +95,7 @@ async def test_due_dates_go_both_ways(home, person, groceries):
 
 async def test_a_chore_is_put_off_by_the_calendar_of_the_home(home, person, groceries):
     # Somewhere it is always another day than in Greenwich.
-    home.hass.config.set_time_zone("Etc/GMT+12" if datetime.now(UTC).hour < 12 else "Etc/GMT-14")
+    await home.hass.config.async_update(time_zone="Etc/GMT+12" if datetime.now(UTC).hour < 12 else "Etc/GMT-14")
     today = dt_util.now().date()
     assert today != datetime.now(UTC).date()
     await person.add(groceries, "bins", due=today.isoformat(), repeat="P1D")

@@ -70,6 +70,34 @@ async def test_restarts_do_not_end_the_session_but_when_it_ends_one_can_log_in_a
     assert len((await person.call("GET", "/sessions"))["sessions"]) == 1
 
 
+async def test_a_session_that_ends_while_the_lists_are_read_makes_them_unavailable(home, person, groceries, monkeypatch):
+    entry = await home.log_in(person)
+    await home.live(entry)
+    client = entry.runtime_data.client
+    request, access_token = client.request, client.access_token
+    reading, closed = asyncio.Event(), asyncio.Event()
+
+    async def slow_request(*arguments):
+        reading.set()
+        await closed.wait()
+        return await request(*arguments)
+
+    async def noticing_refusal(refused=None):
+        if refused:
+            closed.set()
+        return await access_token(refused)
+
+    monkeypatch.setattr(client, "request", slow_request)
+    monkeypatch.setattr(client, "access_token", noticing_refusal)
+    await person.create_list("Party")
+    await home.eventually(reading.is_set, True, within=60)
+    session, = [found for found in (await person.call("GET", "/sessions"))["sessions"] if not found["current"]]
+    await person.call("DELETE", f"/sessions/{session['id']}")
+    await home.eventually(lambda: home.state(GROCERIES), "unavailable")
+
+
+# Newer versions of aiohttp set their heartbeat's timer again when the answer to a close arrives.
+@pytest.mark.parametrize("expected_lingering_timers", [True])
 async def test_while_the_server_is_away_the_lists_are_too_and_then_they_are_up_to_date(home, stack, person, groceries, monkeypatch):
     monkeypatch.setattr(live, "PAUSE_SECONDS_MAX", 1)
     entry = await home.log_in(person)

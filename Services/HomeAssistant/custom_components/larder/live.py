@@ -110,16 +110,24 @@ class LiveUpdates:
         if known != version:
             self._changed.add(document)
 
+    async def _read(self, changed: set[str]) -> None:
+        if self._shelf in changed:
+            await self._coordinator.async_refresh()
+        else:
+            for list_id in changed:
+                await self._coordinator.async_read(list_id)
+
     async def _catch_up(self, socket: ClientWebSocketResponse) -> None:
         """Read what has changed, and follow lists that are new, whenever something was heard."""
         while await self._wake.wait():
             self._wake.clear()
             changed, self._changed = self._changed, set()
-            if self._shelf in changed:
-                await self._coordinator.async_refresh()
-            else:
-                for list_id in changed:
-                    await self._coordinator.async_read(list_id)
+            # This task ends with the connection. A refresh that is cancelled counts as failed
+            # without telling the entities, and so does the next failure.
+            reading = self._coordinator.config_entry.async_create_background_task(
+                self._coordinator.hass, self._read(changed), "larder reading"
+            )
+            await asyncio.shield(reading)
             if not self._coordinator.last_update_success:
                 await socket.close()
                 return
