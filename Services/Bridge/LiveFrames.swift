@@ -19,6 +19,15 @@ struct LiveRequest: Decodable {
     var isEmpty: Bool { token == nil && follow == nil && unfollow == nil && open == nil }
 }
 
+extension LiveRequest {
+    init?(_ json: String) {
+        guard let request = try? JSONDecoder().decode(Self.self, from: Data(json.utf8)) else {
+            return nil
+        }
+        self = request
+    }
+}
+
 /// Creates the bridge's messages to devices, in JSON.
 enum LiveFrames {
     struct Followed: Encodable {

@@ -13,13 +13,16 @@ extension LiveSession {
 
     /// - Parameter answer: how the device wants to be answered.
     func hear(_ text: String, answer: LiveAnswer = .messages) async {
-        guard let request = try? JSONDecoder().decode(LiveRequest.self, from: Data(text.utf8))
-        else {
+        guard let request = LiveRequest(text) else {
             return fail(
                 "malformed",
                 "This is no request: {\"token\"}, {\"follow\"}, {\"unfollow\"} or {\"open\"}.",
                 answer)
         }
+        await hear(request, answer)
+    }
+
+    func hear(_ request: LiveRequest, _ answer: LiveAnswer) async {
         if case .welcome = answer { return await take(request.token ?? "", answer) }
         if let token = request.token { await take(token, answer) }
         guard let claims = state.withLock({ $0.claims }) else {
@@ -28,14 +31,23 @@ extension LiveSession {
         if let follows = request.follow { await follow(follows, claims.user, answer) }
         if let lists = request.unfollow { unfollow(lists, answer) }
         if let lists = request.open { open(lists, answer) }
-        // An event that there is not. Whoever waits for an answer would wait for ever.
-        if request.isEmpty, let text = answer.text(Self.unknown) { say(asItIs: text) }
     }
 
-    private static let unknown = LiveFrames.error(
-        .init(code: "malformed", message: "The events are token, follow, unfollow and open."))
+    /// Forgets who the device is and what it follows. It has the usual time to show a token again.
+    func leave() {
+        let followed = state.withLock { state in
+            state.open = []
+            return state.followed
+        }
+        for document in followed.sorted() { drop(document) }
+        let claims = state.withLock { state in
+            state.leftAt = .now
+            return state.claims.take()
+        }
+        if let claims { hub.connected.leave(self, of: claims.family) }
+    }
 
-    private func fail(_ code: String, _ message: String, _ answer: LiveAnswer) {
+    func fail(_ code: String, _ message: String, _ answer: LiveAnswer) {
         if case .welcome = answer { return end(.badToken) }
         tell(LiveFrames.error(.init(code: code, message: message)), answer)
     }

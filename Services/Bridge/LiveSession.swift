@@ -15,6 +15,8 @@ package final class LiveSession: Sendable {
 
     struct State {
         var claims: AccessClaims?
+        /// When the device last gave its token up, by leaving the namespace of Socket.IO.
+        var leftAt: ContinuousClock.Instant?
         var followed: Set<DocumentID> = []
         /// The documents that the device says it has open. Only those that it may follow count.
         var open: Set<DocumentID> = []
@@ -29,6 +31,11 @@ package final class LiveSession: Sendable {
         var bytesCounted = 0
         /// When the current write began, if one is waiting for the device.
         var writingSince: ContinuousClock.Instant?
+
+        /// Whether it has no token, and has not just left the namespace.
+        var lacksToken: Bool {
+            claims == nil && leftAt.map { .now - $0 >= LiveSession.tokenPatience } ?? true
+        }
 
         /// Whether the session follows the document and has been authorised to.
         func follows(_ document: DocumentID) -> Bool {
@@ -192,13 +199,13 @@ package final class LiveSession: Sendable {
     /// reading. Otherwise it sends a ping at intervals.
     private func keepTime() async {
         guard (try? await Task.sleep(for: Self.tokenPatience)) != nil else { return }
-        if state.withLock({ $0.claims == nil }) { end(.noToken) }
+        if state.withLock(\.lacksToken) { end(.noToken) }
         while !isStuck {
             guard (try? await Task.sleep(for: Self.pingInterval)) != nil else { return }
             let now = BusClock.now
             let isExpired = state.withLock { state in
                 state.isPingDue = true
-                return (state.claims?.expiresMilliseconds ?? 0) < now
+                return state.claims.map { $0.expiresMilliseconds < now } ?? state.lacksToken
             }
             if isExpired { end(.expiredToken) }
             signal.raise()

@@ -31,7 +31,7 @@ package struct SocketLine: LiveLine {
                         auth, answer: .welcome(Self.text(SocketSession.accept(namespace, id: id))))
                 case .unknownNamespace(let refusal): try? await send([refusal])
                 case .event(let event): await hear(event, for: session)
-                case .disconnect: return
+                case .disconnect: session.leave()
                 case .ack, nil: break
                 }
             } catch {
@@ -42,9 +42,21 @@ package struct SocketLine: LiveLine {
     }
 
     private func hear(_ event: SocketEvent, for session: LiveSession) async {
-        let request = "{\(JSONText.quoted(event.name)):\(event.arguments.first ?? "null")}"
-        await session.hear(request, answer: event.id == nil ? .messages : .answer(event))
+        let text = "{\(JSONText.quoted(event.name)):\(event.arguments.first ?? "null")}"
+        let answer: LiveAnswer = event.id == nil ? .messages : .answer(event)
+        guard let request = LiveRequest(text), !request.isEmpty else {
+            let form = Self.arguments[event.name].map { "\(event.name) takes \($0)." }
+            return session.fail(
+                "malformed", form ?? "The events are token, follow, unfollow and open.", answer)
+        }
+        await session.hear(request, answer)
     }
+
+    private static let arguments = [
+        "token": "the token as a string",
+        "follow": #"an array of objects: [{"list": id, "context"?: base64}]"#,
+        "unfollow": "an array of the ids of lists", "open": "an array of the ids of lists",
+    ]
 
     package func write(_ texts: [String]) async throws {
         try await send(texts.map(EngineMessage.text))

@@ -88,6 +88,44 @@ struct SocketLineTests {
         }
     }
 
+    @Test("A malformed or unknown event is told the right form, also if it asks for no answer")
+    func wrongEvents() async throws {
+        let bridge = try QuietBridge()
+        let token = try await bridge.token()
+        try await connect(bridge) { device in
+            device.say(#"0{"token":"\#(token)"}"#)
+            _ = [await device.next(), await device.next()]
+            for (wrong, form) in [
+                (#"["follow","abc"]"#, "follow takes an array of objects"),
+                (#"["open"]"#, "open takes an array of the ids"),
+                (#"["token",{"token":"a"}]"#, "token takes the token as a string"),
+                (#"["subscribe",[]]"#, "The events are token, follow"),
+            ] {
+                device.say("2" + wrong)
+                let told = await device.next()
+                #expect(told.hasPrefix(#"2["error",{"#) && told.contains(form), "\(told)")
+            }
+        }
+    }
+
+    @Test("Who leaves the namespace is logged out, and can join again on that connection")
+    func leaving() async throws {
+        let bridge = try QuietBridge()
+        let token = try await bridge.token()
+        try await connect(bridge) { device in
+            for _ in 1...2 {
+                device.say(#"0{"token":"\#(token)"}"#)
+                #expect(await device.next().hasPrefix(#"0{"sid":"#))
+                #expect(await device.next().hasPrefix(#"2["ready","#))
+                device.say("1")
+                device.say("0/other,")
+                #expect(await device.next().hasPrefix("4/other,"))
+            }
+            device.say(#"0{"token":"wrong"}"#)
+            #expect(await device.next() == #"4{"message":"the token is not valid"}"#)
+        }
+    }
+
     @Test("Who cannot come back with the same token is refused; others only lose the connection")
     func endings() async throws {
         let bridge = try QuietBridge()

@@ -82,7 +82,9 @@ extension Integration {
             }
         }
 
-        @Test("The example's ten lines show a list live", .enabled(if: SocketClient.python != nil))
+        @Test(
+            "The example shows a list live, also after its token has ended",
+            .enabled(if: SocketClient.python != nil))
         func exampleScript() async throws {
             try await Stack.run { stack in
                 let ana = try await Person.registered("ana", at: stack)
@@ -94,6 +96,21 @@ extension Integration {
                 try await Self.wait(client, "bread")
                 _ = try await ana.add("milk", to: list)
                 try await Self.wait(client, "bread milk")
+
+                // With another key, all access tokens are over at once.
+                for name in ["bridge", "gateway"] { try await stack.end(name, SIGTERM) }
+                for name in ["signing-key", "signing-key.pub"] {
+                    try FileManager.default.removeItem(at: stack.directory.file(name))
+                }
+                for name in ["gateway", "bridge"] {
+                    try stack.start(name)
+                    try await stack.awaitReady(name)
+                }
+                _ = try await stack.larder(
+                    ["login", "ana"], as: "ana",
+                    environment: ["LARDER_PASSWORD": "a password of ana"])
+                try await stack.larder("add", "Groceries", "rice", as: "ana")
+                try await Self.wait(client, "bread milk rice")
             }
         }
 
