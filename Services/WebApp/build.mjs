@@ -19,8 +19,8 @@ const pageBytesMax = 10 * 1460;
 const logInBytesMax = 120 * 1024;
 /** All that the app starts with, which comes while somebody types: 1.8 s with slow 4G. */
 const gzippedBytesMax = 350 * 1024;
-/** The module for import and export. Only the service worker fetches it before it is needed. */
-const fileFormatsBytesMax = 200 * 1024;
+/** Import, export and QR codes. Only the service worker fetches these before they are needed. */
+const onDemandBytesMax = 200 * 1024;
 const [wasm, folder, studio] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
 
@@ -181,11 +181,11 @@ try {
     }
     for (const [part, size] of [...sizes].sort(([, a], [, b]) => b - a)) console.log(`  ${String(size).padStart(7)}  ${part}`);
     const logIn = ["index.html", main.path, ...main.needs, styles.path, "assets/*.json"];
-    const fileFormats = [...sizes.keys()].filter((part) => /^assets\/files-\w+\.wasm$/.test(part));
+    const onDemand = [...sizes.keys()].filter((part) => /^assets\/(files-\w+\.wasm|qr-\w+\.js)$/.test(part));
     const budgets = [
         ["the page", ["index.html"], pageBytesMax], ["the log-in", logIn, logInBytesMax],
-        ["the app", [...sizes.keys()].filter((part) => !fileFormats.includes(part)), gzippedBytesMax],
-        ["the module for files", fileFormats, fileFormatsBytesMax],
+        ["the app", [...sizes.keys()].filter((part) => !onDemand.includes(part)), gzippedBytesMax],
+        ["what comes on demand", onDemand, onDemandBytesMax],
     ];
     for (const [what, parts, most] of budgets) {
         const total = parts.reduce((sum, part) => sum + sizes.get(part), 0);

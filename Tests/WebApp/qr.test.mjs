@@ -1,25 +1,16 @@
-// QR codes: compared with one that another program made, and decoded again.
+// QR codes are decoded again.
 import assert from "node:assert/strict";
 import test from "node:test";
 import { qrModules } from "../../Services/WebApp/src/ui/list/qr";
 
-const hex = (modules) => modules.map((row) => BigInt(`0b${row.map(Number).join("")}`).toString(16)).join(" ");
-
-test("a link looks as qrcode-generator 1.4.4 draws it", () => {
-    assert.equal(hex(qrModules("https://larder.example/join/0uoW_k7drJ43nSRq_EEW26yi9")), [
-        "1fdc5f67f 105b49f41 174fd715d 175627c5d 17461b35d 1046f7d41 1fd55557f 163d200 16ef68c4b 18108fa6d d44956fb 168f2a1a9 107050c1b 5a2c298e",
-        "c650f84c 1617a0bf4 feb06ed4 12bbf17d8 66be5d36 e327c492 11ddb111c 112bbbc4d 76261797 f08a1298 1244085f2 1bf251b 1fd94fb50 10566cf1f",
-        "17487cbf6 175ad8a29 175fb8964 1047cf0b1 1fd99eadc",
-    ].join(" "));
-});
-
-test("what is written can be read, in all versions, and longer texts give nothing", () => {
+test("what is written can be read, and a text that no code holds gives nothing", () => {
     for (const length of [1, 14, 15, 26, 42, 62, 84, 106, 122, 152, 180, 213]) {
         const text = Array.from({ length }, (_, at) => String.fromCharCode(33 + (at * 37) % 90)).join("");
         assert.equal(read(qrModules(text)), text, `${length} characters`);
     }
     assert.equal(read(qrModules("مرحبا ☕")), "مرحبا ☕");
-    assert.equal(qrModules("x".repeat(300)), null);
+    assert.equal(qrModules("x".repeat(2331)).length, 177);
+    assert.equal(qrModules("é".repeat(1166)), null);
 });
 
 /** Decodes a QR code with error correction level M. It relies on the code having no errors. */

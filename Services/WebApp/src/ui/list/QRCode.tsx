@@ -1,12 +1,15 @@
 // A link as a QR code. It is dark on white in both themes, because readers need that.
-import { useMemo } from "react";
-import { qrModules } from "./qr";
+import { useEffect, useMemo, useState } from "react";
 
 const quiet = 3;
 
-/** Renders nothing if the text is too long for a code. */
+/** Renders nothing until the encoder has come, nor if the text is too long for a code. */
 export function QRCode({ text, label }: { text: string; label: string }) {
-    const modules = useMemo(() => qrModules(text), [text]);
+    const [encoder, setEncoder] = useState<typeof import("./qr")>();
+    useEffect(() => {
+        import("./qr").then(setEncoder, (error: unknown) => console.warn("The link has no QR code:", error));
+    }, []);
+    const modules = useMemo(() => encoder?.qrModules(text), [encoder, text]);
     if (!modules) return null;
     const path = modules.map((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : "")).join("")).join("");
     const size = modules.length + 2 * quiet;
