@@ -4,6 +4,7 @@ import json
 import os
 import re
 import subprocess
+import time
 from contextlib import contextmanager
 from urllib.parse import urlsplit
 
@@ -45,6 +46,16 @@ class Studio:
             return all("since" in shard for shard in status["shards"])
 
         eventually(is_well, "the ring is well", PATIENCE_SECONDS)
+
+    def wait_editable(self):
+        """After an outage the services may still have connections that are broken."""
+
+        def passes():
+            status, _, body = ask(self.url, "POST", f"{self.path}api/probe")
+            assert status == 200, body
+            return all(check["state"] != "fault" for check in json.loads(body))
+
+        eventually(passes, "an edit is saved", PATIENCE_SECONDS, lambda: time.sleep(1))
 
     def wait_alike(self, document):
         """Returns the document's shards, once all have the same."""

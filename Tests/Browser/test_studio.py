@@ -38,6 +38,7 @@ def running():
 def studio(running):
     running.stack.mend()
     running.wait_well()
+    running.wait_editable()
     return running
 
 
@@ -210,6 +211,11 @@ def test_a_trace_shows_the_slow_shard_and_ends_at_the_bridge(
         person.add(groceries, "saffron")
         run(f"select pg_sleep({0.3 + 3 * (time.monotonic() - began)}); commit")
     studio.wait_alike(groceries)
+    trace = eventually(
+        lambda: studio.get("tail?stream=larder:changes&text=saffron")["lines"], "news"
+    )
+    delivered = f"tail?stream=larder:deliveries&trace={trace[0]['traces'][0]}"
+    eventually(lambda: studio.get(delivered)["lines"], "the bridge has noted it")
 
     operator = open_studio()
     operator.press("link", "Streams")
