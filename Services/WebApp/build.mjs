@@ -19,7 +19,7 @@ const pageBytesMax = 10 * 1460;
 const logInBytesMax = 120 * 1024;
 /** All that the app starts with, which comes while somebody types: 1.8 s with slow 4G. */
 const gzippedBytesMax = 350 * 1024;
-/** Import, export and QR codes. Only the service worker fetches these before they are needed. */
+/** Rare dialogs, file formats and QR codes. Only the service worker fetches these before they are needed. */
 const onDemandBytesMax = 200 * 1024;
 const [wasm, folder, studio] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
@@ -108,17 +108,19 @@ function prepare() {
     const paths = Object.fromEntries(["react", "react-dom", "react-dom/client", "react/jsx-runtime"].map((name) => [name, ["./react.js"]]));
     writeFileSync(join(work, "tsconfig.json"), JSON.stringify({ compilerOptions: { target: "es2022", paths } }));
     mkdirSync(join(work, "src/i18n/words"));
-    const later = {};
+    const bundled = { later: {}, rare: {} };
     for (const name of files(join(app, "messages"))) {
         const messages = JSON.parse(readFileSync(join(app, "messages", name), "utf8"));
-        if (dirname(name) === "later") later[basename(name, ".json")] = messages;
+        if (dirname(name) in bundled) bundled[dirname(name)][basename(name, ".json")] = messages;
         else writeFileSync(join(work, "src/i18n/words", name), JSON.stringify([Object.keys(messages), Object.values(messages)]));
     }
     mkdirSync(join(work, "src/groceries/files"));
     for (const [language, catalogue] of Object.entries(readCatalogues(join(app, "catalogue/groceries.txt")))) {
         writeFileSync(join(work, `src/groceries/files/groceries-${language}.json`), JSON.stringify(catalogue));
     }
-    writeFileSync(join(work, "src/i18n/laterWords.js"), `export default ${JSON.stringify(later)};`);
+    for (const [part, words] of Object.entries(bundled)) {
+        writeFileSync(join(work, `src/i18n/${part}Words.js`), `export default ${JSON.stringify(words)};`);
+    }
 }
 
 /** The page of `larder studio`. It comes over loopback, so it is neither split nor compressed. */
@@ -181,7 +183,7 @@ try {
     }
     for (const [part, size] of [...sizes].sort(([, a], [, b]) => b - a)) console.log(`  ${String(size).padStart(7)}  ${part}`);
     const logIn = ["index.html", main.path, ...main.needs, styles.path, "assets/*.json"];
-    const onDemand = [...sizes.keys()].filter((part) => /^assets\/(files-\w+\.wasm|qr-\w+\.js)$/.test(part));
+    const onDemand = [...sizes.keys()].filter((part) => /^assets\/(files-\w+\.wasm|(qr|rare)-\w+\.js)$/.test(part));
     const budgets = [
         ["the page", ["index.html"], pageBytesMax], ["the log-in", logIn, logInBytesMax],
         ["the app", [...sizes.keys()].filter((part) => !onDemand.includes(part)), gzippedBytesMax],

@@ -19,7 +19,7 @@ class Tour:
     def __init__(self, device: Device, person: Person, other: Person, language: str):
         self.device, self.page, self.person, self.other, self.language = device, device.page, person, other, language
         messages = ROOT / "Services/WebApp/messages"
-        self.words = {key: text for folder in (messages, messages / "later")
+        self.words = {key: text for folder in (messages, messages / "later", messages / "rare")
                       for key, text in json.loads((folder / f"{language}.json").read_text()).items()}
 
     def button(self, key: str, inside: Page | Locator | None = None) -> Locator:

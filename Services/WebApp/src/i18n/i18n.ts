@@ -21,7 +21,7 @@ export const languages: readonly { value: Lang; label: string }[] = [
 const chosen = createStore<Lang>("en");
 let messages: Record<string, string> = {};
 /** More texts, by language. They come with the parts of the app that need them. */
-let more: Record<string, Record<string, string>> = {};
+const more: Record<string, Record<string, string>> = {};
 /** Formatters that every row of a long list uses. They are made once for each language. */
 let numbers: Intl.NumberFormat, plurals: Intl.PluralRules, names: Intl.Collator;
 
@@ -54,7 +54,7 @@ export function plural(key: string, count: number, params: Params = {}): string 
 }
 
 export function addWords(words: typeof more): void {
-    more = words;
+    for (const [lang, added] of Object.entries(words)) more[lang] = { ...more[lang], ...added };
 }
 
 export function has(key: string): boolean {

@@ -1,15 +1,17 @@
 // Renders the dialog that is open; see overlay.ts.
 import type { Accounts, Model } from "../../model/types";
 import { useStore } from "../kit/store";
-import { ExportDialog } from "./ExportDialog";
-import { ImportDialog } from "./ImportDialog";
 import { KeysDialog } from "./KeysDialog";
 import { LogOutDialog } from "./LogOutDialog";
 import { CopyDialog, CreateDialog, RenameDialog, SaveTemplateDialog, UseTemplateDialog } from "./NameDialogs";
 import { SyncDialog } from "./SyncDialog";
 import { AislesDialog } from "../list/AislesDialog";
 import { ShareDialog } from "../list/ShareDialog";
+import { onDemand } from "../onDemand";
 import { closeOverlay, overlay } from "../overlay";
+
+const ExportDialog = onDemand("ExportDialog");
+const ImportDialog = onDemand("ImportDialog");
 
 export function Overlays({ model, accounts }: { model: Model; accounts: Accounts }) {
     const shown = useStore(overlay);
