@@ -86,7 +86,8 @@ package struct BridgeCommand: AsyncParsableCommand {
             let hub = LiveHub(
                 subscriber: subscriber, access: access, presence: presence, logger: context.logger,
                 isClockSet: { BusClock.isSet }, onDelivery: deliveries.note)
-            let verifier = await AccessTokenVerifier(key, sessions: access)
+            let verifier = await AccessTokenVerifier(
+                key, sessions: AccountDocuments(access: access, requestClient: requestClient))
             let endings = NewsTail(
                 bus.redis, stream: EndedSessions.stream, from: .after("0"), logger: context.logger
             ) { entry in

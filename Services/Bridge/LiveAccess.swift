@@ -10,7 +10,7 @@ package struct LiveAccess: Sendable {
     /// For documents heavier than this, in bytes, the answer does not contain what the device
     /// lacks. The device sees from the context that it is behind, and syncs.
     package static let weightMax = 1 << 20
-    private static let patienceMilliseconds: UInt64 = 2_000
+    static let patienceMilliseconds: UInt64 = 2_000
 
     enum Finding: Sendable {
         /// The person may follow it. `delta` is what their device lacks, judging by the context it
@@ -59,8 +59,9 @@ package struct LiveAccess: Sendable {
     }
 }
 
-extension LiveAccess: AccountReader {
-    package func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document? {
+extension LiveAccess {
+    /// Reads a document of the kind `account`.
+    func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document? {
         let result = await read(id, ReadPayload(.account, keys.map { .entries($0) } ?? .whole))
         guard result.status == .found else { return nil }
         var document = Document(kind: .account)

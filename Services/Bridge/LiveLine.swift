@@ -1,3 +1,4 @@
+import Accounts
 package import NIOCore
 package import NIOWebSocket
 import SocketIO
@@ -19,11 +20,25 @@ package struct LiveEnding: Equatable, Sendable {
         code: .policyViolation, reason: "another person's token", isFinal: true)
     static let endedSession = LiveEnding(
         code: .policyViolation, reason: "the session has ended", isFinal: true)
+    static let revokedToken = LiveEnding(
+        code: .policyViolation, reason: "the token has been revoked or has run out", isFinal: true)
     static let uncheckedToken = LiveEnding(
         code: .unknown(1013), reason: "the token cannot be checked now: try again")
     static let tooSlow = LiveEnding(
         code: .unknown(1013), reason: "too slow: sync, then follow again")
     static let gone = LiveEnding(code: .goingAway, reason: "")
+}
+
+extension LiveEnding {
+    init(_ error: AccessTokenError) {
+        switch error {
+        case .expired: self = .expiredToken
+        case .ended: self = .endedSession
+        case .invalid: self = .badToken
+        case .unconfirmed: self = .uncheckedToken
+        case .revoked: self = .revokedToken
+        }
+    }
 }
 
 /// A device's connection, in one of the protocols that the bridge speaks.

@@ -28,7 +28,7 @@ extension LiveSession {
         guard let claims = state.withLock({ $0.claims }) else {
             return fail("unauthenticated", "Send {\"token\": …} first.", answer)
         }
-        if let follows = request.follow { await follow(follows, claims.user, answer) }
+        if let follows = request.follow { await follow(follows, claims, answer) }
         if let lists = request.unfollow { unfollow(lists, answer) }
         if let lists = request.open { open(lists, answer) }
     }
@@ -41,7 +41,7 @@ extension LiveSession {
         }
         for document in followed.sorted() { drop(document) }
         let claims = state.withLock { state in
-            state.leftAt = .now
+            (state.leftAt, state.personalToken) = (.now, nil)
             return state.claims.take()
         }
         if let claims { hub.connected.leave(self, of: claims.family) }
@@ -63,7 +63,10 @@ extension LiveSession {
             let claims = try await verifier.verify(token, now: BusClock.now)
             let last = state.withLock { state in
                 let last = state.claims
-                if last?.user ?? claims.user == claims.user { state.claims = claims }
+                if last?.user ?? claims.user == claims.user {
+                    state.claims = claims
+                    state.personalToken = claims.scope == nil ? nil : token
+                }
                 return last
             }
             if let last {
@@ -75,14 +78,17 @@ extension LiveSession {
             if verifier.ended.contains(claims.family) { return endWithSession() }
             onWelcome()
             welcome(claims, answer)
-        } catch {
-            switch error {
-            case .expired: end(.expiredToken)
-            case .ended: end(.endedSession)
-            case .invalid: end(.badToken)
-            case .unconfirmed: end(.uncheckedToken)
-            }
-        }
+            dropFollows(beyond: claims.scope)
+        } catch { end(LiveEnding(error)) }
+    }
+
+    /// What an earlier token allowed does not last with one that is for fewer lists.
+    private func dropFollows(beyond scope: TokenScope?) {
+        guard let scope else { return }
+        let lost = state.withLock(\.followed).filter { !scope.covers($0) }.sorted()
+        for document in lost { drop(document) }
+        if lost.isEmpty { return }
+        say(LiveFrames.unfollowed(lost.map { .init(list: $0.hex, reason: "revoked") }))
     }
 
     private func welcome(_ claims: AccessClaims, _ answer: LiveAnswer) {
@@ -96,7 +102,9 @@ extension LiveSession {
                 user: claims.user, username: claims.username, expiresMilliseconds: expires))
     }
 
-    func endWithSession() { end(.endedSession) }
+    func endWithSession() {
+        end(state.withLock(\.personalToken) == nil ? .endedSession : .revokedToken)
+    }
 
     // MARK: - Following
 
@@ -107,7 +115,7 @@ extension LiveSession {
     }
 
     private func follow(
-        _ requests: [LiveRequest.Follow], _ user: UserID, _ answer: LiveAnswer
+        _ requests: [LiveRequest.Follow], _ claims: AccessClaims, _ answer: LiveAnswer
     ) async {
         await withTaskGroup(of: Outcome.self) { group in
             var outcomes: [Outcome] = []
@@ -127,17 +135,23 @@ extension LiveSession {
             for (number, request) in requests.enumerated() {
                 if number >= Self.followsAtOnceMax, let next = await group.next() { take(next) }
                 guard !Task.isCancelled else { return }
-                group.addTask { await self.follow(request, user) }
+                group.addTask { await self.follow(request, claims) }
             }
             for await outcome in group { take(outcome) }
             if case .answer = answer { tell(outcomes, answer) }
         }
     }
 
-    private func follow(_ request: LiveRequest.Follow, _ user: UserID) async -> Outcome {
+    private func follow(_ request: LiveRequest.Follow, _ claims: AccessClaims) async -> Outcome {
         guard let document = DocumentID(hex: request.list) else {
             return .failed(
                 .init(code: "malformed", message: "This is no list's id.", list: request.list))
+        }
+        guard claims.scope?.covers(document) ?? true else {
+            return .failed(
+                .init(
+                    code: "forbidden", message: "This token is for other lists.", list: document.hex
+                ))
         }
         // The session follows the document before reading it, so that no change is missed in
         // between. Changes that arrive meanwhile are held back until the follow is granted.
@@ -157,7 +171,7 @@ extension LiveSession {
         let context = request.context.flatMap { Data(base64Encoded: $0) }.flatMap {
             try? Context(decoding: [UInt8]($0))
         }
-        return outcome(document, await hub.access.find(document, user: user, since: context))
+        return outcome(document, await hub.access.find(document, user: claims.user, since: context))
     }
 
     private func outcome(_ document: DocumentID, _ finding: LiveAccess.Finding) -> Outcome {

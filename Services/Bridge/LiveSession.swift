@@ -15,6 +15,8 @@ package final class LiveSession: Sendable {
 
     struct State {
         var claims: AccessClaims?
+        /// The personal token that the claims are of. The bridge renews them itself.
+        var personalToken: String?
         /// When the device last gave its token up, by leaving the namespace of Socket.IO.
         var leftAt: ContinuousClock.Instant?
         var followed: Set<DocumentID> = []
@@ -202,6 +204,7 @@ package final class LiveSession: Sendable {
         if state.withLock(\.lacksToken) { end(.noToken) }
         while !isStuck {
             guard (try? await Task.sleep(for: Self.pingInterval)) != nil else { return }
+            await renewPersonalToken()
             let now = BusClock.now
             let isExpired = state.withLock { state in
                 state.isPingDue = true
@@ -209,6 +212,16 @@ package final class LiveSession: Sendable {
             }
             if isExpired { end(.expiredToken) }
             signal.raise()
+        }
+    }
+
+    private func renewPersonalToken() async {
+        guard let token = state.withLock(\.personalToken) else { return }
+        do {
+            let claims = try await verifier.verify(token, now: BusClock.now)
+            state.withLock { if $0.personalToken == token { $0.claims = claims } }
+        } catch {
+            if state.withLock(\.personalToken) == token { end(LiveEnding(error)) }
         }
     }
 

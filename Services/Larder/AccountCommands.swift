@@ -10,7 +10,7 @@ struct EntryOptions: ParsableArguments {
     @OptionGroup var device: DeviceOptions
 
     @Argument(help: "The username.")
-    var username: String
+    var username: String?
 
     @OptionGroup var legacy: LegacyPasswordOption
 
@@ -27,11 +27,10 @@ struct EntryOptions: ParsableArguments {
     ///   - newName: for an account that the server has lost, if somebody else has its name.
     ///   - link: an invitation to a list, or a link with which the person chooses a new password.
     func enter(registering: Bool, newName: String? = nil, link: ServerLink? = nil) async throws {
+        guard let username else { throw ValidationError("Missing expected argument '<username>'") }
         // With --json, standard error of a failed command must be one JSON object.
         if !device.json { legacy.warn() }
-        let server =
-            server ?? link?.server ?? ProcessInfo.processInfo.environment["LARDER_SERVER"]
-            ?? Self.standardServer
+        let server = address(link)
         let folder = try device.folder()
         let lost =
             registering
@@ -64,6 +63,28 @@ struct EntryOptions: ParsableArguments {
                 "\(error.description) Do so with: larder login \(username) --new-name NAME")
         }
         if let link, registering { _ = try await store.join(token: link.token) }
+        try await welcome(store, server, registering: registering)
+    }
+
+    func enterWithToken() async throws {
+        let given = Terminal.password("Token", variable: "LARDER_TOKEN") ?? ""
+        let token = given.trimmingCharacters(in: .whitespacesAndNewlines)
+        guard username == nil, !token.isEmpty else {
+            throw DeviceError(
+                .usage, "no_token",
+                "--token takes no argument: type the token when asked, or give it in LARDER_TOKEN or on standard input."
+            )
+        }
+        let store = try await SignIn.enter(device.folder(), server: address(), token: token)
+        try await welcome(store, address(), registering: false)
+    }
+
+    private func address(_ link: ServerLink? = nil) -> String {
+        server ?? link?.server ?? ProcessInfo.processInfo.environment["LARDER_SERVER"]
+            ?? Self.standardServer
+    }
+
+    private func welcome(_ store: ReplicaStore, _ server: String, registering: Bool) async throws {
         _ = try await store.sync(.everything, patience: .zero, limit: .seconds(10))
         if device.json { legacy.warn() }
         try device.write(
@@ -106,8 +127,13 @@ struct LoginCommand: AsyncParsableCommand {
             "A link from an administrator, with which you choose a new password.",
             valueName: "link"))
     var reset: String?
+    @Flag(
+        help:
+            "Log in with a personal token instead of name and password. Environment: LARDER_TOKEN.")
+    var token = false
 
     func run() async throws {
+        if token { return try await entry.enterWithToken() }
         try await entry.enter(
             registering: false, newName: newName, link: reset.map { ServerLink($0) })
     }

@@ -22,7 +22,8 @@ package struct LarderCommand: AsyncParsableCommand {
                 name: "Account",
                 subcommands: [
                     RegisterCommand.self, LoginCommand.self, LogoutCommand.self,
-                    PasswordCommand.self, SessionsCommand.self, AccountCommand.self,
+                    PasswordCommand.self, SessionsCommand.self, TokensCommand.self,
+                    AccountCommand.self,
                     UsersCommand.self,
                 ]),
             CommandGroup(

@@ -8,10 +8,12 @@ import Synchronization
 package struct AccessClaims: Hashable, Sendable {
     package let user: UserID
     package let username: String
-    /// The session in which the token was issued.
+    /// The session in which the token was issued, or the id of a personal token.
     package let family: Identifier
     let issuedMilliseconds: UInt64
     package let expiresMilliseconds: UInt64
+    /// Nil unless it is a personal token.
+    package var scope: TokenScope?
 }
 
 /// Why a token is not accepted. After `expired` the client refreshes its token, after `invalid` it
@@ -24,6 +26,8 @@ package enum AccessTokenError: Error, Hashable, Sendable {
     case invalid
     /// Too few shards have answered to tell whether the session has ended. The client tries again.
     case unconfirmed
+    /// It has the form of a personal token, but is none any more, or never was one.
+    case revoked
 }
 
 package enum AccessTokens {
@@ -73,7 +77,7 @@ package struct AccessTokenIssuer: Sendable {
 /// for fifteen minutes.
 ///
 /// Redis tells at once of sessions that end, but may forget them. So the ring is asked as well: when
-/// a token is first shown, and then every minute.
+/// a token is first shown, and then every minute. The same holds for personal tokens.
 package final class AccessTokenVerifier: Sendable {
     private static let recheckMilliseconds: UInt64 = 60_000
 
@@ -89,11 +93,11 @@ package final class AccessTokenVerifier: Sendable {
     /// The sessions whose tokens are refused although they have not run out.
     package let ended = EndedSessions()
     private let keys: JWTKeyCollection
-    private let sessions: any AccountReader
+    private let sessions: any UnloggedDocuments
     private let verified: Mutex<GenerationCache<String, Verified>>
 
     package init(
-        _ key: VerifyingKey, sessions: any AccountReader, cacheMax: Int = AccessTokens.cacheMax
+        _ key: VerifyingKey, sessions: any UnloggedDocuments, cacheMax: Int = AccessTokens.cacheMax
     ) async {
         keys = await JWTKeyCollection().add(eddsa: key.key)
         self.sessions = sessions
@@ -110,6 +114,9 @@ package final class AccessTokenVerifier: Sendable {
 
     package func verify(_ token: String, now: UInt64) async throws(AccessTokenError) -> AccessClaims
     {
+        if token.utf8.starts(with: TokenSecret.prefix.utf8) {
+            return try await verify(personal: token, now: now)
+        }
         if let known = verified.withLock({ $0.value(for: token) }) {
             let claims = try checked(known.claims, now: now)
             if known.isFresh(now: now) { return claims }
@@ -121,6 +128,30 @@ package final class AccessTokenVerifier: Sendable {
         guard let signed = await payload(of: token)?.claims(now: now) else { throw .invalid }
         let claims = try checked(signed, now: now)
         guard await askRing(about: claims, now: now) else { throw .unconfirmed }
+        verified.withLock { $0.insert(Verified(claims: claims, checkedAt: now), for: token) }
+        return try checked(claims, now: now)
+    }
+
+    private func verify(personal token: String, now: UInt64) async throws(AccessTokenError)
+        -> AccessClaims
+    {
+        guard let secret = TokenSecret(token) else { throw .invalid }
+        let known = verified.withLock { $0.value(for: token) }
+            .flatMap { now < $0.claims.expiresMilliseconds ? $0 : nil }
+        if let known {
+            if known.isFresh(now: now) { return try checked(known.claims, now: now) }
+            verified.withLock {
+                $0.insert(Verified(claims: known.claims, checkedAt: now), for: token)
+            }
+        }
+        let claims: AccessClaims
+        do { claims = try await TokenCheck(documents: sessions).claims(of: secret, now: now) } catch
+        {
+            // If the ring is silent, its last answer holds for as long as those claims do.
+            if error == .unconfirmed, let known { return try checked(known.claims, now: now) }
+            verified.withLock { $0.remove(token) }
+            throw error
+        }
         verified.withLock { $0.insert(Verified(claims: claims, checkedAt: now), for: token) }
         return try checked(claims, now: now)
     }
@@ -162,6 +193,9 @@ package final class AccessTokenVerifier: Sendable {
     private func checked(_ claims: AccessClaims, now: UInt64) throws(AccessTokenError)
         -> AccessClaims
     {
+        if claims.scope != nil, now >= claims.expiresMilliseconds || ended.contains(claims.family) {
+            throw .revoked
+        }
         guard now < claims.expiresMilliseconds + UInt64(AccessTokens.leewaySeconds) * 1000 else {
             throw .expired
         }

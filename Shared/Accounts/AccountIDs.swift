@@ -101,6 +101,12 @@ extension Identifier {
         hashing(Array("larder.requests.".utf8) + user.bytes, ending: accountEnding)
     }
 
+    /// The document of a person's personal tokens. Its id is made of `larder.tokens.` and the 16 bytes
+    /// of the user id, and ends like an account's.
+    package static func tokensDocument(of user: UserID) -> DocumentID {
+        hashing(Array("larder.tokens.".utf8) + user.bytes, ending: accountEnding)
+    }
+
     package static func newUser() -> UserID { secureRandom() }
 
     /// Whoever runs the servers, in access tokens that they have signed with the servers' own key.

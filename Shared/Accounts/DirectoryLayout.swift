@@ -13,6 +13,14 @@ package enum DirectoryLayout {
     /// The key of an account's entry, in every document of the directory.
     package static func key(of user: UserID) -> EntryKey { EntryKey(.items, user) }
 
+    /// An account may have an entry in the root and one beyond it, because gateways of 0.2.0 know
+    /// only the root. Of each field the later value counts.
+    package static func account(_ entries: [Entry?]) -> Fields {
+        var shown = Fields()
+        for case let entry? in entries { _ = shown.merge(entry.shown) }
+        return shown
+    }
+
     /// The key of the entry that says that a node has a child. Its field `name` has the child's
     /// prefix, which ends in this character.
     package static func key(ofChild character: UInt8) -> EntryKey {

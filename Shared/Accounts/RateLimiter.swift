@@ -44,6 +44,9 @@ package struct RateRule: Hashable, Sendable {
     /// do not keep the owner from ending the thief's session.
     package static let sessionsPerSession = RateRule(
         name: "sessions-session", burst: 60, interval: .seconds(2))
+    /// The same for personal tokens.
+    package static let tokensPerSession = RateRule(
+        name: "tokens-session", burst: 120, interval: .seconds(2))
     package static let registrationsPerAddress = RateRule(
         name: "register-address", burst: 30, interval: .seconds(20))
     /// Invitations that one address looks at.

@@ -1,20 +1,10 @@
 package import ListCRDT
 
-/// Reads documents of the kind `account` from the ring.
-package protocol AccountReader: Sendable {
+/// Documents that change often and need no history. A write replaces rows and leaves nothing behind.
+package protocol UnloggedDocuments: Sendable {
     /// Reads the head and these entries, or all. Returns nil if too few shards answer.
     func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document?
-}
 
-extension AccountReader {
-    /// - Parameter family: the one session that is needed; nil for all.
-    func read(_ id: DocumentID, _ family: Identifier?) async -> Document? {
-        await read(id, entries: family.map { [EntryKey(.items, $0)] })
-    }
-}
-
-/// Documents that change often and need no history. A write replaces rows and leaves nothing behind.
-package protocol UnloggedDocuments: AccountReader {
     /// Returns dots that have not been used in this document.
     func dots(_ count: Int, in id: DocumentID) -> [Dot]
 
@@ -26,6 +16,11 @@ package protocol UnloggedDocuments: AccountReader {
 package typealias EntryContent = (key: EntryKey, values: [(field: Field, value: Value)])
 
 extension UnloggedDocuments {
+    /// - Parameter family: the one session that is needed; nil for all.
+    func read(_ id: DocumentID, _ family: Identifier?) async -> Document? {
+        await read(id, entries: family.map { [EntryKey(.items, $0)] })
+    }
+
     /// Replaces the versions that were read. Concurrent ones stay and have no stamps, so readers join
     /// them by what they say. Returns false if the write is not confirmed.
     package func replace(_ contents: [EntryContent], over read: Document, in id: DocumentID) async

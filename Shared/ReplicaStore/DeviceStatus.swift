@@ -55,7 +55,7 @@ extension ReplicaStore {
                 username: try row.decode(forColumn: "username"),
                 server: try row.decode(forColumn: "server"),
                 replica: try row.replica("replica"),
-                loggedIn: try row.decode(String?.self, forColumn: "refreshToken") != nil,
+                loggedIn: try row.decode(String?.self, forColumn: "accessToken") != nil,
                 syncedAtMilliseconds: try row.decode(Int64?.self, forColumn: "syncedAt").map(
                     UInt64.init(bitPattern:)),
                 acknowledged: try row.decode(forColumn: "acknowledged"),

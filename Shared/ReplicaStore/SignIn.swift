@@ -105,7 +105,8 @@ extension ReplicaStore {
     @discardableResult
     package func logOut() async throws -> (any Error)? {
         var failure: (any Error)?
-        if try await accessToken() != nil {
+        // A personal token is no session, and may be in use elsewhere.
+        if try await session() != nil {
             do {
                 let _: GatewayClient.Nothing = try await ask(
                     .DELETE, "/v1/sessions", timeout: .seconds(3))

@@ -32,8 +32,7 @@ struct QuietBridge {
     }
 
     func session(_ form: LiveForm = .plain) async -> LiveSession {
-        let sessions = LiveAccess { _, _ in ReadResult(.found) }
-        let verifier = await AccessTokenVerifier(key.verifyingKey, sessions: sessions)
+        let verifier = await AccessTokenVerifier(key.verifyingKey, sessions: EmptyDocuments())
         return LiveSession(hub: hub, verifier: verifier, form: form) {}
     }
 
@@ -97,4 +96,15 @@ struct LiveDevice {
         }
             ?? "closed"
     }
+}
+
+/// A ring that has no sessions, and confirms no write.
+private struct EmptyDocuments: UnloggedDocuments {
+    func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document? {
+        Document(kind: .account)
+    }
+
+    func dots(_ count: Int, in id: DocumentID) -> [Dot] { UnloggedDots().next(count, in: id) }
+
+    func write(_ delta: Delta, to id: DocumentID) async -> Bool { false }
 }

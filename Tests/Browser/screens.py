@@ -128,6 +128,15 @@ class Tour:
             expect(self.page.locator("dialog input[type=password]")).to_be_visible()
             yield f"{change} the account"
             self.close()
+        self.button("tokens.title").click()
+        self.page.get_by_label(self.words["tokens.name"]).fill("Home Assistant")
+        self.page.get_by_label(self.words["tokens.all"]).uncheck()
+        self.page.locator("dialog .checkbox").last.check()
+        yield "new token"
+        self.button("tokens.make").click()
+        expect(self.page.locator("dialog .people li")).to_be_visible()
+        yield "token that was made"
+        self.close()
         self.page.locator(".sync-badge").click()
         yield "sync"
         self.close()

@@ -10,6 +10,7 @@ package struct AccountHandler: Sendable {
     let library: Library
     let claims: UsernameClaims
     let sessions: Sessions
+    let tokens: PersonalTokens
     let limiter: RateLimiter
     let verifier: AccessTokenVerifier
     let rules: EntryRules
@@ -24,7 +25,8 @@ package struct AccountHandler: Sendable {
         library: Library, redis: RedisClient, issuer: AccessTokenIssuer,
         verifier: AccessTokenVerifier, devices: KnownDevices,
         hasher: PasswordHasher = PasswordHasher(), rules: EntryRules,
-        sessions: Sessions, logger: Logger, now: @escaping @Sendable () -> UInt64
+        sessions: Sessions, tokens: PersonalTokens, logger: Logger,
+        now: @escaping @Sendable () -> UInt64
     ) {
         self.library = library
         self.issuer = issuer
@@ -33,6 +35,7 @@ package struct AccountHandler: Sendable {
         self.hasher = hasher
         self.rules = rules
         self.sessions = sessions
+        self.tokens = tokens
         self.logger = logger
         self.now = now
         claims = UsernameClaims(redis: redis)
@@ -189,9 +192,11 @@ package struct AccountHandler: Sendable {
         try? await sessions.end(own: session.family, of: session.user, now: now())
     }
 
-    /// Ends all sessions of a person but one.
+    /// Ends all sessions of a person but one. If none is kept, somebody is being shut out, and their
+    /// personal tokens end too.
     func endSessions(of user: UserID, but kept: Identifier?) async throws {
         try await sessions.endAll(of: user, but: kept, now: now())
+        if kept == nil { try await tokens.revoke(nil, of: user, now: now()) }
     }
 
     /// The token by which a device shows, at its next log-in, that this person has logged in on it

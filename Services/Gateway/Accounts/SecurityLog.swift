@@ -15,6 +15,8 @@ struct SecurityLog: Sendable {
         "DELETE /v1/sessions": "signed out",
         "DELETE /v1/sessions/others": "other sessions ended",
         "DELETE /v1/sessions/{session}": "session ended",
+        "POST \(TokenRoutes.path)": "token made",
+        "DELETE \(TokenRoutes.path)/{tokenId}": "token revoked",
         "POST \(ListRoutes.path)/invitations": "invitation made",
         "POST /v1/invitations/{token}": "invitation accepted",
         "POST \(MemberRoutes.path)": "members of another list added",
@@ -22,7 +24,7 @@ struct SecurityLog: Sendable {
         "DELETE \(MemberRoutes.path)/{user}": "member removed",
     ]
     /// Parameters of paths that identify something, and are no secrets.
-    private static let told = ["list", "session", "user"]
+    private static let told = ["list", "session", "user", "tokenId"]
 
     let proxies: TrustedProxies
 

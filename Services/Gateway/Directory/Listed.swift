@@ -1,3 +1,4 @@
+internal import Accounts
 package import ListCRDT
 
 /// An account as the directory has it.
@@ -7,11 +8,8 @@ package struct Listed: Sendable {
     let createdMilliseconds: UInt64
     package let isAdministrator, isLocked: Bool
 
-    /// An account may have an entry in the root and one beyond it, because gateways of 0.2.0 know
-    /// only the root. Of each field the later value counts.
     init?(_ user: UserID, entries: Entry?...) {
-        var shown = Fields()
-        for case let entry? in entries { _ = shown.merge(entry.shown) }
+        let shown = DirectoryLayout.account(entries)
         guard let username = shown[.username]?.text else { return nil }
         self.user = user
         self.username = username

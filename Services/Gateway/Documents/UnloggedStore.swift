@@ -2,12 +2,10 @@ internal import Accounts
 internal import ListCRDT
 internal import Ring
 
-/// The documents of sessions and of keyed requests on the ring. Their writes are not announced.
+/// The documents of sessions, personal tokens and keyed requests on the ring. Their writes are not announced.
 struct UnloggedStore: UnloggedDocuments {
     let library: Library
-    /// A replica of its own that outlives unconfirmed writes: each incarnation stays in the context of
-    /// the documents that it wrote, and these have no counters that it would have to know.
-    private let replica = GatewayReplica()
+    private let unused = UnloggedDots()
 
     init(library: Library) { self.library = library }
 
@@ -16,10 +14,7 @@ struct UnloggedStore: UnloggedDocuments {
             .document
     }
 
-    func dots(_ count: Int, in id: DocumentID) -> [Dot] {
-        let life = replica.current()
-        return (0..<count).map { _ in life.mint(on: id, after: nil, known: 0, now: 0).dot }
-    }
+    func dots(_ count: Int, in id: DocumentID) -> [Dot] { unused.next(count, in: id) }
 
     func write(_ delta: Delta, to id: DocumentID) async -> Bool {
         let submission = Submission(

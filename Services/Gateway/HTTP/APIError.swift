@@ -22,7 +22,7 @@ package struct APIError: Error, Hashable, Sendable {
         case userNotFound = "user_not_found", resetExpired = "reset_expired"
         case sessionNotFound = "session_not_found", lastAdministrator = "last_administrator"
         case signOnFailed = "sign_on_failed", identityTaken = "identity_taken"
-        case passwordsOff = "passwords_off"
+        case passwordsOff = "passwords_off", tokenNotFound = "token_not_found"
         // Lists, their items, members and invitations.
         case listNotFound = "list_not_found", itemNotFound = "item_not_found", memberNotFound =
             "member_not_found"
@@ -57,7 +57,7 @@ extension APIError.Code {
             .passwordsOff:
             .forbidden
         case .notFound, .userNotFound, .sessionNotFound, .listNotFound, .itemNotFound,
-            .memberNotFound, .invitationNotFound:
+            .memberNotFound, .invitationNotFound, .tokenNotFound:
             .notFound
         case .methodNotAllowed: .methodNotAllowed
         case .usernameTaken, .identityTaken, .accountLost, .lastAdministrator, .listExists,

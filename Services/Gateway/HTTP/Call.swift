@@ -10,9 +10,11 @@ internal import Observability
 package struct Caller: Hashable, Sendable {
     package let user: UserID
     package let username: String
-    /// The session that the access token belongs to.
+    /// The session that the access token belongs to, or the id of the personal token.
     package let family: Identifier
     package let trace: UInt64
+    /// Nil unless they have shown a personal token.
+    private(set) var scope: TokenScope?
 
     package init(user: UserID, username: String, family: Identifier = .zero, trace: UInt64 = 0) {
         self.user = user
@@ -25,6 +27,7 @@ package struct Caller: Hashable, Sendable {
         self.init(
             user: claims.user, username: claims.username, family: claims.family,
             trace: trace.rawValue)
+        scope = claims.scope
     }
 }
 

@@ -106,6 +106,10 @@ extension APIError {
             )
         case .ended: self.init(SessionError.ended)
         case .unconfirmed: self.init(SessionError.unconfirmed)
+        case .revoked:
+            self.init(
+                .unauthorized, "This token has been revoked, has run out, or is not of this server."
+            )
         case .invalid: self.init(.unauthorized, "This needs a valid access token. Log in.")
         }
     }

@@ -103,7 +103,9 @@ package struct GatewayAPI: Sendable {
         let accounts = AccountHandler(
             library: library, redis: parts.redis, issuer: await AccessTokenIssuer(parts.key),
             verifier: verifier, devices: KnownDevices(parts.key), hasher: parts.hasher,
-            rules: parts.entryRules, sessions: sessions, logger: parts.logger, now: parts.sharedNow)
+            rules: parts.entryRules, sessions: sessions,
+            tokens: PersonalTokens(documents: documents, redis: parts.redis), logger: parts.logger,
+            now: parts.sharedNow)
         syncs = SyncEndpoint(
             authenticator: authenticator,
             handler: SyncHandler(
@@ -139,7 +141,7 @@ package struct GatewayAPI: Sendable {
             redis: parts.redis, address: parts.address)
         let routes: [[Route]] = [
             MetaRoutes(bridges: parts.bridges, address: parts.address).routes,
-            accountRoutes.routes, signOn.routes,
+            accountRoutes.routes, signOn.routes, TokenRoutes(accounts: accounts).routes,
             AdministrationRoutes(handler: administration, log: log, address: parts.address).routes,
             OwnAccountRoutes(keeper: keeper, administration: administration, log: log).routes,
             ListRoutes(handler: lists).routes, ItemRoutes(handler: lists).routes,

@@ -77,6 +77,7 @@ package struct RouteTable: Sendable {
                 case .signedIn(let handle):
                     let caller = try await authenticator.caller(
                         request.headers, trace: context.trace)
+                    try caller.requireScope(for: route, call)
                     let response = try await handle(call, caller)
                     authenticator.rates.charge(caller.user, bytes: response.body.contentLength ?? 0)
                     return response

@@ -1,3 +1,4 @@
+internal import Accounts
 package import ListCRDT
 internal import Synchronization
 
@@ -40,12 +41,6 @@ package final class ReplicaLife: Sendable {
     }
 
     fileprivate var documentCount: Int { state.withLock { $0.counters.count } }
-}
-
-extension ReplicaID {
-    /// Ids in the upper half are for gateways. They belong to no person, so no device can push
-    /// operations under one of them.
-    static let ofServers: ClosedRange<UInt64> = (1 << 63)...(.max)
 }
 
 /// The gateway's current incarnation as a replica.

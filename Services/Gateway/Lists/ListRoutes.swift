@@ -69,7 +69,7 @@ struct ListRoutes: Sendable {
         let shelf = try await handler.library.whole(
             .shelfDocument(caller.user), .shelf, trace: caller.trace)
         let lists = shelf.document.entries.keys.filter { $0.collection == .items }.map(\.id)
-            .sorted()
+            .filter(caller.covers).sorted()
         let results = await lists.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) { list in
             let place = shelf.document.entries[EntryKey(.items, list)]?.shown ?? Fields()
             return await summary(of: list, at: place, for: caller)

@@ -60,6 +60,7 @@ struct MemberRoutes: Sendable {
     private func share(
         _ list: DocumentID, withMembersOf source: DocumentID, by caller: Caller
     ) async throws -> MembersAnswer {
+        try caller.requireScope(covering: source)
         try await accounts.admit(.listsSharedAlike, caller.user.hex)
         let other = try await handler.library.read(source, .list, .access, trace: caller.trace)
         try ListHandler.owner(caller, in: other)

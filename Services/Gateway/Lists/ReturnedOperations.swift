@@ -1,3 +1,4 @@
+internal import Accounts
 internal import ListCRDT
 internal import Ring
 

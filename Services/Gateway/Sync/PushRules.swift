@@ -36,6 +36,7 @@ package struct PushRules: Sendable {
     package func judge(_ delta: Delta, to document: DocumentID, against access: Access)
         -> PushVerdict
     {
+        if caller.isReadOnly { return .refused(.forbidden, "the token may only read") }
         if delta.kind == .list, !access.exists {
             guard founds(delta) else { return .refused(.gone, "there is no such list") }
             guard !document.isDerived else {

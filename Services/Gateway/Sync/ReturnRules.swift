@@ -1,3 +1,4 @@
+internal import Accounts
 package import ListCRDT
 package import Ring
 internal import SyncProtocol
@@ -42,6 +43,7 @@ extension PushRules {
     }
 
     private func mayReturn(_ state: Delta, to document: DocumentID, _ access: Access) -> Bool {
+        if caller.isReadOnly { return false }
         if state.kind != .list { return true }
         // Single edits of a lost list may be there: they were under way when the servers lost it.
         guard !access.document.members.isEmpty else {

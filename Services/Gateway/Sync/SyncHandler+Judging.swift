@@ -106,6 +106,7 @@ extension SyncHandler {
         case .allowed:
             await isTaken(part, sender)
                 ? admit(state, part, access, sender) : Self.notTaken(part)
+        case .refused where part.kind == .shelf && sender.caller.isReadOnly: Self.notTaken(part)
         case .refused(let status, let reason):
             access.document.role(of: sender.caller.user) == nil
                 ? refuse(part, status, reason, access, sender) : Self.notTaken(part)

@@ -105,7 +105,8 @@ package struct SyncHandler: Sendable {
     }
 
     func isOpen(_ part: SyncRequest.Part, to caller: Caller) -> Bool {
-        part.kind == .list || part.kind == .shelf && part.id == .shelfDocument(caller.user)
+        caller.covers(part.id)
+            && (part.kind == .list || part.kind == .shelf && part.id == .shelfDocument(caller.user))
     }
 
     func submission(_ writes: [Submission.Write], _ sender: Sender) -> Submission {

@@ -7,7 +7,7 @@ const same: Record<string, string> = {
     session_ended: "error.signed_out", token_expired: "error.signed_out", unauthorized: "error.signed_out",
     not_found: "error.gone", list_not_found: "error.gone", item_not_found: "error.gone", member_not_found: "error.gone",
     passwords_off: "error.forbidden",
-    user_not_found: "error.gone", session_not_found: "error.gone",
+    user_not_found: "error.gone", session_not_found: "error.gone", token_not_found: "error.gone",
 };
 
 /**

@@ -7,3 +7,4 @@ addWords(words);
 
 export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";
+export { TokensDialog } from "./settings/TokensDialog";

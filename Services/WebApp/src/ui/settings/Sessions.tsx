@@ -8,6 +8,7 @@ import { Button } from "../kit/Button";
 import { Field } from "../kit/Field";
 import { Icon } from "../kit/Icon";
 import { toast } from "../kit/Toasts";
+import { onDemand } from "../onDemand";
 import { done, errorText, problemText } from "../run";
 import { ProviderLink } from "./Provider";
 import type { Provider } from "./Provider";
@@ -21,9 +22,12 @@ interface Session {
     current: boolean;
 }
 
+const TokensDialog = onDemand("TokensDialog");
+
 export function Sessions({ model, provider }: { model: Model; provider: Provider }) {
     const [sessions, setSessions] = useState<readonly Session[]>([]);
     const [trouble, setTrouble] = useState("");
+    const [showsTokens, setShowsTokens] = useState(false);
     const load = () => model.ask<{ sessions: Session[] }>("GET", "/v1/sessions").then((told) => {
         setSessions(told.sessions);
         setTrouble("");
@@ -37,6 +41,8 @@ export function Sessions({ model, provider }: { model: Model; provider: Provider
         <Section icon="device" title={t("sessions.title")}>
             {!provider.only && <Password model={model} onChanged={() => void load()} />}
             {provider.name && <ProviderLink model={model} name={provider.name} linked={provider.linked} />}
+            <div className="row"><Button label={t("tokens.title")} onClick={() => setShowsTokens(true)} /></div>
+            {showsTokens && <TokensDialog model={model} onClose={() => setShowsTokens(false)} />}
             {trouble && <p className="field-hint">{trouble}</p>}
             <ul className="people">
                 {sessions.map(({ id, device, address, seenAt, current }) => (

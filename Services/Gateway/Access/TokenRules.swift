@@ -1,0 +1,46 @@
+internal import Accounts
+internal import HTTPTypes
+internal import ListCRDT
+
+/// What a personal token may ask for. A route that is not named here takes none, so no token can
+/// change its account.
+///
+/// | | any token | not read-only | not read-only, for all lists |
+/// |---|---|---|---|
+/// | `GET /v1/tokens/current` | yes | yes | yes |
+/// | `GET /v1/lists`, and `GET` of or below a list | its lists | its lists | yes |
+/// | other methods of or below a list | no | its lists | yes |
+/// | making a list, accepting an invitation | no | no | yes |
+///
+/// Syncs are judged for each document, by `SyncHandler` and `PushRules`.
+extension Caller {
+    /// Throws if the caller has a personal token that is not good for this request.
+    func requireScope(for route: Route, _ call: Call) throws {
+        guard let scope else { return }
+        let isOfList = route.path.hasPrefix(ListRoutes.path)
+        switch (route.method, route.path) {
+        case (.get, TokenRoutes.current), (.get, "/v1/lists"): return
+        case (.post, "/v1/lists"), (.post, "/v1/invitations/{token}"):
+            guard scope.lists == nil else { throw APIError.otherList }
+        case _ where isOfList: try requireScope(covering: call.list)
+        default: throw APIError.needsSession
+        }
+        if route.method != .get, scope.isReadOnly { throw APIError.readOnly }
+    }
+
+    /// For the lists that a request names in its body.
+    func requireScope(covering list: DocumentID) throws {
+        guard covers(list) else { throw APIError.otherList }
+    }
+
+    func covers(_ document: DocumentID) -> Bool { scope?.covers(document) ?? true }
+
+    var isReadOnly: Bool { scope?.isReadOnly ?? false }
+}
+
+extension APIError {
+    fileprivate static let otherList = APIError(.forbidden, "This token is for other lists.")
+    fileprivate static let readOnly = APIError(.forbidden, "This token may only read.")
+    fileprivate static let needsSession = APIError(
+        .forbidden, "A personal token is good for lists only. Log in to do this.")
+}
