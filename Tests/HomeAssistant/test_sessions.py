@@ -112,3 +112,28 @@ async def test_while_the_server_is_away_the_lists_are_too_and_then_they_are_up_t
     await asyncio.to_thread(stack.mend)
     await home.eventually(lambda: home.state(GROCERIES), "3", within=60)
     await home.live(entry)
+
+
+async def test_a_token_for_one_list_takes_the_place_of_the_password_until_it_is_revoked(home, person, groceries):
+    await person.create_list("Party")
+    made = await person.call("POST", "/tokens", {"name": "Home Assistant", "lists": [groceries]})
+    server = {"url": person.url, "verify_ssl": True}
+    flow = await home.open_dialog()
+    assert (await home.fill_in(flow, **server))["errors"] == {"base": "no_login"}
+    for wrong in made["token"][:-1], "larder_é\nx":
+        assert (await home.fill_in(flow, **server, token=wrong))["errors"] == {"base": "invalid_token"}
+    entry = (await home.fill_in(flow, **server, token=f" {made['token']}\n"))["result"]
+    await home.hass.async_block_till_done()
+    await home.live(entry)
+    assert entry.title == person.username and home.state("todo.party") is None
+    await home.act("add_item", GROCERIES, item="tea")
+    await person.add(groceries, "bread")
+    await home.eventually(lambda: home.state(GROCERIES), "4")
+
+    await person.call("DELETE", f"/tokens/{made['id']}")
+    flows = home.hass.config_entries.flow
+    await home.eventually(lambda: len(flows.async_progress()), 1)
+    assert home.state(GROCERIES) == "unavailable"
+    told = await home.fill_in(flows.async_progress()[0]["flow_id"], username=person.username, password=PASSWORD)
+    assert told["reason"] == "reauth_successful" and "token" not in entry.data
+    await home.eventually(lambda: home.state("todo.party"), "0")

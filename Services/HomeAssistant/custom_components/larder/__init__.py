@@ -4,7 +4,7 @@ from contextlib import suppress
 from typing import Any
 
 from homeassistant.config_entries import ConfigEntry
-from homeassistant.const import CONF_URL, CONF_VERIFY_SSL, Platform
+from homeassistant.const import CONF_TOKEN, CONF_URL, CONF_VERIFY_SSL, Platform
 from homeassistant.core import HomeAssistant
 from homeassistant.helpers.event import async_track_time_change
 
@@ -58,5 +58,6 @@ def _client(hass: HomeAssistant, entry: ConfigEntry, **more: Any) -> LarderClien
         entry.data[CONF_URL],
         verify_ssl=entry.data[CONF_VERIFY_SSL],
         refresh_token=entry.data[CONF_REFRESH_TOKEN],
+        personal_token=entry.data.get(CONF_TOKEN),
         **more,
     )

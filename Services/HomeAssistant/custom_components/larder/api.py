@@ -46,13 +46,15 @@ class LarderClient:
         *,
         verify_ssl: bool,
         refresh_token: str | None = None,
+        personal_token: str | None = None,
         keep: Callable[[str | None, str], None] = lambda used, token: None,
     ) -> None:
-        """Prepare a client. Without a refresh token it can only log in."""
+        """Prepare a client. Without one of the tokens it can only log in."""
         self._hass = hass
         self._url = url
         self.session: ClientSession = async_get_clientsession(hass, verify_ssl)
         self.refresh_token = refresh_token
+        self._personal_token = personal_token
         self._keep = keep
         self._access_token: str | None = None
         self._good_until = 0.0
@@ -66,9 +68,20 @@ class LarderClient:
         self._take(answer)
         return answer["user"]
 
+    async def owner(self) -> dict[str, str]:
+        """Return the `id` and `username` of the personal token's person."""
+        try:
+            answer = await self._send("GET", "/v1/tokens/current", token=self._personal_token)
+        except LarderError as error:
+            if error.code != "unauthorized":
+                raise
+            raise SessionEnded("invalid_token", str(error)) from error
+        return answer["user"]
+
     async def log_out(self) -> None:
-        """End the session."""
-        await self.request("DELETE", "/v1/sessions")
+        """End the session. A personal token stays, since it may be in use elsewhere."""
+        if not self._personal_token:
+            await self.request("DELETE", "/v1/sessions")
 
     async def close(self) -> None:
         """Take no more requests. Return when nothing uses the refresh token any more."""
@@ -102,6 +115,10 @@ class LarderClient:
 
     async def access_token(self, refused: str | None = None) -> str:
         """Return a token that is good for some time, and another one than the `refused` one."""
+        if self._personal_token:
+            if refused:
+                await self.owner()
+            return self._personal_token
         if self._access_token in (None, refused) or time.monotonic() > self._good_until:
             if self._is_closed:
                 raise LarderError("offline", "The integration is being unloaded")

@@ -3,13 +3,14 @@
 from collections.abc import Mapping
 from contextlib import suppress
 import logging
+import re
 from typing import Any
 
 import voluptuous as vol
 from yarl import URL
 
 from homeassistant.config_entries import ConfigEntry, ConfigFlow
-from homeassistant.const import CONF_PASSWORD, CONF_URL, CONF_USERNAME, CONF_VERIFY_SSL
+from homeassistant.const import CONF_PASSWORD, CONF_TOKEN, CONF_URL, CONF_USERNAME, CONF_VERIFY_SSL
 from homeassistant.helpers.selector import (
     BooleanSelector,
     TextSelector,
@@ -23,9 +24,12 @@ from .const import CONF_REFRESH_TOKEN, DOMAIN
 _LOGGER = logging.getLogger(__name__)
 
 PERSON = {
-    vol.Required(CONF_USERNAME): TextSelector(TextSelectorConfig(autocomplete="username")),
-    vol.Required(CONF_PASSWORD): TextSelector(
+    vol.Optional(CONF_USERNAME): TextSelector(TextSelectorConfig(autocomplete="username")),
+    vol.Optional(CONF_PASSWORD): TextSelector(
         TextSelectorConfig(type=TextSelectorType.PASSWORD, autocomplete="current-password")
+    ),
+    vol.Optional(CONF_TOKEN): TextSelector(
+        TextSelectorConfig(type=TextSelectorType.PASSWORD, autocomplete="off")
     ),
 }
 SERVER_AND_PERSON = {
@@ -40,6 +44,8 @@ ERRORS = {
     "certificate": "certificate",
     "invalid_address": "invalid_address",
     "invalid_field": "invalid_auth",
+    "invalid_token": "invalid_token",
+    "no_login": "no_login",
     "not_larder": "not_larder",
     "passwords_off": "passwords_off",
     "rate_limited": "too_many_attempts",
@@ -49,7 +55,7 @@ ERRORS = {
 
 
 class LarderConfigFlow(ConfigFlow, domain=DOMAIN):
-    """Logs in. The password is used once; only the session's refresh token is kept."""
+    """Logs in. A password is used once; the session's refresh token or a personal token is kept."""
 
     async def async_step_user(self, user_input: dict[str, Any] | None = None):
         """Add a person's lists."""
@@ -71,7 +77,7 @@ class LarderConfigFlow(ConfigFlow, domain=DOMAIN):
         self, step: str, fields: dict[vol.Marker, Any], user_input: dict[str, Any] | None
     ):
         entry = self.hass.config_entries.async_get_entry(self.context.get("entry_id", ""))
-        known = {**(entry.data if entry else {}), **(user_input or {})}
+        known = {**(entry.data if entry else {}), CONF_TOKEN: "", **(user_input or {})}
         errors = {}
         if user_input is not None:
             try:
@@ -79,7 +85,8 @@ class LarderConfigFlow(ConfigFlow, domain=DOMAIN):
             except LarderError as error:
                 _LOGGER.debug("Cannot log in: %s", error)
                 errors["base"] = ERRORS.get(error.code, "cannot_connect")
-        known.pop(CONF_PASSWORD, None)
+        for secret in CONF_PASSWORD, CONF_TOKEN:
+            known.pop(secret, None)
         return self.async_show_form(
             step_id=step,
             data_schema=self.add_suggested_values_to_schema(vol.Schema(fields), known),
@@ -97,13 +104,17 @@ class LarderConfigFlow(ConfigFlow, domain=DOMAIN):
             raise LarderError("invalid_address", known[CONF_URL])
         # People copy the address from their browser, with whatever page is open there.
         url = str(address.origin())
-        client = LarderClient(self.hass, url, verify_ssl=known[CONF_VERIFY_SSL])
-        person = await client.log_in(known[CONF_USERNAME], known[CONF_PASSWORD])
+        token = known[CONF_TOKEN].strip()
+        client = LarderClient(
+            self.hass, url, verify_ssl=known[CONF_VERIFY_SSL], personal_token=token
+        )
+        person = await _enter(client, token, known)
         data = {
             CONF_URL: url,
             CONF_VERIFY_SSL: known[CONF_VERIFY_SSL],
             CONF_USERNAME: person["username"],
             CONF_REFRESH_TOKEN: client.refresh_token,
+            **({CONF_TOKEN: token} if token else {}),
         }
         if entry and person["id"] == entry.unique_id:
             reason = "reauth_successful" if step == "reauth_confirm" else "reconfigure_successful"
@@ -116,3 +127,14 @@ class LarderConfigFlow(ConfigFlow, domain=DOMAIN):
         if entry:
             raise LarderError("wrong_account", person["username"])
         return self.async_abort(reason="already_configured")
+
+
+async def _enter(client: LarderClient, token: str, known: dict[str, Any]) -> dict[str, str]:
+    """Return the person of the personal token, or else log in."""
+    if token:
+        if not re.fullmatch(r"larder_\w+", token, re.ASCII):
+            raise LarderError("invalid_token", "This is no personal token")
+        return await client.owner()
+    if not known.get(CONF_USERNAME) or not known.get(CONF_PASSWORD):
+        raise LarderError("no_login", "Neither name and password nor a token")
+    return await client.log_in(known[CONF_USERNAME], known[CONF_PASSWORD])

@@ -85,8 +85,11 @@ class LiveUpdates:
     def _hear(self, frame: dict[str, Any]) -> None:
         """Note what has to be read or followed."""
         if "error" in frame:
-            # A list that could not be followed is tried again after the next message.
-            self._followed.discard(frame["error"].get("list"))
+            # A list that could not be followed is tried again after the next message. A token for
+            # some lists will never get the shelf.
+            told = frame["error"]
+            if (told.get("list"), told["code"]) != (self._shelf, "forbidden"):
+                self._followed.discard(told.get("list"))
             return
         if "ready" in frame:
             self._shelf_version = None
