@@ -55,22 +55,29 @@ struct EditOptions: ParsableArguments {
 
     /// Tries for a moment to send the edit to the server, then reports what was done and how far it
     /// got.
+    ///
+    /// - Parameter source: the list from which the edit moves items.
     func finish(
-        _ store: ReplicaStore, _ list: DocumentID, items: [EntryID]? = nil, _ done: [String]
+        _ store: ReplicaStore, _ list: DocumentID, from source: DocumentID? = nil,
+        items: [EntryID]? = nil, _ done: [String]
     ) async throws {
-        let refusedBefore = try await store.status().refused.count { $0.list == list }
-        var outcome: SyncMachine.Outcome?
-        if !offline {
-            outcome = try await store.sync(.pending, patience: .zero, limit: Self.timeLeft).outcome
+        let lists = [list, source]
+        let refusedBefore = try await store.status().refused.count { lists.contains($0.list) }
+        let sync =
+            offline ? nil : try await store.sync(.pending, patience: .zero, limit: Self.timeLeft)
+        let status = try await store.status()
+        let pending = status.waiting.filter { lists.contains($0.list) }.reduce(0) {
+            $0 + $1.operations
         }
-        let pending = try await store.pendingChanges(of: list).count
-        let isRefused = try await store.status().refused.count { $0.list == list } > refusedBefore
+        let isRefused =
+            status.refused.count { lists.contains($0.list) } > refusedBefore
+            || source != nil && sync?.stayed.isEmpty == false
         let report = Report(
             done: done, list: list.hex, items: items?.map(\.hex),
             saved: isRefused ? "refused" : pending == 0 ? "shards" : "here",
             pending: pending)
         let quiet = Terminal.dim(
-            Self.words(outcome, pending: pending, isRefused: isRefused))
+            Self.words(sync?.outcome, pending: pending, isRefused: isRefused))
         try device.write(report, (done.map { TerminalText($0) } + [quiet]).joined(separator: "\n"))
         if isRefused { throw ExitCode(ExitStatus.refused) }
     }

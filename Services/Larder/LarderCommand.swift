@@ -35,7 +35,7 @@ package struct LarderCommand: AsyncParsableCommand {
                 name: "Items",
                 subcommands: [
                     AddCommand.self, CheckCommand.self, UncheckCommand.self, TakeCommand.self,
-                    EditCommand.self, RemoveCommand.self, MoveCommand.self,
+                    EditCommand.self, RemoveCommand.self, MoveCommand.self, TransferCommand.self,
                 ]),
             CommandGroup(
                 name: "Sharing",

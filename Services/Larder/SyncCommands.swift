@@ -18,6 +18,8 @@ struct SyncCommand: AsyncParsableCommand {
         /// was made.
         var returned: UInt64
         var returnedSince: UInt64?
+        /// The items that were to be moved, and stay on their list.
+        var stayed: [String]?
         var reason: String?
     }
 
@@ -37,10 +39,11 @@ struct SyncCommand: AsyncParsableCommand {
             Report(
                 complete: report.outcome == .complete, acknowledged: report.acknowledged,
                 pending: report.pending, refused: report.refused, returned: report.returned,
-                returnedSince: report.returnedSinceMilliseconds, reason: reason),
+                returnedSince: report.returnedSinceMilliseconds,
+                stayed: report.stayed.isEmpty ? nil : report.stayed, reason: reason),
             reason.map { "\(words): \($0)" } ?? "\(words).")
         switch report.outcome {
-        case .complete where report.refused == 0: break
+        case .complete where report.refused == 0 && report.stayed.isEmpty: break
         case .unfinished: throw ExitCode(ExitStatus.tryAgain)
         case .complete, .signedOut, .refused: throw ExitCode(ExitStatus.refused)
         }

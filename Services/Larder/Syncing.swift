@@ -8,8 +8,9 @@ extension SyncEngine.Report {
 }
 
 extension ReplicaStore {
-    /// Syncs with the server. If that had lost changes and this device has returned them, standard
-    /// error says so, whatever the command is. With `--json` it has only errors.
+    /// Syncs with the server. If that had lost changes and this device has returned them, or if a
+    /// move has failed, standard error says so, whatever the command is. With `--json` it has only
+    /// errors.
     func sync(
         _ scope: SyncScope, patience: Duration, limit: Duration? = nil,
         progress: @escaping @Sendable (Int) -> Void = { _ in }
@@ -20,6 +21,11 @@ extension ReplicaStore {
             let since = report.returnedSinceMilliseconds.map { " since \(Terminal.day($0))" } ?? ""
             Terminal.err(
                 "The server had lost changes\(since). This device returned \(report.returned).")
+        }
+        if !report.stayed.isEmpty, !CommandLine.arguments.contains("--json") {
+            Terminal.err(
+                "Not moved, because a list is in the trash or refuses the change: \(report.stayed.joined(separator: ", "))"
+            )
         }
         return report
     }

@@ -72,8 +72,11 @@ extension Database {
         kind = \(DocumentKind.list.rawValue) AND (shelved OR id IN (SELECT document FROM operation))
         """
 
+    /// The document as it is shown: without the items that are on their way to another list.
     func view(of row: DocumentRow) throws -> Document {
-        Document(kind: row.kind, context: row.context, entries: try EntryRow.loadAll(self, row.id))
+        var entries = try EntryRow.loadAll(self, row.id)
+        for id in try departing(from: row.id) { entries[EntryKey(.items, id)] = nil }
+        return Document(kind: row.kind, context: row.context, entries: entries)
     }
 
     func list(named name: String) throws -> DocumentID {

@@ -28,6 +28,7 @@ extension ReplicaWriter {
         guard let redone = outcome.redone else { return try join(delta, into: id) }
         for operation in waiting { try delete(operation) }
         try put(redone, in: id)
+        try redirectDepartures(to: id, from: waiting, to: redone.operations)
     }
 
     /// Replaces the stored document and its part of the outbox.

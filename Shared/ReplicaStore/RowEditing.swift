@@ -92,11 +92,14 @@ extension Database {
             SELECT id, name FROM entry WHERE document = ? AND collection = ? AND name IS NOT NULL
             ORDER BY position, id
             """, [list.blob, DocumentCollection.items.rawValue])
+        let departing = try departing(from: list)
         return try named.compactMap { row in
             let (id, name): (EntryID, String) = (
                 try row.identifier("id"), try row.decode(forColumn: "name")
             )
-            guard things.contains(Sameness.thing(ItemDraft(name: name).said.name)) else {
+            guard things.contains(Sameness.thing(ItemDraft(name: name).said.name)),
+                !departing.contains(id)
+            else {
                 return nil
             }
             return try EntryRow.load(self, list, EntryKey(.items, id)).map {

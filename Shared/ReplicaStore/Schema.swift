@@ -13,8 +13,19 @@ enum Schema {
                     ALTER TABLE document ADD COLUMN wasRefused INTEGER NOT NULL DEFAULT 0;
                     """)
         }
+        migrator.registerMigration("0003-departures") { db in try db.execute(sql: departures) }
         return migrator
     }
+
+    /// A row for each copy of a moved entry, with the dot that makes the copy.
+    private static let departures = """
+        CREATE TABLE departure (
+            source BLOB NOT NULL, entry BLOB NOT NULL, seen BLOB NOT NULL,
+            target BLOB NOT NULL, replica INTEGER NOT NULL, counter INTEGER NOT NULL
+        );
+        CREATE INDEX departureOfEntry ON departure (source, entry);
+        CREATE INDEX departureOfCopy ON departure (target, replica, counter);
+        """
 
     /// In `document.replay`, 0 means none; other values are those of `Replay.Reason`.
     private static let device = """

@@ -25,6 +25,8 @@ package struct SyncEngine: Sendable {
         /// oldest was made (see `ReturnedChanges`).
         package var returned: UInt64 = 0
         package var returnedSinceMilliseconds: UInt64?
+        /// The names of the items that were to be moved, and stay on their list.
+        package var stayed: [String] = []
     }
 
     /// Longest time for one request, unless the whole sync has to end earlier.
@@ -58,14 +60,20 @@ package struct SyncEngine: Sendable {
         let before = try await store.acknowledgedCount()
         let refusedBefore = try await store.refusedCount()
         let deadline = limit.map { clock.now + $0 }
-        let (outcome, returned) = try await drive(scope, patience, deadline, progress)
+        var (outcome, returned) = try await drive(scope, patience, deadline, progress)
+        let settled = try await store.settleDepartures()
+        if outcome == .complete, !settled.sources.isEmpty {
+            let more = try await drive(.only(settled.sources), patience, deadline, progress)
+            outcome = more.0
+            returned.add(more.1)
+        }
         if outcome == .complete { try await store.noteSynced() }
         return Report(
             outcome: outcome, acknowledged: try await store.acknowledgedCount() - before,
             pending: try await store.pendingCount(),
             refused: max(0, try await store.refusedCount() - refusedBefore),
             returned: returned.count,
-            returnedSinceMilliseconds: returned.sinceMilliseconds)
+            returnedSinceMilliseconds: returned.sinceMilliseconds, stayed: settled.stayed)
     }
 
     private enum Step: Sendable {

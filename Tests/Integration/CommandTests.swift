@@ -42,6 +42,36 @@ extension Integration {
             }
         }
 
+        @Test("Items are moved and copied to another list, and stay if it is put into the trash")
+        func transfer() async throws {
+            try await Stack.run { stack in
+                try await stack.sharedList("Groceries")
+                try await stack.larder("new", "Party", as: "ana")
+                try await stack.larder("add", "Groceries", "2 kg apples", "jam", "tea", as: "bob")
+                func transfer(_ item: String, _ flag: String) async throws -> String {
+                    let done = try await stack.larder(
+                        "transfer", "Groceries", item, "--to", "Party", flag, as: "ana")
+                    #expect(done.status == 0, "\(done)")
+                    return done.output
+                }
+                #expect(try await transfer("apples", "--json").contains("shards"))
+                #expect(try await transfer("jam", "--copy").contains("copied jam to Party"))
+                #expect(try await transfer("tea", "--offline").contains("waiting"))
+                let party = try await stack.larder("show", "Party", as: "ana").output
+                #expect(["apples", "jam", "tea"].allSatisfy(party.contains), "\(party)")
+                let trashed = try await stack.larder("trash", "Party", as: "ana")
+                #expect(trashed.errors.contains("Not moved") && trashed.errors.contains("tea"))
+                try await stack.larder("sync", as: "bob")
+                let left = try await stack.larder("show", "Groceries", as: "bob").output
+                #expect(left.contains("jam") && left.contains("tea") && !left.contains("apples"))
+                for (target, status) in [("Party", 1), ("Groceries", 2), ("Nowhere", 1)] {
+                    let refused = try await stack.larder(
+                        "transfer", "Groceries", "jam", "--to", target, as: "ana")
+                    #expect(refused.status == status, "\(refused)")
+                }
+            }
+        }
+
         @Test(
             "Nothing that people wrote moves the cursor or adds a line, wherever it is printed; who joined is named"
         )

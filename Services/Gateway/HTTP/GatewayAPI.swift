@@ -143,7 +143,7 @@ package struct GatewayAPI: Sendable {
             AdministrationRoutes(handler: administration, log: log, address: parts.address).routes,
             OwnAccountRoutes(keeper: keeper, administration: administration, log: log).routes,
             ListRoutes(handler: lists).routes, ItemRoutes(handler: lists).routes,
-            HistoryRoutes(handler: lists).routes,
+            TransferRoutes(handler: lists).routes, HistoryRoutes(handler: lists).routes,
             MemberRoutes(handler: lists, accounts: accounts).routes,
             InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes,
             checks.routes, [.sync],

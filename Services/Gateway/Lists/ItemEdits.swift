@@ -16,9 +16,7 @@ extension DocumentEdit {
         }
         let fresh = adding?.fresh ?? drafts.map { ($0, nil) }
         let replaced = adding?.edits.count { $0.changes == nil } ?? 0
-        guard order.count + fresh.count - replaced <= ListLimits.items else {
-            throw APIError(.limitExceeded, "A list holds at most \(ListLimits.items) items.")
-        }
+        try order.requireRoom(for: fresh.count - replaced)
         let made = fresh.map { draft, old in
             let kept = body.after == nil ? old.flatMap { document.item($0)?.position } : nil
             return add(to: .items) { dot in

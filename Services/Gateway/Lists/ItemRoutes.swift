@@ -130,7 +130,11 @@ struct ItemOrder {
             .map { Place(position: $0.value.shown[.position]?.data ?? [], id: $0.key.id) }
     }
 
-    var count: Int { places.count }
+    func requireRoom(for more: Int) throws {
+        guard places.count + more <= ListLimits.items else {
+            throw APIError(.limitExceeded, "A list holds at most \(ListLimits.items) items.")
+        }
+    }
 
     /// The positions between which an item has to be placed: after the named item, at the top
     /// (null), or at the end (field missing).

@@ -1,0 +1,45 @@
+import ArgumentParser
+import ItemRules
+import ListCRDT
+import PlainText
+import ReplicaStore
+
+struct TransferCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "transfer", abstract: "Move or copy items to another list.",
+        discussion: """
+            Items keep their amount, tick, note, category and dates, and their person if that is a member of \
+            the other list. A moved item leaves its list for others only when the server has it on the other \
+            one. If the server refuses that, it stays where it was.
+            """)
+    @OptionGroup var edit: EditOptions
+    @Argument(help: "The list that has the items.") var list: String
+    @Argument(help: "The items.") var items: [String]
+    @Option(help: ArgumentHelp("The list that they go to.", valueName: "list")) var to: String
+    @Flag(help: "Leave them on their list too.") var copy = false
+
+    func validate() throws {
+        if items.isEmpty { throw ValidationError("Name at least one item.") }
+    }
+
+    func run() async throws {
+        let store = try await edit.device.open()
+        let (named, items, to, copy) = (list, items, to, copy)
+        let target = try await edit.edit(in: to, store) { writer in
+            let target = try writer.list(named: to)
+            _ = try writer.destination(target, from: writer.list(named: named))
+            return target
+        }
+        let (source, made, words) = try await edit.edit(in: named, store) { writer in
+            let source = try writer.list(named: named)
+            let rows = try writer.rows(named: items, in: source)
+            let made = try writer.transfer(rows, from: source, to: target, copying: copy)
+            let names = rows.map(\.name.string).joined(separator: ", ")
+            return (
+                source, made,
+                "\(copy ? "copied" : "moved") \(names) to \(try writer.name(of: target))"
+            )
+        }
+        try await edit.finish(store, target, from: copy ? nil : source, items: made, [words])
+    }
+}

@@ -1,0 +1,137 @@
+import ItemRules
+import ListCRDT
+import ReplicaStore
+import SyncProtocol
+import Testing
+
+extension Device {
+    fileprivate func transfer(
+        _ names: String..., from source: DocumentID, to target: DocumentID, copying: Bool = false
+    ) async throws {
+        _ = try await store.edit { writer in
+            try writer.transfer(
+                writer.rows(named: names, in: source), from: source, to: target, copying: copying)
+        }
+    }
+}
+
+@Suite("Moving and copying items to another list")
+struct TransferTests {
+    let server = ModelServer()
+    let device: Device
+    let home, party: DocumentID
+    let milk: EntryID
+
+    init() async throws {
+        device = try await Device(server)
+        (home, party) = (try await device.newList("Home"), try await device.newList("Party"))
+        milk = try await device.add("milk", to: home, target: 2)
+        try await device.add("bread", to: home)
+        try await device.sync()
+    }
+
+    /// The names on both lists, as the server has them.
+    private var stored: [[String]] {
+        [home, party].map { server.document($0)?.list.items.map(\.name) ?? [] }
+    }
+
+    private var shown: [[String]] {
+        get async throws { try await [device.names(home), device.names(party)] }
+    }
+
+    @Test("A move shows at once, and one sync completes it")
+    func move() async throws {
+        try await device.add("milk", to: home, target: 3)
+        try await device.transfer("milk", "milk", from: home, to: party)
+        #expect(try await shown == [["bread"], ["milk"]])
+        let report = try await device.sync(.pending)
+        #expect(report.outcome == .complete && report.pending == 0 && report.stayed.isEmpty)
+        #expect(stored == [["bread"], ["milk"]])
+        #expect(server.document(party)?.list.items.first?.quantity?.target == 5)
+    }
+
+    @Test("A copy leaves the item, and a failed move changes neither list")
+    func copy() async throws {
+        try await device.transfer("milk", from: home, to: party, copying: true)
+        await #expect(throws: CancellationError.self) {
+            try await device.store.edit { [home, party] writer in
+                let rows = try writer.rows(named: ["bread"], in: home)
+                _ = try writer.transfer(rows, from: home, to: party, copying: false)
+                throw CancellationError()
+            }
+        }
+        try await device.sync()
+        #expect(try await shown == [["milk", "bread"], ["milk"]])
+        #expect(try await shown == stored)
+    }
+
+    @Test("A device that stops after any request leaves the item on a list, and goes on later")
+    func stopped() async throws {
+        try await device.transfer("milk", from: home, to: party)
+        device.transport.set(.init(lostAnswers: 100))
+        try await device.sync()
+        #expect(stored == [["milk", "bread"], ["milk"]])
+        device.transport.set(.init())
+        try await device.sync(.only([home]))
+        #expect(stored == [["milk", "bread"], ["milk"]], "it has not heard of the copy")
+        try device.store.close()
+        let again = try await Device(server, folder: device.folder)
+        #expect(try await again.names(home) == ["bread"])
+        try await again.sync()
+        #expect(stored == [["bread"], ["milk"]])
+    }
+
+    enum Refusal: CaseIterable { case removed, viewer, full, lost, trashed }
+
+    @Test("An item that the other list does not take never leaves", arguments: Refusal.allCases)
+    func refused(_ refusal: Refusal) async throws {
+        try await device.transfer("milk", from: home, to: party)
+        switch refusal {
+        case .removed: server.shutOut(party, true)
+        case .viewer: server.refuse(party, .forbidden)
+        case .full: server.refuse(party, .invalid)
+        case .lost: server.restore(server.backup.filter { $0.key != party })
+        case .trashed:
+            let other = try await Device(server)
+            try await other.sync()
+            try await other.store.edit { [party] in try $0.setTrashed(party, true) }
+            try await other.sync()
+        }
+        #expect(try await device.sync().stayed == ["milk"])
+        #expect(try await device.view(home).items.first?.id == milk)
+        #expect(try await device.sync().stayed.isEmpty)
+        #expect(stored[0] == ["milk", "bread"])
+    }
+
+    @Test("A move whose operations are made again, after a wrong clock, still ends")
+    func replayed() async throws {
+        device.clock.advance(3_600_000)
+        try await device.add("eggs", to: home, target: 6)
+        try await device.transfer("eggs", from: home, to: party)
+        #expect(try await device.sync().stayed.isEmpty)
+        #expect(stored == [["milk", "bread"], ["eggs"]])
+    }
+
+    @Test("What somebody changes meanwhile stays, and what is added again is a new item")
+    func changed() async throws {
+        try await device.transfer("milk", "bread", from: home, to: party)
+        _ = try await device.store.edit { [home] in
+            try $0.add([ItemDraft(name: "bread")], to: home, on: .today)
+        }
+        let other = try await Device(server)
+        try await other.sync()
+        try await other.change(milk, of: home, .set(.note, .string("oat")))
+        try await other.sync()
+        try await device.sync()
+        #expect(stored == [["milk", "bread"], ["milk", "bread"]])
+        #expect(try await shown == stored)
+    }
+
+    @Test("An item that is moved there and back before a sync is there once")
+    func andBack() async throws {
+        try await device.transfer("milk", from: home, to: party)
+        try await device.transfer("milk", from: party, to: home)
+        try await device.sync()
+        #expect(stored == [["bread", "milk"], []])
+    }
+}
