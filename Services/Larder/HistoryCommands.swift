@@ -78,6 +78,7 @@ struct HistoryCommand: AsyncParsableCommand {
             case Field.role.word, Field.invitationRole.word: roleName(value)
             case Field.assignee.word:
                 list?.name(of: UserID(hex: value.words)) ?? "somebody who has left"
+            case Field.shops.word: list?.names(of: ShopSet(value.words)) ?? "a removed shop"
             default: value.words
             }
         }
@@ -137,9 +138,11 @@ struct WhyCommand: AsyncParsableCommand {
                 $0.field != .position && !$0.field.isBookkeeping
             }.map { slot in
                 let assignee = slot.field == .assignee ? slot.content.value.user : nil
+                let shops = slot.field == .shops ? slot.content.value.text : nil
                 return Report.Value(
                     field: slot.field.word,
-                    value: list.name(of: assignee) ?? IntentWords.say(slot.content.value),
+                    value: list.name(of: assignee) ?? list.names(of: shops.flatMap { ShopSet($0) })
+                        ?? IntentWords.say(slot.content.value),
                     replica: slot.content.stamp.replica.hex, at: slot.content.stamp.milliseconds,
                     stands: shown.register(slot.field) == slot.content)
             }

@@ -22,6 +22,7 @@ struct AddCommand: AsyncParsableCommand {
     @Option(help: "A note.") var note: String?
     @Option(help: "A category.") var category: String?
     @OptionGroup var plan: PlanOptions
+    @OptionGroup var shops: ShopOptions
 
     func validate() throws {
         if items.isEmpty { throw ValidationError("Name at least one item.") }
@@ -34,14 +35,19 @@ struct AddCommand: AsyncParsableCommand {
         let (list, ids, done) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
             let assignee = try command.plan.assignee(in: list, writer)
-            let drafts = try command.items.flatMap { try command.drafts($0, for: assignee) }
+            let shops = try command.shops.chosen(in: list, writer)
+            let drafts = try command.items.flatMap {
+                try command.drafts($0, for: assignee, at: shops)
+            }
             let added = try writer.add(drafts, to: list, on: .today)
             return (list, added.map(\.item), zip(added, drafts).map { Self.words($0.outcome, $1) })
         }
         try await edit.finish(store, list, items: ids, done)
     }
 
-    private func drafts(_ text: String, for assignee: UserID?) throws -> [ItemDraft] {
+    private func drafts(_ text: String, for assignee: UserID?, at shops: ShopSet?) throws
+        -> [ItemDraft]
+    {
         let name = try ReplicaWriter.checked(text, of: "item")
         let read =
             target == nil && unit == nil
@@ -56,6 +62,7 @@ struct AddCommand: AsyncParsableCommand {
                 plan.due != nil && read.count == 1 && typed.due != nil
                 ? ItemDraft(line: Text(text)) : typed
             (draft.note, draft.category, draft.assignee) = (note, category, assignee)
+            draft.shops = shops
             (draft.due, draft.repetition) = (
                 plan.date ?? draft.due, plan.repetition ?? draft.repetition
             )
@@ -181,7 +188,7 @@ struct TakeCommand: AsyncParsableCommand {
 struct EditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
-        abstract: "Change an item's quantity, note, category, or who does it and when.")
+        abstract: "Change an item's quantity, note, category, shops, or who does it and when.")
     @OptionGroup var edit: EditOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String
@@ -190,11 +197,14 @@ struct EditCommand: AsyncParsableCommand {
     @Option(help: "A note. Empty: none.") var note: String?
     @Option(help: "A category. Empty: none.") var category: String?
     @OptionGroup var plan: PlanOptions
+    @OptionGroup var shops: ShopOptions
 
     func validate() throws {
-        if target == nil, unit == nil, note == nil, category == nil, plan.isEmpty {
+        if target == nil, unit == nil, note == nil, category == nil, plan.isEmpty,
+            shops.shop.isEmpty
+        {
             throw ValidationError(
-                "Say what to change: --target, --unit, --note, --category, --assign, --due or --every."
+                "Say what to change: --target, --unit, --note, --category, --shop, --assign, --due or --every."
             )
         }
     }
@@ -207,11 +217,12 @@ struct EditCommand: AsyncParsableCommand {
             changes.append(.set(.category, category.isEmpty ? .null : .string(category)))
         }
         let (named, item, plan, others) = (list, item, plan, changes)
-        let (target, unit) = (target, unit)
+        let (target, unit, shops) = (target, unit, shops)
         let (list, id) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
             let row = try writer.rows(named: [item], in: list)[0]
-            let details = try others + plan.changes(in: list, writer)
+            let details =
+                try others + plan.changes(in: list, writer) + shops.changes(in: list, writer)
             let amount = row.amending(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
             try writer.apply(row.setting(details, with: amount), to: list)
             return (list, row.id)

@@ -13,6 +13,10 @@ enum ListPicture {
         if view.items.isEmpty { lines.append(Terminal.dim("  empty")) }
         let versions = Dictionary(view.items.map { ($0.id, $0.versions) }, uniquingKeysWith: max)
         lines += view.rows.flatMap { Self.lines($0, in: view, versions: versions[$0.id] ?? 1) }
+        if view.allShops.count > 1 {
+            lines.append(
+                Terminal.dim("shops: " + view.allShops.map(\.title).joined(separator: ", ")))
+        }
         if view.members.count > 1 {
             lines.append(
                 Terminal.dim(
@@ -29,6 +33,7 @@ enum ListPicture {
         if row.amounts.count > 1 { draft.say(row.words, nil) }
         let words =
             ItemLine.words(draft, assignee: list.name(of: draft.assignee)).string
+            + (list.names(of: draft.shops).map { "  (at \($0))" } ?? "")
             + (versions > 1 ? "  ‹\(versions) versions›" : "")
         let line: TerminalText = row.state == .open ? "  ○ \(words)" : Terminal.dim("  ✓ \(words)")
         let shares = row.wishes.compactMap { wish in

@@ -110,6 +110,7 @@ package struct Adding: Sendable {
         if known.note.isBlank { lacking.note = draft.note }
         if known.category.isBlank { lacking.category = draft.category }
         if known.assignee == nil { lacking.assignee = draft.assignee }
+        if known.shops == nil { lacking.shops = draft.shops }
         if known.due == nil { lacking.due = draft.due }
         if known.repetition == nil { lacking.repetition = draft.repetition }
         let changes = Array(lacking.changes.dropFirst())
@@ -123,8 +124,8 @@ package struct Adding: Sendable {
         return place(id)
     }
 
-    /// A ticked row as it is wanted again: with its note, category and person, and with its amount
-    /// unless there is a new one.
+    /// A ticked row as it is wanted again: with its note, category, shops and person, and with its
+    /// amount unless there is a new one.
     private static func again(_ row: ItemRow, as draft: ItemDraft) -> ItemDraft {
         var (wish, kept) = (draft, row.details)
         (kept.due, kept.series) = (nil, nil)

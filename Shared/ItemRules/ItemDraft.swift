@@ -13,6 +13,7 @@ package struct ItemDraft: Hashable, Sendable {
     package var assignee: UserID?
     package var due: CivilDate?
     package var repetition: Repetition?
+    package var shops: ShopSet?
     /// See `Series`.
     package var series: String?
     /// The id of the ticked item whose amount this one took over. If two people bring the same one
@@ -82,11 +83,12 @@ package struct ItemDraft: Hashable, Sendable {
         (target, unit) = whole?.target == 0 ? (nil, nil) : (whole?.target, whole?.unit)
     }
 
-    /// Takes the note, category, person and dates that it lacks.
+    /// Takes the note, category, shops, person and dates that it lacks.
     mutating func complete(with other: ItemDraft) {
         if note.isBlank { note = other.note }
         if category.isBlank { category = other.category }
         (assignee, due) = (assignee ?? other.assignee, due ?? other.due)
+        if shops == nil { shops = other.shops }
         if repetition == nil { (repetition, series) = (other.repetition, other.series) }
     }
 
@@ -95,6 +97,7 @@ package struct ItemDraft: Hashable, Sendable {
         let texts: [(Field, String?)] = [
             (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
             (.repetition, repetition?.text), (.series, series), (.origin, origin),
+            (.shops, shops?.text),
         ]
         var changes = texts.compactMap { field, text in text.map { FieldChange.text(field, $0) } }
         if let assignee { changes.append(.set(.assignee, .bytes(assignee.bytes))) }
@@ -119,7 +122,7 @@ package struct Wish: Sendable {
             category: item.category)
         (draft.acquired, draft.checked) = (item.quantity?.acquired ?? 0, item.checked)
         (draft.assignee, draft.due, draft.repetition) = (item.assignee, item.due, item.repetition)
-        (draft.series, draft.origin) = (item.series, item.origin)
+        (draft.series, draft.origin, draft.shops) = (item.series, item.origin, item.shops)
         self.init(id: item.id, draft)
         updatedMilliseconds = item.updated.milliseconds
     }

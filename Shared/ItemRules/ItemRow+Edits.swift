@@ -56,7 +56,7 @@ extension ItemRow {
             (.note, first.note, details.note), (.category, first.category, details.category),
             (.due, first.due?.text, details.due?.text), (.series, first.series, details.series),
             (.repetition, first.repetition?.text, details.repetition?.text),
-            (.origin, first.origin, nil),
+            (.origin, first.origin, nil), (.shops, first.shops?.text, details.shops?.text),
         ]
         var changes = texts.filter { $0.1.words != $0.2.words }.map { FieldChange.text($0.0, $0.2) }
         if first.assignee == nil, let assignee = details.assignee {

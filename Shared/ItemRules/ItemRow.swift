@@ -10,7 +10,7 @@ package struct ItemRow: Sendable {
     package private(set) var wishes: [Wish]
     /// Without an amount. The longest spelling, which is the plural if there is one.
     package private(set) var name: Text
-    /// The first wish, with the note, category, person and dates that only others have.
+    /// The first wish, with the note, category, shops, person and dates that only others have.
     package internal(set) var details: ItemDraft
     /// Who gave it its category.
     private var sorter: ReplicaID
@@ -34,11 +34,12 @@ package struct ItemRow: Sendable {
         details.complete(with: wish.draft)
     }
 
-    /// Another note, person or date makes it another item.
+    /// Another note, shop, person or date makes it another item.
     func agrees(with draft: ItemDraft) -> Bool {
         Self.agree(details.note.words, draft.note.words)
             && Self.agree(details.assignee, draft.assignee) && Self.agree(details.due, draft.due)
             && Self.agree(details.repetition, draft.repetition)
+            && Self.agree(details.shops, draft.shops)
     }
 
     /// Two devices may guess different categories for one thing. One device that has it under two

@@ -25,6 +25,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// Two texts of an item that `ItemDraft` in ItemRules explains.
     package static let series = Field(rawValue: 12)
     package static let origin = Field(rawValue: 13)
+    /// Where an item is to be bought: the text of a `ShopSet`.
+    package static let shops = Field(rawValue: 14)
 
     package static let trashed = Field(rawValue: 16)
     package static let createdMilliseconds = Field(rawValue: 17)
@@ -96,6 +98,7 @@ extension Field {
         case .assignee: "assignee"
         case .due: "due"
         case .repetition: "repeat"
+        case .shops: "shops"
         case .aisles: "aisles"
         case .series: "series"
         case .origin: "origin"

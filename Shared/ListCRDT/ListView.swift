@@ -36,6 +36,7 @@ package struct ItemView: Hashable, Sendable {
     package let assignee: UserID?
     package let due: CivilDate?
     package let repetition: Repetition?
+    package let shops: ShopSet?
     package let series, origin: String?
     package let position: [UInt8]
     /// The latest stamp of any of its fields.
@@ -145,6 +146,7 @@ extension ItemView {
         assignee = fields[.assignee]?.user
         due = fields[.due]?.text.flatMap(CivilDate.init)
         repetition = fields[.repetition]?.text.flatMap(Repetition.init(_:))
+        shops = fields[.shops]?.text.flatMap { ShopSet($0) }
         (series, origin) = (fields[.series]?.text, fields[.origin]?.text)
         position = fields[.position]?.data ?? []
         updated = fields.latestStamp ?? .zero

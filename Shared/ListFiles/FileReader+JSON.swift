@@ -65,6 +65,7 @@ extension FileReader {
 
     private static let ourKeys: Vocabulary = """
         name checked quantity unit category note assignee due repeat series id updatedAt lastEditor wishes
+        shops
         """
 
     private static func isOurs(_ item: JSON) -> Bool {
@@ -74,6 +75,13 @@ extension FileReader {
             && (quantity.isNull || quantity["target"].integer != nil) && item["checked"].text == nil
             && item["checked"].integer == nil && (due.isNull || CivilDate(due.string ?? "") != nil)
             && (again.isNull || Repetition(again.string ?? "") != nil)
+            && (item["shops"].isNull || shops(of: item) != nil)
+    }
+
+    /// Nil unless they are ids.
+    private static func shops(of item: JSON) -> [EntryID]? {
+        let ids = item["shops"].elements?.compactMap { EntryID(hex: $0.string ?? "") }
+        return ids?.count == item["shops"].elements?.count ? ids : nil
     }
 
     private mutating func read(ours value: JSON, _ items: [JSON], named name: Text?)
@@ -90,6 +98,9 @@ extension FileReader {
             draft.assignee = UserID(hex: item["assignee"].string ?? "")
             draft.due = CivilDate(item["due"].string ?? "")
             draft.repetition = Repetition(item["repeat"].string ?? "")
+            let shops = Self.shops(of: item) ?? []
+            guard shops.count <= ShopSet.countMax else { throw Remark(.tooComplex) }
+            draft.shops = ShopSet(shops)
             list.wishes.append(try wish(draft, row: index + 1))
         }
         (list.template, list.archived) = (value["template"].isTrue, value["archived"].isTrue)

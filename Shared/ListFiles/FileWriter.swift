@@ -85,6 +85,7 @@ package struct FileWriter: Sendable {
                 ("category", JSON(draft.category)), ("note", JSON(draft.note)),
                 ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
                 ("repeat", JSON(draft.repetition?.text)), ("series", JSON(draft.series)),
+                ("shops", draft.shops.map { .array($0.ids.map { JSON($0.hex) }) } ?? .null),
                 ("updatedAt", own(JSON(number: Int64(clamping: wish.updatedMilliseconds)))),
                 ("wishes", own(wishes)),
             ])

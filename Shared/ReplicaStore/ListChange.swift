@@ -79,6 +79,7 @@ package struct ListChange: Hashable, Sendable {
         if old.category != new.category {
             words.append(new.category.map { "category: \($0)" } ?? "no category any more")
         }
+        if old.shops != new.shops { words.append("shops: \(list.names(of: new.shops) ?? "all")") }
         if old.assignee != new.assignee {
             words.append(
                 new.assignee.map { "assignee: \(list.name(of: $0) ?? $0.hex)" }

@@ -62,6 +62,14 @@ extension ReplicaWriter {
             name, "member", from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) })
     }
 
+    /// Nil for none.
+    package func shops(named names: [String], in list: DocumentID) throws -> ShopSet? {
+        guard !names.isEmpty else { return nil }
+        let shops = try db.view(of: require(list)).list.allShops
+        let candidates = shops.map { NameChoice.Candidate(id: $0.id, name: $0.title) }
+        return ShopSet(try names.map { try NameChoice.choose($0, "shop", from: candidates) })
+    }
+
     package func name(of list: DocumentID) throws -> String { try row(list)?.name ?? list.hex }
 }
 

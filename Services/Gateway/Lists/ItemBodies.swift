@@ -4,7 +4,7 @@ internal import PlainText
 
 enum ItemKey: String, CodingKey {
     case name, checked, unit, note, category, assignee, due, `repeat`, target, acquire, after, today
-    case text, quantity, wishes
+    case text, quantity, wishes, shops
 }
 
 /// The request body that creates items.
@@ -31,6 +31,7 @@ struct NewItemBody: Decodable, Sendable {
     private let amount: Quantity?
     let unit, note, category: String?
     let plan: ItemPlan
+    let shops: ItemShops?
     let after: Given<String>?
 
     init(from decoder: any Decoder) throws {
@@ -46,6 +47,7 @@ struct NewItemBody: Decodable, Sendable {
         note = try fields.decodeIfPresent(String.self, forKey: .note)
         category = try fields.decodeIfPresent(String.self, forKey: .category)
         plan = try ItemPlan(fields)
+        shops = try ItemShops(fields)
         after = try fields.given(String.self, .after)
     }
 
@@ -55,8 +57,10 @@ struct NewItemBody: Decodable, Sendable {
         let wanted = try target.map { try quantity($0, "target", from: 0) } ?? counted
         let acquired = try quantity(amount?.acquired ?? 0, "quantity.acquired", from: 0)
         let given = try plan.draft(in: list)
+        let chosen = try shops?.chosen(in: list)
         return try typed(today).map { line in
             var draft = line
+            draft.shops = chosen
             if let wanted { (draft.target, draft.acquired) = (wanted, acquired) }
             (draft.unit, draft.note, draft.category) = (unit ?? draft.unit, note, category)
             (draft.checked, draft.assignee) = (checked ?? draft.checked, given.assignee)
@@ -99,6 +103,7 @@ struct ItemChanges: Decodable, Sendable {
     let today: String?
     let unit, note, category: Given<String>?
     let plan: ItemPlan
+    let shops: ItemShops?
     let target, acquire: Int64?
     let after: Given<String>?
 
@@ -114,6 +119,7 @@ struct ItemChanges: Decodable, Sendable {
         note = try fields.given(String.self, .note)
         category = try fields.given(String.self, .category)
         plan = try ItemPlan(fields)
+        shops = try ItemShops(fields)
         target = try fields.present(Int64.self, .target)
         acquire = try fields.present(Int64.self, .acquire)
         after = try fields.given(String.self, .after)
@@ -155,6 +161,10 @@ struct ItemChanges: Decodable, Sendable {
         if let note { changes.append(.set(.note, note.value.map { .string($0) } ?? .null)) }
         if let category {
             changes.append(.set(.category, category.value.map { .string($0) } ?? .null))
+        }
+        if let shops {
+            changes.append(
+                .set(.shops, try shops.chosen(in: list).map { .string($0.text) } ?? .null))
         }
         return changes + (try plan.changes(in: list).map(FieldChange.set))
     }

@@ -64,7 +64,8 @@ struct ItemRoutes: Sendable {
         let key = EntryKey(.items, item)
         let ids = try changes.entries(with: item)
         let what: ReadPayload.What =
-            changes.after == nil ? .entries(ids.map { EntryKey(.items, $0) }) : .whole
+            changes.after == nil && changes.shops == nil
+            ? .entries(ids.map { EntryKey(.items, $0) }) : .whole
         let edited = try await handler.edit(
             once: request, list, at: key, reading: what, by: caller
         ) { edit in

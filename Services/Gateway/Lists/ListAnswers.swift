@@ -3,12 +3,18 @@ internal import ListCRDT
 
 /// Lists and items in JSON, as described in `openapi.json`.
 struct ListAnswer: Encodable, Sendable {
+    struct Shop: Encodable, Sendable {
+        let id: String
+        @Nullable var name: String?
+    }
+
     let id, name, role: String
     let trashed: Bool
     /// The document's context in base64.
     let version: String
     let items: [ItemAnswer]
     let rows: [RowAnswer]
+    let shops: [Shop]
 
     init(_ id: DocumentID, _ reading: DocumentReading, role: Role, today: CivilDate) {
         let view = reading.document.list
@@ -19,6 +25,7 @@ struct ListAnswer: Encodable, Sendable {
         version = reading.context.base64
         items = view.items.map { ItemAnswer($0) }
         rows = ItemRow.all(view.items.map(Wish.init), today: today).map(RowAnswer.init)
+        shops = view.allShops.map { Shop(id: $0.id.hex, name: $0.name) }
     }
 }
 
@@ -59,6 +66,7 @@ struct ItemAnswer: Encodable, Sendable {
     @Nullable var assignee: String?
     @Nullable var due: String?
     @Nullable var `repeat`: String?
+    let shops: [String]
     /// Only present in the answer to one's own edit. The document records that a gateway made an
     /// edit, but not for whom.
     @Nullable var lastEditor: String?
@@ -79,6 +87,7 @@ struct ItemAnswer: Encodable, Sendable {
         _assignee = Nullable(wrappedValue: item.assignee?.hex)
         _due = Nullable(wrappedValue: item.due?.text)
         _repeat = Nullable(wrappedValue: item.repetition?.text)
+        shops = item.shops?.ids.map(\.hex) ?? []
         _lastEditor = Nullable(wrappedValue: lastEditor)
         updatedAt = timeText(item.updated.milliseconds)
     }

@@ -18,6 +18,7 @@ struct RowAnswer: Encodable, Sendable {
     @Nullable var assignee: String?
     @Nullable var due: String?
     @Nullable var `repeat`: String?
+    let shops: [String]
 
     init(_ row: ItemRow) {
         (id, name, text) = (row.id.hex, row.name.string, row.words.string)
@@ -31,5 +32,6 @@ struct RowAnswer: Encodable, Sendable {
         _assignee = Nullable(wrappedValue: row.details.assignee?.hex)
         _due = Nullable(wrappedValue: row.details.due?.text)
         _repeat = Nullable(wrappedValue: row.details.repetition?.text)
+        shops = row.details.shops?.ids.map(\.hex) ?? []
     }
 }

@@ -102,6 +102,8 @@ package enum GatewayLimits {
     package static let textLinesMax = 300
     package static let textBytesMax = 64 << 10
     package static let wishesMax = 200
+    /// Shops that a request names for an item.
+    package static let shopsMax = 100
     package static let historyDefault = 100
     /// By how much the counters that a device returns may exceed those that the servers know.
     package static let returnedOperationsMax: UInt64 = 1_000_000

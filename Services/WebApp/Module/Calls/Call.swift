@@ -52,6 +52,7 @@ extension JSON {
         (draft.assignee, draft.due) = (self["assignee"].identifier, self["due"].date)
         draft.repetition = self["repeat"].string.flatMap { Repetition($0) }
         (draft.series, draft.origin) = (self["series"].string, self["origin"].string)
+        draft.shops = self["shops"].string.flatMap { ShopSet($0) }
         return draft
     }
 
@@ -65,7 +66,7 @@ extension JSON {
             ("note", JSON(draft.note)), ("category", JSON(draft.category)),
             ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
             ("repeat", JSON(draft.repetition?.text)), ("series", JSON(draft.series)),
-            ("origin", JSON(draft.origin)),
+            ("origin", JSON(draft.origin)), ("shops", JSON(draft.shops?.text)),
         ]
         self.init(members: members + more)
     }

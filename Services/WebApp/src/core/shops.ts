@@ -1,0 +1,26 @@
+// The shops for which an item is meant. They are stored as their ids, sorted, with spaces between
+// them (ShopSet.swift). An item that has none of its list's shops is for every shop.
+
+interface Named {
+    id: string;
+    name: string | null;
+}
+
+export const shopsText = (shops: readonly Named[]): string | null => shops.map(({ id }) => id).sort().join(" ") || null;
+
+/** Those of a list's shops that the text names. */
+export function shopsIn<Shop extends Named>(text: string | null | undefined, shops: readonly Shop[]): Shop[] {
+    const ids = text?.split(" ");
+    return ids ? shops.filter(({ id }) => ids.includes(id)) : [];
+}
+
+export function isForElsewhere({ shops: text }: { shops: string | null }, { shop, shops }: { shop: Named; shops: readonly Named[] }): boolean {
+    const meant = shopsIn(text, shops);
+    return meant.length > 0 && !meant.some(({ id }) => id === shop.id);
+}
+
+/** The shops of the same names on another list. */
+export function carriedShops(text: string | null | undefined, source: readonly Named[], target: readonly Named[]): string | null {
+    const names = shopsIn(text, source).map(({ name }) => name?.toLowerCase());
+    return shopsText(target.filter(({ name }) => name && names.includes(name.toLowerCase())));
+}
