@@ -64,7 +64,8 @@ struct ItemRoutes: Sendable {
         let key = EntryKey(.items, item)
         let ids = try changes.entries(with: item)
         let what: ReadPayload.What =
-            changes.after == nil ? .entries(ids.map { EntryKey(.items, $0) }) : .whole
+            changes.after == nil && changes.shops == nil
+            ? .entries(ids.map { EntryKey(.items, $0) }) : .whole
         let edited = try await handler.edit(
             once: request, list, at: key, reading: what, by: caller
         ) { edit in
@@ -130,7 +131,11 @@ struct ItemOrder {
             .map { Place(position: $0.value.shown[.position]?.data ?? [], id: $0.key.id) }
     }
 
-    var count: Int { places.count }
+    func requireRoom(for more: Int) throws {
+        guard places.count + more <= ListLimits.items else {
+            throw APIError(.limitExceeded, "A list holds at most \(ListLimits.items) items.")
+        }
+    }
 
     /// The positions between which an item has to be placed: after the named item, at the top
     /// (null), or at the end (field missing).
