@@ -175,7 +175,8 @@ struct TokenRoutesTests {
                 [
                     ("PATCH", ""), ("DELETE", ""), ("POST", "/items"), ("PATCH", "/items/{item}"),
                     ("DELETE", "/items/{item}"), ("POST", "/members"), ("PUT", "/members/{user}"),
-                    ("DELETE", "/members/{user}"), ("POST", "/invitations"),
+                    ("DELETE", "/members/{user}"), ("POST", "/invitations"), ("POST", "/transfer"),
+                    ("POST", "/shopping"),
                 ].map { "\($0) /v1/lists/{list}\($1)" }
             let beyond = ["POST /v1/lists", "POST /v1/invitations/{token}"]
             #expect(try await passed(#","readOnly":true"#) == (any + reads).sorted())
@@ -199,6 +200,12 @@ struct TokenRoutesTests {
             let shared = try await gateway.send(
                 "POST", "/v1/lists/\(list)/members", #"{"membersOf":"\#(other)"}"#, token: token)
             #expect(shared.code == "forbidden")
+            let item = try await gateway.send(
+                "POST", "/v1/lists/\(list)/items", #"{"name":"tea"}"#, token: token)
+            let body = #"{"to":"\#(other)","items":["\#(item.text("id"))"]}"#
+            let moved = try await gateway.send(
+                "POST", "/v1/lists/\(list)/transfer", body, token: token)
+            #expect(item.status == 201 && moved.code == "forbidden")
         }
     }
 

@@ -31,6 +31,7 @@ struct TransferRoutes: Sendable {
         by caller: Caller
     ) async throws -> Transferred {
         let (target, library) = (try body.target(from: source), handler.library)
+        try caller.requireScope(covering: target)
         let today = try ItemPlan.day(body.today, now: library.now())
         var parcel = Parcel(try body.entries(), of: source, today: today, isCopy: body.copy)
         let before = try await library.whole(source, trace: caller.trace)
