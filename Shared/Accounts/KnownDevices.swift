@@ -1,6 +1,5 @@
 import Crypto
 import Foundation
-import JWTKit
 import ListCRDT
 
 /// Issues and checks device tokens. With one, a device proves that a person has logged in on it
@@ -16,8 +15,7 @@ package struct KnownDevices: Sendable {
 
     /// Derives the HMAC key from the signing key, which all gateways share.
     package init(_ signingKey: SigningKey) {
-        key = SymmetricKey(
-            data: SHA256.hash(data: Data("larder.device.\(signingKey.key.pemRepresentation)".utf8)))
+        key = SymmetricKey(data: signingKey.derivedSecret(for: "device"))
     }
 
     /// - Parameter now: milliseconds since 1970.

@@ -1,6 +1,5 @@
 import Crypto
 import Foundation
-import JWTKit
 import ListCRDT
 
 /// Issues and checks the tokens in links with which people choose a new password.
@@ -15,17 +14,14 @@ package struct PasswordResets: Sendable {
 
     /// Derives the HMAC key from the signing key, which all gateways share.
     package init(_ signingKey: SigningKey) {
-        key = SymmetricKey(
-            data: SHA256.hash(data: Data("larder.reset.\(signingKey.key.pemRepresentation)".utf8)))
+        key = SymmetricKey(data: signingKey.derivedSecret(for: "reset"))
     }
 
     /// - Parameter now: milliseconds since 1970.
     package func token(for account: AccountRecord, now: UInt64) -> String {
         let head = "\(account.username)~\(now / 1_000 + Self.lifetimeSeconds)"
         let code = HMAC<SHA256>.authenticationCode(for: Self.signed(head, account), using: key)
-        let text = Data(code).base64EncodedString().replacing("+", with: "-")
-            .replacing("/", with: "_").replacing("=", with: "")
-        return "\(head)~\(text)"
+        return "\(head)~\(Base64URL.text(code))"
     }
 
     /// Whose token this says it is. Nil if it has run out or cannot be one.

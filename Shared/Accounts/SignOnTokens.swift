@@ -26,10 +26,7 @@ package struct SignOnFlow: Codable, Hashable, Sendable {
     }
 
     /// What the provider is told of `verifier`: its SHA-256 in base64url.
-    package var challenge: String {
-        Data(SHA256.hash(data: Data(verifier.utf8))).base64EncodedString()
-            .replacing("+", with: "-").replacing("/", with: "_").replacing("=", with: "")
-    }
+    package var challenge: String { Base64URL.text(SHA256.hash(data: Data(verifier.utf8))) }
 
     private static func secret() -> String {
         Identifier.secureRandom().hex + Identifier.secureRandom().hex
@@ -85,8 +82,7 @@ package struct SignOnTokens: Sendable {
 
     /// Derives the HMAC key from the signing key, which all gateways share.
     package init(_ signingKey: SigningKey) async {
-        let secret = SHA256.hash(
-            data: Data("larder.sign-on.\(signingKey.key.pemRepresentation)".utf8))
+        let secret = signingKey.derivedSecret(for: "sign-on")
         keys = await JWTKeyCollection().add(
             hmac: HMACKey(from: Data(secret)), digestAlgorithm: .sha256)
     }

@@ -58,6 +58,11 @@ package struct SigningKey: Sendable, CustomStringConvertible, CustomReflectable 
     package var description: String { "Ed25519 signing key" }
     package var customMirror: Mirror { Mirror(reflecting: description) }
 
+    /// 32 bytes for another key, which tell nothing of this one or of those for other purposes.
+    package func derivedSecret(for purpose: String) -> [UInt8] {
+        Array(SHA256.hash(data: Data("larder.\(purpose).\(key.pemRepresentation)".utf8)))
+    }
+
     package static func generate() -> SigningKey {
         SigningKey(key: EdDSA.PrivateKey(backing: Curve25519.Signing.PrivateKey()))
     }

@@ -1,3 +1,4 @@
+internal import Accounts
 internal import Crypto
 internal import Foundation
 package import ListCRDT
@@ -17,11 +18,7 @@ package struct InvitationToken: Hashable, Sendable {
 
     /// Nil if the text cannot be a token.
     package init?(text: String) {
-        let base64 = text.replacing("-", with: "+").replacing("_", with: "/")
-        let padding = String(repeating: "=", count: (4 - base64.count % 4) % 4)
-        guard !text.contains(where: { "+/=".contains($0) }),
-            let data = Data(base64Encoded: base64 + padding),
-            data.count == 16 + Self.secretBytes,
+        guard let data = Base64URL.bytes(text), data.count == 16 + Self.secretBytes,
             let list = DocumentID(bytes: Array(data.prefix(16)))
         else { return nil }
         self.list = list
@@ -29,10 +26,7 @@ package struct InvitationToken: Hashable, Sendable {
     }
 
     /// The token in base64url: 43 characters.
-    package var text: String {
-        Data(list.bytes + secret).base64EncodedString()
-            .replacing("+", with: "-").replacing("/", with: "_").replacing("=", with: "")
-    }
+    package var text: String { Base64URL.text(list.bytes + secret) }
 
     /// The key under which the invitation is stored among the list's members: the first 16 bytes of
     /// the secret's SHA-256 hash.
