@@ -166,6 +166,12 @@ let package = Package(
             ["Observability", "Redis", logging, metrics, serviceLifecycle]),
         module("SocketServer", ["SocketIO", nioCore, nioHTTP1, nioPosix, nioWebSocket]),
         module("Accounts", ["ListCRDT", "Redis", crypto, cryptoExtras, jwtKit]),
+        module(
+            "WebPush",
+            [
+                "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", argumentParser,
+                crypto,
+            ]),
         module("ShardStore", ["ListCRDT", "Postgres", "Ring"]),
         module(
             "ReplicaStore",
@@ -188,7 +194,7 @@ let package = Package(
                 "Gateway",
                 [
                     "Accounts", "Bus", "ItemRules", "JobQueue", "ListCRDT", "Observability",
-                    "PlainText", "Redis", "Ring",
+                    "PlainText", "Redis", "Ring", "WebPush",
                     "SyncProtocol", asyncHTTPClient, crypto, hummingbird, logging, metrics, nioCore,
                     nioHTTP1, nioPosix, serviceLifecycle,
                 ], embedding: ["HTTP/openapi.json"]),
@@ -207,8 +213,9 @@ let package = Package(
             part(
                 "SyncBatcher",
                 [
-                    "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", "Ring", "ZeroMQ",
-                    logging, metrics, serviceLifecycle,
+                    "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", "Ring",
+                    "WebPush", "ZeroMQ", asyncHTTPClient, logging, metrics, nioCore, nioHTTP1,
+                    serviceLifecycle,
                 ]),
             part(
                 "Bridge",
@@ -225,7 +232,7 @@ let package = Package(
                 "Larder",
                 [
                     "Accounts", "Bus", "CZlib", "ItemRules", "JobQueue", "ListCRDT", "ListFiles",
-                    "Observability", "PlainText", "Postgres", "Redis",
+                    "Observability", "PlainText", "Postgres", "Redis", "WebPush",
                     "ReplicaCore", "ReplicaStore", "Ring", "ShardStore", "SyncProtocol", crypto,
                     hummingbird, logging, nioCore, serviceLifecycle,
                 ], excluding: ["Files/CZlib"]),
@@ -276,6 +283,7 @@ let package = Package(
             tests(
                 "Accounts",
                 ["Accounts", "ListCRDT", "Redis", "TestSupport", crypto, jwtKit, logging]),
+            tests("WebPush", ["Accounts", "WebPush", argumentParser, crypto]),
             tests(
                 "ShardStore",
                 [
@@ -294,7 +302,7 @@ let package = Package(
                 "SyncBatcher",
                 [
                     "Bus", "JobQueue", "ListCRDT", "Redis", "Ring", "SyncBatcher", "TestSupport",
-                    "ZeroMQ", logging,
+                    "WebPush", "ZeroMQ", logging,
                     serviceLifecycle,
                 ]),
             tests(

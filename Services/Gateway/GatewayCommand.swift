@@ -6,6 +6,7 @@ import Observability
 import Redis
 import ServiceLifecycle
 import Synchronization
+import WebPush
 
 /// The service `gateway`: serves the HTTP API and the list app. Gateways share a signing key and
 /// keep no other lasting state, so any number of them can run side by side.
@@ -82,6 +83,8 @@ package struct GatewayCommand: AsyncParsableCommand {
 
     @OptionGroup var provider: ProviderOptions
 
+    @OptionGroup var push: PushOptions
+
     package init() {}
 
     package func validate() throws {
@@ -154,6 +157,11 @@ package struct GatewayCommand: AsyncParsableCommand {
         parts.requestsPerSecond = userRequests
         parts.registration = registration
         parts.historyDays = historyDays
+        parts.pushHosts = push.hosts
+        let notifications = try JobQueue(redis: redis, name: NotificationJob.queue, events: .none) {
+            BusClock.now
+        }
+        parts.addNotificationJob = { _ = try await notifications.add($0) }
         parts.hasher = passwords.hasher(logger: context.logger)
         if !webRoot.isEmpty { parts.app = try WebAppFolder(webRoot).load() }
         return parts

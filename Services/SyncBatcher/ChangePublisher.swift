@@ -4,7 +4,7 @@ import ListCRDT
 package import Logging
 import Metrics
 import Redis
-import Ring
+package import Ring
 
 /// Announces committed changes: to bridges by ZeroMQ, and to people and caches by Redis streams.
 package struct ChangePublisher: Sendable {
@@ -12,14 +12,17 @@ package struct ChangePublisher: Sendable {
     private let bridges: Bridges
     private let logger: Logger
     private let onInteractiveEdit: @Sendable () -> Void
+    private let onAnnounced: @Sendable (LiveChange) -> Void
     private let dropped = Counter(label: "larder_live_changes_dropped_total")
     private let untold = Counter(label: "larder_stream_changes_dropped_total")
     private let legacy = LegacyBatches()
 
     package init(
         sender: BusSender, bridges: Bridges, logger: Logger,
-        onInteractiveEdit: @escaping @Sendable () -> Void = {}
+        onInteractiveEdit: @escaping @Sendable () -> Void = {},
+        onAnnounced: @escaping @Sendable (LiveChange) -> Void = { _ in }
     ) {
+        self.onAnnounced = onAnnounced
         self.onInteractiveEdit = onInteractiveEdit
         self.sender = sender
         self.bridges = bridges
@@ -46,6 +49,7 @@ package struct ChangePublisher: Sendable {
         }
         legacy.record(changes)
         for (taken, outcome) in zip(jobs, outcomes) { taken.finish(outcome) }
+        changes.forEach(onAnnounced)
     }
 
     private func announce(_ job: SyncJob) {

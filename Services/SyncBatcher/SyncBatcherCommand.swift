@@ -4,8 +4,8 @@ import JobQueue
 import Observability
 import ZeroMQ
 
-/// The service `sync-batcher`: writes and reads for large syncs from the queue `bulk`, and announces
-/// the committed changes from the queue `sync`.
+/// The service `sync-batcher`: writes and reads for large syncs from the queue `bulk`, announces the
+/// committed changes from the queue `sync`, and sends notifications from the queue `notifications`.
 package struct SyncBatcherCommand: AsyncParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "sync-batcher",
@@ -14,6 +14,7 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
 
     @OptionGroup var common: CommonOptions
     @OptionGroup var legacy: LegacyBatcherOptions
+    @OptionGroup var notifications: NotificationOptions
 
     @Option(variable: "LARDER_BATCH_JOBS", help: "Jobs taken at once.") var batchJobs = 256
 
@@ -32,9 +33,10 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
             let bridges = try Bridges(logger: context.logger)
             let ring = RequestClient(redis: bus.redis, sender: bus.sender, logger: context.logger)
             let relay = BulkRelay(ring: ring, logger: context.logger)
+            let (desk, senders) = try notifications.services(bus, ring: ring, context)
             let changes = ChangePublisher(
                 sender: bus.sender, bridges: bridges, logger: context.logger,
-                onInteractiveEdit: relay.noteInteractiveEdit)
+                onInteractiveEdit: relay.noteInteractiveEdit, onAnnounced: desk.note)
             var options = WorkerOptions(
                 name: context.identity.instance, batchMax: batchJobs, inFlightMax: 2 * batchJobs)
             options.lockDuration = .seconds(15)
@@ -50,10 +52,11 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
                 NamedService(
                     "bridges",
                     BridgeWatch(redis: bus.redis, bridges: bridges, logger: context.logger)),
+                NamedService("news", desk),
                 NamedService("worker", worker), NamedService("request-client", ring),
                 NamedService("relay", relay),
                 NamedService("bulk", try Self.bulkWorker(relay, bus, context)),
-            ]
+            ] + senders
         }
     }
 

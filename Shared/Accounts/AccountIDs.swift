@@ -76,6 +76,22 @@ extension Identifier {
         hashing(Array("larder.shelf.".utf8) + user.bytes, ending: shelfEnding)
     }
 
+    /// The document of a person's subscriptions to notifications. Its id is made of
+    /// `larder.subscriptions.` and the 16 bytes of the user id, and ends like an account's.
+    package static func subscriptionsDocument(of user: UserID) -> DocumentID {
+        hashing(Array("larder.subscriptions.".utf8) + user.bytes, ending: accountEnding)
+    }
+
+    /// The documents that list who has subscriptions. Their ids are made of `larder.subscribers.`
+    /// and a digit, and end like an account's.
+    package static let rosters = (0..<8).map {
+        hashing(Array("larder.subscribers.\($0)".utf8), ending: accountEnding)
+    }
+
+    package static func roster(of user: UserID) -> DocumentID {
+        rosters[Int(user.low % UInt64(rosters.count))]
+    }
+
     /// The document of a person's sessions.
     package static func sessionsDocument(of user: UserID) -> DocumentID {
         sessionsDocument(naming: newSession(of: user))

@@ -52,6 +52,12 @@ package struct RateRule: Hashable, Sendable {
     /// Lists that one person shares with the members of another list, without asking them.
     package static let listsSharedAlike = RateRule(
         name: "shared-alike", burst: 20, interval: .seconds(600))
+    /// Subscriptions to notifications that one person sends. The app sends one at each start.
+    package static let subscriptionsPerPerson = RateRule(
+        name: "subscription", burst: 200, interval: .seconds(30))
+    /// How often one person says that they are going shopping.
+    package static let shoppingPerPerson = RateRule(
+        name: "shopping", burst: 30, interval: .seconds(60))
     /// Edits of one person with an `Idempotency-Key`, each of which Redis keeps for an hour.
     package static let keyedRequests = RateRule(
         name: "keyed-request", burst: 5_000, interval: .milliseconds(100))

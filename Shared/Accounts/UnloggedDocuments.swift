@@ -11,6 +11,17 @@ extension AccountReader {
     func read(_ id: DocumentID, _ family: Identifier?) async -> Document? {
         await read(id, entries: family.map { [EntryKey(.items, $0)] })
     }
+
+    /// Those of the person's sessions that have neither ended nor run out. Returns nil if too few
+    /// shards answer.
+    package func liveSessions(among families: [Identifier], of user: UserID, now: UInt64) async
+        -> [Identifier]?
+    {
+        let keys = families.map { EntryKey(.items, $0) }
+        return await read(.sessionsDocument(of: user), entries: keys).map {
+            SessionBook($0, now: now).listed.map(\.family)
+        }
+    }
 }
 
 /// Documents that change often and need no history. A write replaces rows and leaves nothing behind.

@@ -45,7 +45,15 @@ package enum Keys {
     package static let changeAwaited = "larder:change:awaited"
     /// Hash: instance → role, start time, address.
     package static let instances = "larder:instances"
+    /// Sorted set: the lists of whose edits somebody wants to be notified, by when that was renewed.
+    package static let watchedLists = "larder:notify:lists"
 
+    /// Sorted set: what was added and assigned in a watched list since its last notification.
+    package static func news(of list: String) -> String { "larder:notify:news:\(list)" }
+    /// Exists for a week after an assignment was noted, so that it is told once.
+    package static func assignment(of item: String, at time: UInt64) -> String {
+        "larder:notify:assigned:\(item):\(time)"
+    }
     package static func shard(_ shard: ShardID) -> String { "larder:shard:\(shard.name)" }
     /// The worker that owns the shard. Empty for a while after it gave the shard back.
     package static func lease(_ shard: ShardID) -> String { "larder:lease:\(shard.name)" }

@@ -110,7 +110,7 @@ def test_a_stopped_postgres_or_redis_is_named_and_the_rest_is_shown(studio, groc
     expect(operator.says("Postgres does not answer: z1, z2, z3.")).to_be_visible()
     expect(operator.lines("Checks").filter(has_text="services")).to_contain_text("No gateway runs")
     operator.press("link", "Jobs")
-    expect(operator.lines("Queues")).to_have_count(5)
+    expect(operator.lines("Queues")).to_have_count(6)
 
     operator.view("ring")
     studio.stack.mend()
@@ -194,7 +194,7 @@ def test_a_failed_job_is_found_and_jobs_are_changed(studio, open_studio):
         operator.press("button", "Promote")
         expect(operator.says("Job later waits now")).to_be_visible()
         assert bull.zscore("bull:sync:delayed", "later") is None
-    expect(operator.lines("Schedules")).to_have_count(3, **PATIENT)
+    expect(operator.lines("Schedules")).to_have_count(4, **PATIENT)
 
 
 def test_a_trace_shows_the_slow_shard_and_ends_at_the_bridge(

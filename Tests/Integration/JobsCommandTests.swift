@@ -79,7 +79,7 @@ extension Integration {
             #expect(try await jobs("pause", "trash").status == 0)
             func paused() async throws -> [Int] {
                 let queues = try await jobs("list").json["queues"] as? [[String: Any]] ?? []
-                #expect(queues.count == 5)
+                #expect(queues.count == 6)
                 return queues.filter { $0["isPaused"] as? Bool == true }.compactMap {
                     $0["paused"] as? Int
                 }

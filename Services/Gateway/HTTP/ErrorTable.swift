@@ -7,6 +7,7 @@ internal import NIOHTTP1
 internal import Observability
 internal import Redis
 internal import Synchronization
+internal import WebPush
 
 /// The one place that decides what clients are told about each internal error.
 extension APIError {
@@ -22,6 +23,7 @@ extension APIError {
         case is PasswordHasherError:
             self.init(.busy, "Too many people are logging in. Try again in a moment.")
         case let error as PushRefusal: self.init(error)
+        case let error as SubscriptionStore.Failure: self.init(error)
         case let error as DecodingFailure: self.init(error)
         case is NIOTooManyBytesError: self = .bodyTooLarge
         case is HTTPParserError: self = .brokenOff

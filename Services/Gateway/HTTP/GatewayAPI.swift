@@ -4,6 +4,7 @@ package import Hummingbird
 package import JobQueue
 package import Logging
 package import Redis
+package import WebPush
 
 /// The whole API: creates the handlers and connects them to their routes. It knows neither the HTTP
 /// server nor the message bus, so that tests can run it over a ring of shards in memory.
@@ -17,6 +18,9 @@ package struct GatewayAPI: Sendable {
         package var addShelfJob: ShelfKeeper.Add
         /// Adds a job to the queue `trash`.
         package var addTrashJob: ShelfKeeper.Add = { _ in }
+        /// Adds a job to the queue `notifications`.
+        package var addNotificationJob: ShelfKeeper.Add = { _ in }
+        package var pushHosts = PushHosts()
         /// Who may register, until an administrator has decided.
         package var registration = Registration.invitation
         /// How many days the shards keep the history of lists.
@@ -137,6 +141,12 @@ package struct GatewayAPI: Sendable {
             administration: administration,
             probe: Probe(library: accounts.library, issuer: accounts.issuer, now: parts.sharedNow),
             redis: parts.redis, address: parts.address)
+        let notifications = NotificationRoutes(
+            accounts: accounts,
+            subscriptions: SubscriptionStore(
+                documents: UnloggedStore(library: lists.library), now: parts.sharedNow),
+            watched: WatchedLists(redis: parts.redis), signingKey: parts.key,
+            hosts: parts.pushHosts, address: parts.address, addJob: parts.addNotificationJob)
         let routes: [[Route]] = [
             MetaRoutes(bridges: parts.bridges, address: parts.address).routes,
             accountRoutes.routes, signOn.routes,
@@ -146,7 +156,7 @@ package struct GatewayAPI: Sendable {
             HistoryRoutes(handler: lists).routes,
             MemberRoutes(handler: lists, accounts: accounts).routes,
             InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes,
-            checks.routes, [.sync],
+            notifications.routes, checks.routes, [.sync],
         ]
         return RouteTable(routes.joined().map(log.noting))
     }

@@ -3,6 +3,7 @@ import Bus
 import JobQueue
 import Redis
 import ReplicaStore
+import WebPush
 
 /// `larder jobs`: shows the job queues and what is in them, and changes it.
 struct JobsCommand: AsyncParsableCommand {
@@ -15,7 +16,9 @@ struct JobsCommand: AsyncParsableCommand {
         ],
         defaultSubcommand: JobsListCommand.self)
 
-    static let queues = [SyncJob.queue, "membership", "trash", BulkJob.queue, "upkeep"]
+    static let queues = [
+        SyncJob.queue, "membership", "trash", BulkJob.queue, "upkeep", NotificationJob.queue,
+    ]
 }
 
 extension RedisOptions {

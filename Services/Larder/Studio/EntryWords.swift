@@ -4,6 +4,7 @@ package import ListCRDT
 import ReplicaStore
 import Ring
 import ShardStore
+import WebPush
 
 /// Decodes an entry for operators. No password hash or token gets into its words.
 package struct EntryWords: Encodable, Equatable, Sendable {
@@ -27,7 +28,7 @@ package struct EntryWords: Encodable, Equatable, Sendable {
         .invitedBy: "invited by", .userID: "user", .tokenGeneration: "token generation",
         .usedToken: "used token", .issuedTokens: "issued tokens", .seenMilliseconds: "seen",
         .device: "device", .address: "address", .endedMilliseconds: "ended",
-        .sessionsDocument: "sessions", .receipt: "receipt",
+        .sessionsDocument: "sessions", .receipt: "receipt", .subscription: "subscription",
     ]
 
     /// The name of the item, list or person.

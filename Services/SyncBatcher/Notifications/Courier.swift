@@ -1,0 +1,58 @@
+import Bus
+import JobQueue
+import ListCRDT
+import Logging
+import Metrics
+import Ring
+import WebPush
+
+/// Sends one message, if its reader is still a member and their session still lives.
+struct Courier: Sendable {
+    private enum Outcome: String {
+        case accepted, needless, gone, postponed, refused
+    }
+
+    let documents: RingDocuments
+    let subscriptions: SubscriptionStore
+    let client: PushClient
+    let logger: Logger
+
+    func send(_ message: Message) async throws -> JobOutcome {
+        guard let user = UserID(hex: message.user), let session = Identifier(hex: message.session),
+            let list = DocumentID(hex: message.list)
+        else { return .failed(reason: "the job's ids are not 32 hexadecimal digits") }
+        let now = BusClock.now
+        guard now < message.untilMilliseconds,
+            let to = try await subscriptions.all(of: user).first(where: { $0.session == session })?
+                .to,
+            to.wants(message.occasion, of: list)
+        else { return count(.needless) }
+        let keys = message.deeds.compactMap { $0.item.flatMap { EntryID(hex: $0) } }
+            .map { EntryKey(.items, $0) }
+        let document = try await documents.list(
+            list, message.occasion == .due ? .whole : .entries(keys))
+        guard document.role(of: user) != nil, document.trashed == nil,
+            let notice = Notice(message, document.list, for: to, today: to.clock(at: now).day)
+        else { return count(.needless) }
+        let answer = try await client.post(
+            notice, to: to, seconds: (message.untilMilliseconds - now) / 1_000,
+            isUrgent: message.occasion == .shopping)
+        switch answer {
+        case .accepted: return count(.accepted)
+        case .gone:
+            try await subscriptions.remove(of: session, user, endpoint: to.endpoint)
+            return count(.gone)
+        case .later(let reason, let milliseconds):
+            return count(.postponed, .retry(reason: reason, afterMilliseconds: milliseconds))
+        case .refused(let reason):
+            logger.warning("A notification was refused", metadata: ["reason": "\(reason)"])
+            return count(.refused, .failed(reason: reason))
+        }
+    }
+
+    private func count(_ outcome: Outcome, _ failure: JobOutcome? = nil) -> JobOutcome {
+        Counter(label: "larder_notifications_total", dimensions: [("outcome", outcome.rawValue)])
+            .increment()
+        return failure ?? .completed(result: "\"\(outcome.rawValue)\"")
+    }
+}

@@ -1,0 +1,109 @@
+import ListCRDT
+import Ring
+import SyncBatcher
+import Testing
+import WebPush
+
+@Suite("What is news, and how it is told")
+struct NotificationTests {
+    private static let (anna, ben) = (UserID(high: 1, low: 1), UserID(high: 2, low: 2))
+    private static let listID = DocumentID(high: 3, low: 3)
+    private static let now: UInt64 = 1_800_000_000_000
+    private static let today = CivilDate(milliseconds: now)
+
+    /// Anna's device.
+    private struct Writer {
+        var document = Document(kind: .list)
+        private var counter: UInt64 = 0
+
+        @discardableResult
+        mutating func edit(_ key: EntryKey, _ changes: FieldChange..., on replica: UInt64 = 7)
+            -> Delta
+        {
+            counter += 1
+            let replica = ReplicaID(rawValue: replica)
+            let stamp = Stamp(time: (now + counter) << 16, replica: replica)
+            return document.edit(key, changes, dot: Dot(replica, counter), stamp: stamp)
+        }
+    }
+
+    private static func item(_ number: Int) -> EntryKey {
+        EntryKey(.items, EntryID(high: 9, low: UInt64(number)))
+    }
+
+    private func news(_ deltas: Delta...) -> [String] {
+        let delta = deltas.dropFirst().reduce(into: deltas[0]) { $0.merge($1) }
+        let change = LiveChange(
+            document: Self.listID, author: Self.anna, username: "anna", atMilliseconds: Self.now,
+            trace: 0, delta: delta)
+        return ItemNews.all(in: change).map { $0.deed.assignee == nil ? "added" : "assigned" }
+    }
+
+    @Test("Adding and assigning are news, also among joined operations; other edits are not")
+    func whatIsNews() {
+        var writer = Writer()
+        let (milk, bread) = (Self.item(1), Self.item(2))
+        let assign = FieldChange.set(.assignee, .bytes(Self.ben.bytes))
+        let name = FieldChange.set(.name, .string("a name"))
+        #expect(news(writer.edit(.head, name)) == [])
+        #expect(news(writer.edit(milk, name), writer.edit(milk, name)) == ["added"])
+        #expect(news(writer.edit(milk, .set(.checked, .bool(true)))) == [])
+        #expect(news(writer.edit(milk, assign), writer.edit(milk, name)) == ["assigned"])
+        #expect(news(writer.edit(milk, name)) == [])
+        #expect(news(writer.edit(milk, .set(.assignee, .null))) == [])
+        #expect(news(writer.edit(bread, name, assign)) == ["added", "assigned"])
+        writer.edit(Self.item(3), name, on: 8)
+        #expect(news(writer.document.asDelta) == [], "a list that is returned after a restore")
+    }
+
+    private func notice(_ occasion: Occasion, _ writer: Writer, language: String = "en") -> Notice?
+    {
+        let list = writer.document.list
+        let deeds = list.items.map { Deed(by: Self.anna, username: "anna", item: $0.id) }
+        let message = Message(
+            to: Self.ben, .zero, of: Self.listID, occasion, mark: "1-\(Self.now)-1000",
+            deeds: deeds, madeMilliseconds: Self.now)
+        let subscription = Subscription(
+            endpoint: "", p256dh: "", auth: "", senderKey: "", language: language, timeZone: "UTC",
+            appURL: String(repeating: "\"", count: 300), lists: [:])
+        return Notice(message, list, for: subscription, today: Self.today)
+    }
+
+    @Test("What is ticked or somebody else's by now is left out")
+    func leftOut() {
+        var writer = Writer()
+        let due = FieldChange.set(.due, .string(Self.today.text))
+        for member in [Self.anna, Self.ben] {
+            writer.edit(EntryKey(.members, member), .set(.role, .int(Role.editor.rawValue)))
+        }
+        writer.edit(Self.item(1), .set(.name, .string("done")), due, .set(.checked, .bool(true)))
+        #expect(notice(.added, writer) == nil && notice(.due, writer) == nil)
+        writer.edit(Self.item(2), .set(.name, .string("anybody's")), due)
+        writer.edit(
+            Self.item(3), .set(.name, .string("Anna's")), due,
+            .set(.assignee, .bytes(Self.anna.bytes)))
+        #expect(notice(.assigned, writer) == nil)
+        writer.edit(
+            Self.item(4), .set(.name, .string("Ben's")), due,
+            .set(.assignee, .bytes(Self.ben.bytes)))
+        #expect(notice(.due, writer)?.notification.body == "Due today: anybody's, Ben's")
+        #expect(
+            notice(.assigned, writer, language: "de-AT")?.notification.body
+                == "Für dich, von anna: Ben's")
+    }
+
+    @Test("The longest names fit into one message", arguments: ["\u{1}", "🥛", "e\u{301}\u{301}"])
+    func fits(letter: String) throws {
+        var writer = Writer()
+        let long = String(repeating: letter, count: 490)
+        writer.edit(.head, .set(.name, .string(long)))
+        for number in 1...60 {
+            writer.edit(Self.item(number), .set(.name, .string("\(number)\(long)")))
+        }
+        for language in ["en", "ar"] {
+            let told = try #require(notice(.added, writer, language: language))
+            #expect(told.notification.body.hasSuffix("…"))
+            #expect(try told.sortedJSON().utf8.count <= BrowserKeys.textBytesMax)
+        }
+    }
+}
