@@ -53,7 +53,7 @@ class Tour:
     def everything(self) -> Iterator[str]:
         """Goes through all states. Yields the name of each while the app is in it."""
         for part in (self.arrival, self.dashboard, self.dialogs, self.settings, self.people, self.list, self.aisles, self.plans,
-                     self.sharing, self.history, self.trouble):
+                     self.sharing, self.notifications, self.history, self.trouble):
             yield from part()
 
     def arrival(self) -> Iterator[str]:
@@ -269,6 +269,12 @@ class Tour:
         dialog.locator(".people .icon-button").last.click()
         yield "question"
         page.keyboard.press("Escape")
+        self.close()
+
+    def notifications(self) -> Iterator[str]:
+        self.choose(self.list_menu, "common.notifications")
+        expect(self.button("notify.turnOn")).to_be_visible()
+        yield "notifications"
         self.close()
 
     def history(self) -> Iterator[str]:

@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from push_service import PushService
 from server_logs import alarming_lines
 from waiting import eventually
 
@@ -33,6 +34,7 @@ class Stack:
         self.url = url
         self.home = home
         self.is_own = is_own
+        self.push: PushService | None = None
 
     @classmethod
     def given(cls) -> "Stack | None":
@@ -47,6 +49,7 @@ class Stack:
         (home / "ports").mkdir()
         (home / "ports" / "gateway").write_text(f"{port}\n")
         stack = cls(f"http://127.0.0.1:{port}", home, is_own=True)
+        stack.push = PushService()
         try:
             stack.mend()
         except BaseException:
@@ -64,6 +67,8 @@ class Stack:
         """Stops all services and removes their data. Fails if a server has logged something alarming."""
         alarms = alarming_lines(self.home / "logs")
         self._run(str(ROOT / "scripts" / "down"), "--wipe")
+        if self.push:
+            self.push.stop()
         shutil.rmtree(self.home, ignore_errors=True)
         assert not alarms, "\n".join(alarms[:10])
 
@@ -79,7 +84,14 @@ class Stack:
 
     def promote(self, username: str) -> None:
         """Makes somebody an administrator, as the operator of the servers."""
-        self._done("bash", "-c", '. "$0" && larder users promote "$1" --as-operator', str(self.home / "environment"), username)
+        self.larder("users", "promote", username, "--as-operator")
+
+    def larder(self, *arguments: str) -> str:
+        """Runs the command line as the operator of the servers."""
+        return self._done("bash", "-c", '. "$0" && larder "$@"', str(self.home / "environment"), *arguments)
+
+    def redis_url(self, user: str) -> str:
+        return self._done("bash", "-c", '. "$0" && redis_url "$1"', str(ROOT / "scripts" / "lib.sh"), user).strip()
 
     def backup(self) -> Path:
         """Makes a backup of Postgres, as an operator would."""
@@ -121,7 +133,9 @@ class Stack:
 
     def _run(self, *command: str) -> subprocess.CompletedProcess:
         keeps = {name: value for name, value in os.environ.items() if not name.startswith("LARDER_")}
-        return subprocess.run(command, cwd=ROOT, env={**keeps, **LAYOUT, "LARDER_HOME": str(self.home)}, stdin=subprocess.DEVNULL,
+        # Tests promote the jobs that join notifications, so these must not run by themselves meanwhile.
+        push = {"LARDER_PUSH_HOSTS": self.push.origin, "LARDER_PUSH_JOIN_SECONDS": "600"} if self.push else {}
+        return subprocess.run(command, cwd=ROOT, env={**keeps, **LAYOUT, **push, "LARDER_HOME": str(self.home)}, stdin=subprocess.DEVNULL,
                               capture_output=True, text=True, timeout=180)
 
 

@@ -2,6 +2,7 @@
 // network, and further files (other languages, large icons) once they were asked for. It never
 // answers requests to the API.
 import { addressOf, ownName, pathOf, throughProxy } from "./base";
+import { handleNotifications } from "./swNotifications";
 
 declare const ASSETS: string[];
 declare const VERSION: string;
@@ -94,6 +95,8 @@ async function answerAndKeep(path: string, request: Request): Promise<Response> 
     if (response.ok && !response.redirected) await cache.put(addressOf(path), response.clone());
     return response;
 }
+
+handleNotifications();
 
 worker.addEventListener("message", (event) => {
     if (event.data === "skipWaiting") void worker.skipWaiting();

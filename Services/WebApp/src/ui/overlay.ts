@@ -7,6 +7,7 @@ export type Overlay =
     | { kind: "rename" | "copy" | "saveTemplate" | "useTemplate" | "share"; list: ID }
     /** Arranges the categories of a list as its shop has them. */
     | { kind: "aisles"; list: ID }
+    | { kind: "notifications"; list: ID }
     /** Exports one list, or all lists if none is given. */
     | { kind: "export"; list?: ID }
     /** Imports into the given list. Without one the person chooses. */

@@ -5,5 +5,7 @@ import words from "../i18n/rareWords";
 
 addWords(words);
 
+export { NotificationsDialog } from "./notifications/NotificationsDialog";
+export { Subscriber } from "./notifications/subscription";
 export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";

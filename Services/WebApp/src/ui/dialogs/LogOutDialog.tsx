@@ -7,6 +7,7 @@ import { Dialog } from "../kit/Dialog";
 import { Checkbox } from "../kit/Field";
 import { Notice } from "../kit/Show";
 import { useStore } from "../kit/store";
+import { endNotifications } from "../notifications/choices";
 import { closeOverlay } from "../overlay";
 import { navigate } from "../router";
 import { done, run } from "../run";
@@ -20,6 +21,7 @@ export function LogOutDialog({ model, accounts }: { model: Model; accounts: Acco
         const isOut = await done(accounts.logOut(keeps));
         setBusy(false);
         if (!isOut) return;
+        void run(endNotifications(model.account.user));
         closeOverlay();
         navigate("/");
     };

@@ -10,6 +10,7 @@ import { ShareDialog } from "../list/ShareDialog";
 import { onDemand } from "../onDemand";
 import { closeOverlay, overlay } from "../overlay";
 
+const NotificationsDialog = onDemand("NotificationsDialog");
 const ExportDialog = onDemand("ExportDialog");
 const ImportDialog = onDemand("ImportDialog");
 
@@ -22,6 +23,7 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "saveTemplate": return <SaveTemplateDialog model={model} list={shown.list} />;
     case "useTemplate": return <UseTemplateDialog model={model} list={shown.list} />;
     case "share": return <ShareDialog model={model} id={shown.list} onClose={closeOverlay} />;
+    case "notifications": return <NotificationsDialog model={model} list={shown.list} />;
     case "aisles": return <AislesDialog model={model} list={shown.list} />;
     case "export": return <ExportDialog model={model} list={shown.list} />;
     case "import": return <ImportDialog model={model} list={shown.list} />;

@@ -1,11 +1,12 @@
 // The menu of the open list: the commands for any list, and commands for all its items.
 import { t } from "../../i18n/i18n";
 import { isClearable } from "../../model/types";
-import type { ListContent, ListSummary, Model } from "../../model/types";
+import type { ID, ListContent, ListSummary, Model } from "../../model/types";
 import { listMenu } from "../dashboard/listMenu";
+import { toast } from "../kit";
 import type { MenuItem } from "../kit";
 import { showOverlay } from "../overlay";
-import { run } from "../run";
+import { done, run } from "../run";
 
 interface Commands {
     select(): void;
@@ -19,6 +20,7 @@ export function boardMenu(
     const whole = summary ? listMenu(model, summary) : [];
     const completed = items.filter((item) => item.checked).map((item) => item.id);
     return [
+        !content.trashed && content.members.length > 1 && { label: t("notify.shopping"), icon: "basket", onSelect: () => void goShopping(model, list) },
         edits && { label: t("list.select"), icon: "select", disabled: items.length === 0, onSelect: select },
         edits && { label: t("aisles.title"), icon: "category", onSelect: () => showOverlay({ kind: "aisles", list }) },
         edits && {
@@ -29,8 +31,13 @@ export function boardMenu(
             onSelect: () => void run(model.setChecked(list, completed, false)),
         },
         ...whole.slice(0, -1).map((item, index) => ({ ...item, divided: edits && index === 0 })),
+        !content.trashed && { label: t("common.notifications"), icon: "bell", onSelect: () => showOverlay({ kind: "notifications", list }) },
         { label: t("history.title"), icon: "history", onSelect: history },
         { label: t("list.print"), icon: "print", onSelect: () => print() },
         ...whole.slice(-1),
     ];
+}
+
+async function goShopping(model: Model, list: ID): Promise<void> {
+    if (await done(model.ask("POST", `/v1/lists/${list}/shopping`))) toast({ text: t("notify.shoppingTold") });
 }

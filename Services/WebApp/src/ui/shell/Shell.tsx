@@ -15,6 +15,8 @@ import { PeopleScreen } from "../settings/PeopleScreen";
 import { SettingsScreen } from "../settings/SettingsScreen";
 import { ListScreen } from "../list/ListScreen";
 import { LoginScreen } from "../login/LoginScreen";
+import { hasChoices } from "../notifications/choices";
+import { onDemand } from "../onDemand";
 import { showOverlay } from "../overlay";
 import { Link, useRoute } from "../router";
 import type { Route } from "../router";
@@ -25,6 +27,8 @@ import { Sidebar } from "./Sidebar";
 import { TopBar } from "./TopBar";
 import { redo, undo, useTold } from "./Undo";
 import { useUpdateToast } from "./update";
+
+const Subscriber = onDemand("Subscriber");
 
 export function Shell({ model, accounts }: { model: Model; accounts: Accounts }) {
     const route = useRoute();
@@ -50,6 +54,7 @@ export function Shell({ model, accounts }: { model: Model; accounts: Accounts })
                 <main id="main" ref={main} tabIndex={-1}><Screen model={model} accounts={accounts} route={route} /></main>
             </div>
             <Overlays model={model} accounts={accounts} />
+            {hasChoices(model.account.user) && <Subscriber model={model} />}
             {route.name === "list" && <PrintSheet model={model} list={route.id} />}
         </div>
     );

@@ -1,0 +1,76 @@
+"""What tests of notifications do as an operator, and in a browser that has no push service."""
+import json
+import time
+
+import redis
+from playwright.sync_api import Page
+
+from push_service import Inbox
+from stack import Stack
+from waiting import equals, eventually
+
+QUEUE = "bull:notifications:"
+UNFINISHED = """return redis.call('LLEN', KEYS[1] .. 'wait') + redis.call('LLEN', KEYS[1] .. 'active') + redis.call('ZCARD', KEYS[1] .. 'prioritized')"""
+
+
+def subscribing_at(inbox: Inbox) -> str:
+    """A script that replaces the browser's `subscribe`, which would call its vendor."""
+    return """(() => {
+        const found = () => localStorage.subscribedWith === undefined ? null : {
+            options: { applicationServerKey: new Uint8Array(JSON.parse(localStorage.subscribedWith)).buffer },
+            toJSON: () => (SUBSCRIPTION),
+            unsubscribe: async () => delete localStorage.subscribedWith,
+        };
+        PushManager.prototype.getSubscription = async () => found();
+        PushManager.prototype.subscribe = async ({ applicationServerKey }) => {
+            localStorage.subscribedWith = JSON.stringify([...applicationServerKey]);
+            return found();
+        };
+    })()""".replace("SUBSCRIPTION", json.dumps(inbox.subscription))
+
+
+def deliver(page: Page, origin: str, text: str) -> None:
+    """Hands a decrypted message to the service worker, as the browser would."""
+    tools = page.context.new_cdp_session(page)
+    registrations: list[dict] = []
+    tools.on("ServiceWorker.workerRegistrationUpdated", lambda event: registrations.extend(event["registrations"]))
+    tools.send("ServiceWorker.enable")
+    eventually(lambda: registrations, "the service worker is known", while_waiting=lambda: page.wait_for_timeout(20))
+    tools.send("ServiceWorker.deliverPushMessage", {"origin": origin, "registrationId": registrations[0]["registrationId"], "data": text})
+
+
+def shown(page: Page) -> list[list[str]]:
+    return page.evaluate("""navigator.serviceWorker.ready.then((registration) => registration.getNotifications())
+        .then((all) => all.map(({ title, body, data }) => [title, body, data]))""")
+
+
+def zone_at(hour: int) -> tuple[str, str]:
+    """A time zone whose clocks show this hour, and the date there."""
+    now = time.time()
+    ahead = (hour - time.gmtime(now).tm_hour + 11) % 24 - 11
+    return f"Etc/GMT{-ahead:+d}", time.strftime("%Y-%m-%d", time.gmtime(now + ahead * 3600))
+
+
+class Jobs:
+    """Lets delayed jobs run now, so that no test waits for them, or depends on its own speed."""
+
+    def __init__(self, stack: Stack):
+        self.stack = stack
+        self.redis = redis.Redis.from_url(stack.redis_url("operator"), decode_responses=True, protocol=2)
+
+    def join(self, list_id: str, deeds: int) -> None:
+        """Waits until so many deeds are collected, and has them told."""
+        equals(lambda: self.redis.zcard(f"larder:notify:news:{list_id}"), deeds, "the sync-batcher has noted the edits")
+        self._run(eventually(lambda: self.redis.get(f"{QUEUE}de:join-{list_id}"), "a job waits for more edits"))
+
+    def round(self) -> None:
+        due = eventually(lambda: self.redis.zscore(f"{QUEUE}repeat", "round"), "the round is scheduled")
+        self._run(f"repeat:round:{int(due)}")
+
+    def wait_done(self) -> None:
+        equals(lambda: self.redis.eval(UNFINISHED, 1, QUEUE), 0, "no job waits or runs")
+
+    def _run(self, job: str) -> None:
+        assert self.redis.zscore(f"{QUEUE}delayed", job), f"{job} is delayed"
+        self.stack.larder("jobs", "promote", "notifications", job)
+        self.wait_done()
