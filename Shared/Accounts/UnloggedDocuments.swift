@@ -21,6 +21,17 @@ extension UnloggedDocuments {
         await read(id, entries: family.map { [EntryKey(.items, $0)] })
     }
 
+    /// Those of the person's sessions that have neither ended nor run out. Returns nil if too few
+    /// shards answer.
+    package func liveSessions(among families: [Identifier], of user: UserID, now: UInt64) async
+        -> [Identifier]?
+    {
+        let keys = families.map { EntryKey(.items, $0) }
+        return await read(.sessionsDocument(of: user), entries: keys).map {
+            SessionBook($0, now: now).listed.map(\.family)
+        }
+    }
+
     /// Replaces the versions that were read. Concurrent ones stay and have no stamps, so readers join
     /// them by what they say. Returns false if the write is not confirmed.
     package func replace(_ contents: [EntryContent], over read: Document, in id: DocumentID) async
