@@ -87,7 +87,7 @@ package struct BridgeCommand: AsyncParsableCommand {
                 subscriber: subscriber, access: access, presence: presence, logger: context.logger,
                 isClockSet: { BusClock.isSet }, onDelivery: deliveries.note)
             let verifier = await AccessTokenVerifier(
-                key, sessions: AccountDocuments(access: access, requestClient: requestClient))
+                key, sessions: AccountDocuments(ring: requestClient))
             let endings = NewsTail(
                 bus.redis, stream: EndedSessions.stream, from: .after("0"), logger: context.logger
             ) { entry in

@@ -59,17 +59,6 @@ package struct LiveAccess: Sendable {
     }
 }
 
-extension LiveAccess {
-    /// Reads a document of the kind `account`.
-    func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document? {
-        let result = await read(id, ReadPayload(.account, keys.map { .entries($0) } ?? .whole))
-        guard result.status == .found else { return nil }
-        var document = Document(kind: .account)
-        if let delta = result.delta { document.merge(delta) }
-        return document
-    }
-}
-
 extension AccessLookup {
     /// The person's role in the document, or nil if they have none or it is not known. A shelf has
     /// no members: it belongs to the person from whose id its own is made.
