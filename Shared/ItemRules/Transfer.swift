@@ -1,13 +1,13 @@
 package import ListCRDT
 
-/// What a row becomes when it is moved or copied to another list.
+/// What a row becomes when it is moved or copied to another list. The web app has the same rules in
+/// `transferCommands.ts`.
 package struct Transfer: Sendable {
-    private let members: [UserID]
+    private let source, target: ListView
 
-    /// - Parameter members: those of the list that it goes to.
-    package init(members: [UserID]) { self.members = members }
-
-    package init(to list: ListView) { self.init(members: list.members.map({ $0.user })) }
+    package init(from source: ListView, to target: ListView) {
+        (self.source, self.target) = (source, target)
+    }
 
     /// The new entries, at least one. They are made even if the list has the thing already: a device
     /// cannot know that it is still there, and the list shows both as one row.
@@ -16,7 +16,8 @@ package struct Transfer: Sendable {
             var draft = wish.draft
             // With its origin, a second copy would not add to the first.
             draft.origin = nil
-            if let assignee = draft.assignee, !members.contains(assignee) { draft.assignee = nil }
+            if target.name(of: draft.assignee) == nil { draft.assignee = nil }
+            draft.shops = draft.shops?.carried(from: source, to: target)
             return draft
         }
     }

@@ -22,7 +22,8 @@ extension ReplicaWriter {
     ) throws -> [EntryID] {
         if !copying { try editable(source) }
         let list = try destination(target, from: source)
-        let (transfer, rows) = (Transfer(to: list), Self.distinct(rows))
+        let transfer = Transfer(from: try db.view(of: require(source)).list, to: list)
+        let rows = Self.distinct(rows)
         let drafts = rows.map(transfer.drafts)
         guard list.items.count + drafts.joined().count <= ListLimits.items else {
             throw DeviceError.refused(

@@ -65,6 +65,21 @@ struct TransferTests {
         #expect(try await shown == stored)
     }
 
+    @Test("An item keeps those of its shops whose names the other list has")
+    func shops() async throws {
+        let ids = (1...3).map { EntryID(high: 9, low: $0) }
+        let shops = [(home, "Market"), (home, "Kiosk"), (party, "market")]
+        try await device.store.edit { writer in
+            for (id, (list, name)) in zip(ids, shops) {
+                try writer.edit(list, EntryKey(.shops, id), [.set(.name, .string(name))])
+            }
+        }
+        let both = try #require(ShopSet([ids[0], ids[1]]))
+        try await device.change(milk, of: home, .set(.shops, .string(both.text)))
+        try await device.transfer("milk", from: home, to: party)
+        #expect(try await device.view(party).items.map { $0.shops?.ids } == [[ids[2]]])
+    }
+
     @Test("A device that stops after any request leaves the item on a list, and goes on later")
     func stopped() async throws {
         try await device.transfer("milk", from: home, to: party)

@@ -141,7 +141,7 @@ private struct Parcel {
     func rows(in source: Document, for target: Document) -> [(row: ItemRow, copies: [Copy])] {
         let (named, list) = (Set(ids), source.list)
         let wishes = list.items.filter { named.contains($0.id) }.map(Wish.init)
-        let transfer = Transfer(to: target.list)
+        let transfer = Transfer(from: list, to: target.list)
         return ItemRow.all(wishes, today: today).map { row in
             let versions = row.wishes.flatMap {
                 source.entries[EntryKey(.items, $0.id)]?.versions ?? []

@@ -38,9 +38,6 @@ private func answer(to request: JSON, today: CivilDate) -> JSON? {
     case "summed":
         return .array(
             ItemRow.all(wishes, today: today).flatMap({ $0.summed }).map { JSON(draft: $0.draft) })
-    case "transferred":
-        let transfer = Transfer(members: request["members"].all.compactMap({ $0.identifier }))
-        return ItemRow(seen: wishes).map { .array(transfer.drafts(of: $0).map { JSON(draft: $0) }) }
     case "add":
         return JSON(
             adding: Adding(request["drafts"].all.map({ $0.draft }), to: wishes, today: today))
