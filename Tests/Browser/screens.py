@@ -207,6 +207,10 @@ class Tour:
         self.button("list.moveToCategory").click()
         yield "category of a selection"
         self.close()
+        self.button("transfer.title").click()
+        expect(page.locator("dialog .option").first).to_be_visible()
+        yield "to another list"
+        self.close()
         self.button("list.selectionEnd").click()
 
     def aisles(self) -> Iterator[str]:

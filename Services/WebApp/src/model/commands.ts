@@ -115,6 +115,11 @@ export interface Model {
      * they get that category in the same step.
      */
     moveItems(list: ID, items: readonly ID[], after: ID | null, category?: string | null): Promise<void>;
+    /**
+     * Moves or copies items to the end of another list. If the server does not take them there, moved
+     * ones come back, and `SyncStatus.setAside` tells so.
+     */
+    transferItems(list: ID, items: readonly ID[], target: ID, isCopy: boolean): Promise<void>;
     /** Resting items stay. */
     clearCompleted(list: ID): Promise<void>;
     /** Ends a conflict by setting the value that shall hold. */

@@ -37,6 +37,11 @@ export class DeedWriter {
 
     constructor(private readonly writer: ReplicaWriter) {}
 
+    /** For what notes no inverse. */
+    get replica(): ReplicaWriter {
+        return this.writer;
+    }
+
     get transaction(): Transaction {
         return this.writer.transaction;
     }

@@ -2,6 +2,7 @@
 // document. `Outbox` and `SyncApplying` in Shared/ReplicaStore do the same for the command line.
 import { collections, consequences, decodeIntent, fieldNames, fields, returns, type Kind, type Operation, type RequestPart, type SentPart } from "../core/forms";
 import { ListError } from "../core/listModule";
+import { settle } from "./departures";
 import { notTheServer } from "./gateway";
 import { ReplicaWriter, randomReplica } from "./replicaWriter";
 import { isOffered, isRefused, replays, statuses, troubles, type AsideRow, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
@@ -165,6 +166,9 @@ export async function apply(writer: ReplicaWriter, packed: PackedRequest, answer
         if (each.status === statuses.ok && portions.has(each.id)) portions.set(each.id, Math.max(1, each.sent.pushed) * 2);
         if (await writer.pendingCount(each.id) === 0) portions.delete(each.id);
     }
+    for (const { id, sent } of answers) {
+        for (const source of await settle(writer, await writer.open(id, sent.kind))) if (!applied.more.includes(source)) applied.more.push(source);
+    }
     // A document that may need a new replica id waits until all others have been sent. If nothing
     // else is left to do at once, it is asked for again later.
     const isPatient = async (id: string): Promise<boolean> =>
@@ -275,7 +279,12 @@ async function replay(writer: ReplicaWriter, row: DocumentRow, { sent, delta: wh
         return;
     }
     const { counter, context, entries, operations } = outcome.redone;
-    for (const operation of operations) writer.record(row.id, operation);
+    const copies = new Map(row.arrivals?.flatMap(({ copies }) => copies).map((copy) => [copy.sequence, copy]));
+    for (const operation of operations) {
+        writer.record(row.id, operation);
+        // A moved item now waits for the operation that takes the place of its copy.
+        Object.assign(copies.get(operation.sequence) ?? {}, { sequence: writer.device.sequence, replica: operation.replica, counter: operation.counter });
+    }
     await writer.replace(row.id, row.kind, context, entries);
     row.counter = counter;
 }

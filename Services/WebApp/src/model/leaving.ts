@@ -13,7 +13,7 @@ export function removeSent(replica: Replica): Promise<boolean> {
             ReplicaWriter.open(replica.module, transaction), transaction.all<DocumentRow>("document"), transaction.all<OperationRow>("operation"),
             transaction.all<AsideRow>("aside"),
         ]);
-        const waiting = new Set(operations.map(({ document }) => document));
+        const waiting = new Set([...operations.map(({ document }) => document), ...documents.flatMap(({ arrivals = [] }) => arrivals.map(({ source }) => source))]);
         const isLeft = ({ id, trouble }: DocumentRow): boolean => trouble === statuses.forbidden && !replica.library.onShelf(id);
         const sent = documents.filter((row) => !waiting.has(row.id) && (row.trouble === null || isLeft(row)));
         for (const row of sent) {

@@ -10,6 +10,7 @@ import { ShopCommands } from "./shopCommands";
 import type { Replica } from "./replica";
 import { Steps } from "./steps";
 import type { Syncer } from "./syncer";
+import { transferItems } from "./transferCommands";
 import type {
     Account, ID, ListContent, ListSummary, Model, RemoteChange, StorageStatus, Store, Suggestion, SyncPolicy, SyncStatus, UndoStep,
 } from "./types";
@@ -87,6 +88,7 @@ export class PersonalModel implements Model {
     readonly removeItems: Model["removeItems"] = (...given) => this.itemCommands.removeItems(...given);
     readonly removeWish: Model["removeWish"] = (...given) => this.itemCommands.removeWish(...given);
     readonly clearCompleted: Model["clearCompleted"] = (...given) => this.itemCommands.clearCompleted(...given);
+    readonly transferItems: Model["transferItems"] = (...given) => transferItems(this.steps, ...given);
     readonly moveItems: Model["moveItems"] = (...given) => this.itemCommands.moveItems(...given);
     readonly resolveConflict: Model["resolveConflict"] = (...given) => this.itemCommands.resolveConflict(...given);
 

@@ -9,8 +9,9 @@ import { ListError, type Handle, type ListModule } from "../core/listModule";
 import { equalBytes } from "../core/bytes";
 import { randomHex } from "../core/random";
 import type { Transaction } from "./database";
-import { integer, replays, text, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
+import { integer, replays, text, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
 import { viewOf } from "./views";
+import { wishOf } from "./wishes";
 
 /** What a transaction changed, so that the screens can be updated. */
 export interface Changed {
@@ -27,6 +28,8 @@ export interface Changed {
 export const randomReplica = (user: string): string => replicasOf(user) + randomHex(4);
 
 export const headKey: Key = { collection: collections.head, id: "0".repeat(32) };
+
+const said = (view: EntryView): string => JSON.stringify(wishOf("", view));
 
 export class ReplicaWriter {
     readonly changed: Changed = { entries: new Map(), documents: new Set(), waiting: new Map() };
@@ -116,6 +119,11 @@ export class ReplicaWriter {
         this.changed.entries.set(document, keys.add(keyText(key)));
     }
 
+    putEntry(row: EntryRow): void {
+        this.touch(row.document, row);
+        this.transaction.put("entry", row);
+    }
+
     // Operations
 
     /** The dot that the next operation on a document will get. */
@@ -153,7 +161,7 @@ export class ReplicaWriter {
             row.context = this.module.context(handle);
             this.record(id, { ...dot, ...key, intent: encoded, delta, time, at: this.now });
             await this.keep(id, kind, handle, [key], new Map(old ? [[keyText(key), old]] : []));
-            return old?.view?.fields ?? null;
+            return (old?.view ?? old?.away?.view)?.fields ?? null;
         } catch (error) {
             if (error instanceof ListError && error.code === -9) return undefined;
             throw error;
@@ -206,8 +214,8 @@ export class ReplicaWriter {
         }
     }
 
-    /** Writes the entries whose state has changed. */
-    private async keep(id: string, kind: Kind, handle: Handle, keys: readonly Key[], known: Map<string, EntryRow>): Promise<void> {
+    /** Writes the entries whose state has changed. `earlier` also has those that were deleted to be replaced. */
+    private async keep(id: string, kind: Kind, handle: Handle, keys: readonly Key[], known: Map<string, EntryRow>, earlier = known): Promise<void> {
         const states = new Map(this.module.entries(handle).map((entry) => [keyText(entry), entry.state]));
         const shown = new Map(this.module.shown(handle).map((entry) => [keyText(entry), entry]));
         const changed = keys.filter((key) => {
@@ -228,7 +236,9 @@ export class ReplicaWriter {
             const isOurs = (field: number, by: string): boolean => by === this.device.replica && set.has(field);
             const view = entry ? viewOf(this.module, handle, entry, known.get(name)?.view ?? null, isOurs) : null;
             const row: EntryRow = { document: id, collection: key.collection, id: key.id, state, view };
-            this.transaction.put("entry", row);
+            // An item that is on its way to another list shows again if it is changed: an edit outlives a removal.
+            const away = earlier.get(name)?.away;
+            this.transaction.put("entry", away && view && said(view) === said(away.view) ? { ...row, view: null, away: { ...away, view } } : row);
         }
         if (kind === 1) await this.shelve(id, changed.map((key) => [key, shown.has(keyText(key))]));
     }
@@ -249,7 +259,7 @@ export class ReplicaWriter {
         row.context = context;
         const handle = this.module.open(kind, context, entries);
         try {
-            await this.keep(id, kind, handle, entries, new Map());
+            await this.keep(id, kind, handle, entries, new Map(), new Map(before.map((entry) => [keyText(entry), entry])));
         } finally {
             this.module.free(handle);
         }

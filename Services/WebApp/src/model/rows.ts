@@ -69,6 +69,17 @@ export interface DocumentRow {
     /** Of a list: the shop that was chosen on this device, and what was ticked off since. */
     shop?: string;
     trip?: Tick[];
+    /** Of a list: the items that were moved here, and are still hidden on their own list. */
+    arrivals?: Arrival[];
+}
+
+/** The entries of one row on another list, and the operations that make their copies. */
+export interface Arrival {
+    source: string;
+    ids: readonly string[];
+    /** Tells this move from a later one of the same entries. */
+    since: number;
+    copies: Pick<OperationRow, "sequence" | "replica" | "counter">[];
 }
 
 /**
@@ -95,6 +106,8 @@ export interface EntryRow {
      * that it remembers.
      */
     view: EntryView | null;
+    /** Takes the place of `view` while the item is on its way to another list; see departures.ts. */
+    away?: { view: EntryView; since: number };
 }
 
 /**

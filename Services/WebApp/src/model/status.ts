@@ -47,6 +47,10 @@ export interface SetAside {
     changes: readonly { field: string; to: string | number | boolean | null }[] | null;
     reason: "forbidden" | "gone" | "invalid";
     atMilliseconds: number;
+    /** If the item was to be moved: the name of the list that still has it. */
+    staysOn?: string;
+    /** The move has failed because this list is in the trash, whatever `reason` says. */
+    isTrashed?: boolean;
 }
 
 export interface StorageStatus {

@@ -73,10 +73,10 @@ export class Steps {
     }
 
     private async carryOut(deeds: readonly Deed[]): Promise<Deed[]> {
-        for (const { document, kind } of deeds) if (kind === 0) this.require(document, "edit");
+        for (const deed of deeds) if ("kind" in deed && deed.kind === 0) this.require(deed.document, "edit");
         return this.write(async (writer) => {
-            for (const { document, kind, key, intent } of deeds) await writer.do(document, kind, key, intent);
-            return writer.inverse;
+            for (const deed of deeds) await ("kind" in deed ? writer.do(deed.document, deed.kind, deed.key, deed.intent) : deed(writer));
+            return writer.takeBack ?? writer.inverse;
         });
     }
 }

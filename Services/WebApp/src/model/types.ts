@@ -249,8 +249,8 @@ export interface RemoteChange {
 export interface UndoStep {
     id: number;
     kind: "add" | "edit" | "check" | "uncheck" | "repeat" | "take" | "remove" | "move" | "clear" | "resolve"
-        | "aisles" | "create" | "rename" | "trash" | "archive" | "pin" | "template";
-    params: { count?: number; name?: string; due?: string };
+        | "transfer" | "copy" | "aisles" | "create" | "rename" | "trash" | "archive" | "pin" | "template";
+    params: { count?: number; name?: string; due?: string; to?: string };
     list: ID;
 }
 

@@ -1,17 +1,13 @@
 // The steps made on this page that can be undone and redone.
 import type { Intent, Key, Kind } from "../core/forms";
+import type { DeedWriter } from "./deeds";
 import { Cell } from "./stores";
 import { ModelError, type UndoStep } from "./types";
 
 const stepsMax = 100;
 
-/** One operation to perform, and the entry to perform it on. */
-export interface Deed {
-    document: string;
-    kind: Kind;
-    key: Key;
-    intent: Intent;
-}
+/** One operation to perform, and the entry to perform it on; or a function, if that depends on what it finds. */
+export type Deed = { document: string; kind: Kind; key: Key; intent: Intent } | ((writer: DeedWriter) => Promise<void>);
 
 interface Kept {
     step: UndoStep;

@@ -7,6 +7,8 @@ export type Overlay =
     | { kind: "rename" | "copy" | "saveTemplate" | "useTemplate" | "share"; list: ID }
     /** Arranges the categories of a list as its shop has them. */
     | { kind: "aisles"; list: ID }
+    /** Moves or copies items of a list to another. */
+    | { kind: "transfer"; list: ID; items: readonly ID[]; onDone?: () => void }
     /** Exports one list, or all lists if none is given. */
     | { kind: "export"; list?: ID }
     /** Imports into the given list. Without one the person chooses. */

@@ -7,3 +7,4 @@ addWords(words);
 
 export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";
+export { TransferDialog } from "./dialogs/TransferDialog";

@@ -12,6 +12,7 @@ import { closeOverlay, overlay } from "../overlay";
 
 const ExportDialog = onDemand("ExportDialog");
 const ImportDialog = onDemand("ImportDialog");
+const TransferDialog = onDemand("TransferDialog");
 
 export function Overlays({ model, accounts }: { model: Model; accounts: Accounts }) {
     const shown = useStore(overlay);
@@ -23,6 +24,7 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "useTemplate": return <UseTemplateDialog model={model} list={shown.list} />;
     case "share": return <ShareDialog model={model} id={shown.list} onClose={closeOverlay} />;
     case "aisles": return <AislesDialog model={model} list={shown.list} />;
+    case "transfer": return <TransferDialog model={model} {...shown} />;
     case "export": return <ExportDialog model={model} list={shown.list} />;
     case "import": return <ImportDialog model={model} list={shown.list} />;
     case "sync": return <SyncDialog model={model} accounts={accounts} />;

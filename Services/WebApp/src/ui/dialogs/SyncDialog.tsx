@@ -76,9 +76,9 @@ function SetAside({ model }: { model: Model }) {
                 {setAside.map((change, index) => (
                     <li key={index}>
                         <strong dir="auto">{change.itemName ?? change.listName}</strong>
-                        {change.itemName && <span dir="auto"> · {change.listName}</span>}
+                        {change.itemName && <> · <span dir="auto">{change.listName}</span></>}
                         {asideWords(change).map((words) => <span key={words} className="set-aside-change" dir="auto">{words}</span>)}
-                        <small>{t(`trouble.${change.reason}`)} · {formatRelative(change.atMilliseconds)}</small>
+                        <small>{t(change.isTrashed ? "transfer.trashed" : `trouble.${change.reason}`)} · {formatRelative(change.atMilliseconds)}</small>
                     </li>
                 ))}
             </ul>

@@ -47,6 +47,7 @@ export const icons = {
     sun: "M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8M12 2v2M12 20v2M2 12h2M20 12h2M5 5l1.4 1.4M17.6 17.6L19 19M5 19l1.4-1.4M17.6 6.4L19 5",
     sync: "M4 12a8 8 0 0 1 14-5l2 2M20 4v5h-5M20 12a8 8 0 0 1-14 5l-2-2M4 20v-5h5",
     template: "M4 4h16v5H4zM4 13h6v7H4zM14 13h6v7h-6z",
+    transfer: "M4 5h16M4 11h8M4 17h16M16 13l4 4-4 4",
     trash: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13M10 11v5M14 11v5",
     undo: "M9 6l-5 5 5 5M4 11h10a5 5 0 0 1 0 10h-2",
     upload: "M12 16V5M7 9l5-5 5 5M4 20h16",
@@ -61,4 +62,4 @@ export const dotted: readonly IconName[] = ["grip", "more"];
  * Icons that point along the line of text. They are mirrored in languages written
  * from right to left.
  */
-export const directed: readonly IconName[] = ["back", "chevron", "leave", "list", "redo", "undo"];
+export const directed: readonly IconName[] = ["back", "chevron", "leave", "list", "redo", "transfer", "undo"];

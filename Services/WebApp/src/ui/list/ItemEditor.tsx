@@ -28,6 +28,7 @@ export interface EditorContext {
     remove(item: Item): void;
     removeWish(wish: ID): void;
     showHistory(item: Item): void;
+    transfer(item: Item): void;
 }
 
 interface ItemEditorProps {
@@ -93,6 +94,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
                 </label>
                 <PlanFields item={item} plan={typed.plan ?? {}} members={context.members()}
                     onChange={(plan) => setTyped((now) => ({ ...now, plan: { ...now.plan, ...plan } }))} />
+                {!gone && <Button icon="transfer" label={t("transfer.title")} disabled={!hasName || !hasAmount} onClick={() => { onDone(); context.transfer(item); }} />}
             </div>
         </Dialog>
     );

@@ -1,8 +1,9 @@
 // The commands for the selected items.
 import { useState } from "react";
-import { plural, t } from "../../i18n/i18n";
+import { formatNumber, plural, t } from "../../i18n/i18n";
 import type { ID, ListContent, Model } from "../../model/types";
-import { Button, Dialog, IconButton } from "../kit";
+import { Button, Dialog, IconButton, useMedia } from "../kit";
+import { showOverlay } from "../overlay";
 import { run } from "../run";
 import { Combobox } from "./Combobox";
 import { fold } from "./rows";
@@ -17,6 +18,8 @@ interface SelectionBarProps {
 
 export function SelectionBar({ model, content, selection, ids }: SelectionBarProps) {
     const [choosing, setChoosing] = useState(false);
+    // Beside six buttons a phone has room for the number only.
+    const isNarrow = useMedia("(max-width: 420px)");
     const selected = content.items.filter((item) => ids.has(item.id));
     const none = selected.length === 0;
     const checks = none || selected.some((item) => !item.checked);
@@ -28,11 +31,16 @@ export function SelectionBar({ model, content, selection, ids }: SelectionBarPro
     return (
         <div className="selection" role="toolbar" aria-label={t("list.selection")}>
             <IconButton icon="close" label={t("list.selectionEnd")} onClick={selection.end} />
-            <span className="selection-count" role="status">{plural("list.selected", selected.length)}</span>
+            <span className="selection-count" role="status">
+                <span className={isNarrow ? "sr-only" : undefined}>{plural("list.selected", selected.length)}</span>
+                {isNarrow && <span aria-hidden="true">{formatNumber(selected.length)}</span>}
+            </span>
             <IconButton icon="select" label={t("list.selectAll")} onClick={selection.all} />
             <IconButton icon={checks ? "check" : "restore"} label={t(checks ? "list.check" : "list.uncheck")} disabled={none}
                 onClick={() => void act(() => model.setChecked(content.id, [...ids], checks))} />
             <IconButton icon="category" label={t("list.moveToCategory")} disabled={none} onClick={() => setChoosing(true)} />
+            <IconButton icon="transfer" label={t("transfer.title")} disabled={none}
+                onClick={() => showOverlay({ kind: "transfer", list: content.id, items: selected.map(({ id }) => id), onDone: selection.end })} />
             <IconButton icon="trash" label={t("list.remove")} disabled={none}
                 onClick={() => void act(() => model.removeItems(content.id, [...ids]))} />
             {choosing && <CategoryDialog categories={model.categories(content.id)} onClose={() => setChoosing(false)}

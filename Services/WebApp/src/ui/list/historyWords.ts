@@ -48,7 +48,8 @@ export function historyWords(
  * Describes what a refused change was meant to do, one text for each field that has a
  * name in the app.
  */
-export function asideWords({ changes, itemName, unit = null }: SetAside): string[] {
+export function asideWords({ changes, itemName, unit = null, staysOn }: SetAside): string[] {
+    if (staysOn !== undefined) return [t("transfer.stays", { list: staysOn })];
     const name = t("history.quoted", { text: cut(itemName ?? "", 60) });
     if (!changes) return [t("history.removed", { name })];
     return changes.flatMap(({ field, to }) => {

@@ -5,6 +5,7 @@ import { rules } from "../../core/rules";
 import { t } from "../../i18n/i18n";
 import type { Item, ListContent, Model } from "../../model/types";
 import { announce } from "../kit";
+import { showOverlay } from "../overlay";
 import { done, run } from "../run";
 import type { RowActions } from "./ItemRow";
 import type { Row } from "./rows";
@@ -56,6 +57,7 @@ export function useRowActions(around: Around): RowActions {
                 remove: (item) => void run(now().model.removeItems(list(), [item.id])),
                 removeWish: (wish) => void run(now().model.removeWish(list(), wish)),
                 showHistory: (item) => now().showHistory(item),
+                transfer: (item) => showOverlay({ kind: "transfer", list: list(), items: item.wishes.map(({ wish }) => wish.id) }),
             },
         };
     }, []);

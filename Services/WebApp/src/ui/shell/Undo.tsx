@@ -45,7 +45,7 @@ export function Undo({ model }: { model: Model }) {
  * Steps that take something out of sight, or to another date, and are therefore announced in words.
  * The others can be seen in the list itself, so only screen readers are told.
  */
-const removals: readonly UndoStep["kind"][] = ["remove", "clear", "trash", "archive", "template", "repeat"];
+const removals: readonly UndoStep["kind"][] = ["remove", "clear", "transfer", "copy", "trash", "archive", "template", "repeat"];
 /**
  * Undoing and redoing also put steps into `undoable`. While they run, those are not
  * announced as new.
@@ -84,13 +84,13 @@ async function quietly(command: () => Promise<void>): Promise<boolean> {
     return isDone;
 }
 
-const counted: readonly UndoStep["kind"][] = ["add", "edit", "check", "uncheck", "repeat", "take", "remove", "move", "clear"];
+const counted: readonly UndoStep["kind"][] = ["add", "edit", "check", "uncheck", "repeat", "take", "remove", "move", "clear", "transfer", "copy"];
 /** Kinds of steps that switch a state of a list on or off, with the field that tells which. */
 const switches = { trash: "trashed", archive: "archived", pin: "pinned", template: "template" } as const;
 
-function words(model: Model, { kind, params: { count = 1, name, due }, list }: UndoStep): string {
+function words(model: Model, { kind, params: { count = 1, name, due, to = "" }, list }: UndoStep): string {
     if (kind === "repeat" && count === 1 && due) return t("undo.repeat", { name: name ?? "", date: dayWords(due) });
-    if (counted.includes(kind)) return t(`undo.${kind === "repeat" ? "check" : kind}`, { what: name && count === 1 ? name : plural("items", count) });
+    if (counted.includes(kind)) return t(`undo.${kind === "repeat" ? "check" : kind}`, { what: name && count === 1 ? name : plural("items", count), to });
     const summary = model.lists.get().find(({ id }) => id === list);
     const off = kind in switches && summary && !summary[switches[kind as keyof typeof switches]];
     return t(off ? `undo.${kind}.off` : `undo.${kind}`, { name: name ?? summary?.name ?? "" });

@@ -1,0 +1,63 @@
+// Chooses the list to which items are moved or copied.
+import { useState } from "react";
+import { plural, t } from "../../i18n/i18n";
+import type { ID, ListSummary, Model } from "../../model/types";
+import { Button } from "../kit/Button";
+import { Dialog } from "../kit/Dialog";
+import { useStore } from "../kit/store";
+import { closeOverlay } from "../overlay";
+import { done } from "../run";
+
+interface TransferDialogProps {
+    model: Model;
+    list: ID;
+    items: readonly ID[];
+    onDone?: () => void;
+}
+
+/** Things are often sorted out one by one, to the same list. */
+let lastChosen: ID | null = null;
+
+const takesItems = ({ role, trashed, archived, trouble }: ListSummary): boolean =>
+    (role === "owner" || role === "editor") && !trashed && !archived && trouble !== "forbidden";
+
+export function TransferDialog({ model, list, items, onDone }: TransferDialogProps) {
+    const others = useStore(model.lists).filter((other) => other.id !== list && takesItems(other))
+        .sort((left, right) => Number(left.template) - Number(right.template));
+    const [chosen, setChosen] = useState(() => (others.find(({ id }) => id === lastChosen) ?? others[0])?.id);
+    const [isBusy, setBusy] = useState(false);
+    // A list that is lost meanwhile is not replaced by one that the person has not chosen.
+    const target = others.find(({ id }) => id === chosen);
+    const transfer = async (isCopy: boolean) => {
+        if (!target || isBusy) return;
+        lastChosen = target.id;
+        setBusy(true);
+        const isDone = await done(model.transferItems(list, items, target.id, isCopy));
+        setBusy(false);
+        if (!isDone) return;
+        closeOverlay();
+        onDone?.();
+    };
+    return (
+        <Dialog title={t("transfer.title")} onClose={closeOverlay} onSubmit={() => void transfer(false)} footer={<>
+            <Button label={t("export.copy")} disabled={!target} onClick={() => void transfer(true)} />
+            <Button kind="primary" type="submit" label={t("list.moveHere")} disabled={!target} />
+        </>}>
+            {others.length === 0 ? <p>{t("transfer.none")}</p> : (
+                <fieldset className="options">
+                    <legend>{t("transfer.to")}</legend>
+                    {others.map(({ id, name, itemCount, template, others: people }) => (
+                        <label key={id} className="option">
+                            <input type="radio" className="radio" name="list" checked={id === chosen} data-autofocus={id === chosen || undefined}
+                                onChange={() => setChosen(id)} />
+                            <span>
+                                <strong><bdi>{name}</bdi></strong>
+                                <small>{[template ? t("transfer.template") : plural("items", itemCount), ...people.slice(0, 3)].join(" · ")}</small>
+                            </span>
+                        </label>
+                    ))}
+                </fieldset>
+            )}
+        </Dialog>
+    );
+}

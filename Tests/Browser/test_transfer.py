@@ -1,0 +1,133 @@
+"""Moving and copying items to another list: offline, with undo, and when that list refuses them."""
+from collections.abc import Callable
+
+import pytest
+from api import Person
+from device import Device, words
+from playwright.sync_api import expect
+from waiting import equals
+
+TITLE = "To another list"
+
+
+def choose(device: Device, target: str, action: str) -> None:
+    dialog = device.page.get_by_role("dialog", name=TITLE)
+    dialog.get_by_role("radio", name=target).check()
+    dialog.get_by_role("button", name=action, exact=True).click()
+    expect(dialog).to_have_count(0)
+
+
+def transfer(device: Device, name: str, target: str, action: str = "Move") -> None:
+    with device.editor(name) as sheet:
+        sheet.get_by_role("button", name=TITLE).click()
+    choose(device, target, action)
+
+
+def on_server(person: Person, expected: dict[str, list[str]]) -> None:
+    equals(lambda: {key: person.names(key) for key in expected}, expected, "the server has the items")
+
+
+@pytest.fixture
+def party(person: Person, other: Person) -> str:
+    """An empty list of somebody else, which the person may edit."""
+    list_id = other.create_list("Party")
+    person.join(other.invite(list_id))
+    return list_id
+
+
+@pytest.fixture
+def laptop(open_device: Callable[..., Device], person: Person, groceries: str, party: str) -> Device:
+    """It has both lists, and shows the groceries."""
+    device = open_device(person, name="laptop").open_list(groceries)
+    device.wait_names("milk", "bread", "apples")
+    device.wait_saved()
+    device.wait_installed()
+    return device
+
+
+def test_a_selection_moves_offline_with_its_details_and_outlives_the_tab(
+    laptop: Device, person: Person, register: Callable[[str], Person], groceries: str, party: str,
+) -> None:
+    uninvited = register("carl")
+    uninvited.join(person.invite(groceries))
+    person.edit(groceries, person.item(groceries, "milk")["id"], assignee=uninvited.user)
+    person.edit(groceries, person.item(groceries, "apples")["id"], note="red", category="Fruit", acquire=1, assignee=person.user, due="2037-01-02")
+    expect(laptop.row("apples")).to_contain_text("red")
+    before = {fact[0]: fact for fact in person.facts(groceries)}
+    laptop.go_offline()
+    laptop.choose("Select several")
+    for name in "apples", "milk":
+        laptop.name_button(name).click()
+    laptop.page.get_by_role("toolbar").get_by_role("button", name=TITLE).click()
+    choose(laptop, "Party", "Move")
+    expect(laptop.told("Moved 2 items to Party")).to_be_visible()
+    expect(laptop.page.get_by_role("toolbar")).to_have_count(0)
+    laptop.crash()
+    laptop.reopen(f"/list/{groceries}")
+    laptop.wait_names("bread")
+    laptop.open_list(party).wait_names("milk", "apples")
+    laptop.go_online()
+    on_server(person, {groceries: ["bread"], party: ["milk", "apples"]})
+    assert person.facts(party) == [before["milk"], before["apples"]]
+    apples = person.item(party, "apples")
+    assert (apples["assignee"], apples["due"]) == (person.user, "2037-01-02")
+    assert person.item(party, "milk")["assignee"] is None
+
+
+def test_moves_and_copies_are_undone_before_and_after_a_sync(laptop: Device, person: Person, groceries: str, party: str) -> None:
+    before = person.facts(groceries)
+    untouched = {groceries: ["milk", "bread", "apples"], party: []}
+    transfer(laptop, "apples", "Party", "Copy")
+    on_server(person, {**untouched, party: ["apples"]})
+    laptop.undo("Copied apples to Party")
+    on_server(person, untouched)
+    laptop.go_offline()
+    transfer(laptop, "milk", "Party")
+    laptop.wait_names("bread", "apples")
+    laptop.undo("Moved milk to Party")
+    laptop.wait_names("milk", "bread", "apples")
+    laptop.go_online()
+    laptop.wait_saved()
+    on_server(person, untouched)
+    laptop.page.get_by_role("button", name="Redo", exact=True).click()
+    on_server(person, {groceries: ["bread", "apples"], party: ["milk"]})
+    laptop.undo("Moved milk to Party")
+    on_server(person, untouched)
+    assert person.facts(groceries) == before
+
+
+@pytest.mark.parametrize("refusal", ["removed", "viewer", "trashed"])
+def test_an_item_that_the_other_list_refuses_never_leaves(
+    laptop: Device, person: Person, other: Person, groceries: str, party: str, refusal: str,
+) -> None:
+    milk = person.item(groceries, "milk")
+    laptop.go_offline()
+    transfer(laptop, "milk", "Party")
+    laptop.wait_names("bread", "apples")
+    if refusal == "removed":
+        other.remove_member(party, person.user)
+    elif refusal == "viewer":
+        other.call("PUT", f"/lists/{party}/members/{person.user}", {"role": "viewer"})
+    else:
+        other.call("DELETE", f"/lists/{party}")
+    laptop.go_online()
+    laptop.wait_names("milk", "bread", "apples")
+    laptop.page.locator(".banners").get_by_role("button", name="Details").click()
+    told = laptop.page.locator(".set-aside li")
+    expect(told).to_have_count(1)
+    expect(told).to_contain_text(words("It is still on Groceries"))
+    expect(told).to_contain_text("in the trash" if refusal == "trashed" else "can no longer change")
+    assert person.item(groceries, "milk") == milk
+
+
+def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(laptop: Device, person: Person, groceries: str, party: str) -> None:
+    """The clock makes the device redo all its operations. Only the edited item stays on both lists."""
+    laptop.go_offline()
+    laptop.page.evaluate("() => { const now = Date.now; Date.now = () => now() + 3_600_000; }")
+    laptop.add("eggs")
+    for name in "eggs", "milk":
+        transfer(laptop, name, "Party")
+    person.edit(groceries, person.item(groceries, "milk")["id"], note="oat")
+    laptop.go_online()
+    on_server(person, {groceries: ["milk", "bread", "apples"], party: ["eggs", "milk"]})
+    laptop.wait_names("milk", "bread", "apples")
