@@ -221,6 +221,17 @@ class Tour:
         yield "aisles of a second shop"
         self.close()
         yield "list with two shops"
+        page.locator(".item-name").first.click()
+        editor = page.get_by_role("dialog")
+        self.button("aisles.usualShop", editor).click()
+        yield "editing with shops"
+        self.button("common.save", editor).click()
+        expect(page.locator(".item-shops")).to_be_visible()
+        self.button("list.shop").click()
+        page.locator(".shopping-elsewhere").click()
+        expect(page.locator(".shop-item .item-shops")).to_be_visible()
+        yield "shopping with what is for elsewhere"
+        self.close()
 
     def plans(self) -> Iterator[str]:
         """Items with dates, what is due, and the search."""
@@ -299,6 +310,10 @@ class Tour:
         form.get_by_role("textbox").first.fill("Something of mine")
         form.get_by_role("textbox").first.press("Enter")
         expect(page.locator(".item-pending")).to_be_visible()
+        self.button("list.shop").click()
+        expect(page.locator("dialog .sync-offline")).to_be_visible()
+        yield "shopping offline"
+        self.close()
         yield "offline"
         self.choose(self.list_menu, "history.title")
         expect(page.locator("dialog .empty")).to_be_visible()

@@ -1,4 +1,6 @@
-"""The list in the shop: large rows, and a screen that stays on."""
+"""The list in the shop: large rows, a screen that stays on, and what a shopper needs on the way."""
+import re
+
 from device import words
 from playwright.sync_api import expect
 from waiting import equals
@@ -31,7 +33,7 @@ def test_in_the_shop_a_press_anywhere_on_a_row_ticks_it_and_the_screen_stays_on(
     names = shop.locator(".item-name")
     expect(shop.get_by_role("status")).to_have_text("3 left")
     expect(names).to_have_text(["milk", "bread", "apples"])
-    for hidden in "[data-handle]", ".item-stepper", ".avatar", ".add":
+    for hidden in "[data-handle]", ".item-stepper", ".avatar":
         expect(shop.locator(hidden)).to_have_count(0)
 
     row = shop.get_by_role("listitem").filter(has_text="milk")
@@ -54,3 +56,83 @@ def test_in_the_shop_a_press_anywhere_on_a_row_ticks_it_and_the_screen_stays_on(
     shop.get_by_role("button", name="Close").tap()
     expect(shop).to_have_count(0)
     equals(lambda: page.evaluate("held"), 0, "it may go dark")
+
+
+def test_in_the_shop_a_tick_can_be_undone_an_item_added_and_being_offline_seen(open_device, person, groceries):
+    device = open_device(person, f"/list/{groceries}", **PHONE)
+    device.wait_names("milk", "bread", "apples")
+    page = device.page
+    page.get_by_role("button", name="Shop with this list").tap()
+    shop = page.get_by_role("dialog", name="Groceries")
+    left, sign = shop.locator(".shopping-head strong"), shop.get_by_role("button", name=re.compile("^Sync: "))
+    shop.get_by_role("checkbox", name="milk").tap()
+    expect(left).to_have_text("2 left")
+    shop.get_by_role("button", name="Undo", exact=True).tap()
+    expect(shop.get_by_role("checkbox", name="milk")).not_to_be_checked()
+
+    expect(sign).to_have_count(0)
+    device.expects_no_server()
+    device.context.set_offline(True)
+    expect(sign).to_contain_text("Offline")
+    shop.get_by_role("combobox", name="Add an item").fill("2 lemons")
+    shop.get_by_role("button", name="Add", exact=True).tap()
+    expect(shop.get_by_role("checkbox", name=words("lemons, 2"))).to_be_in_viewport()
+    expect(left).to_have_text("4 left")
+    device.go_online()
+    expect(sign).to_have_count(0)
+    equals(lambda: person.names(groceries), ["milk", "bread", "apples", "lemons"], "the server has it")
+
+
+def test_two_taps_make_two_of_an_item_without_an_amount(open_device, person, groceries):
+    device = open_device(person, f"/list/{groceries}", **PHONE)
+    device.name_button("milk").tap()
+    two = device.page.get_by_role("dialog").get_by_role("button", name="2", exact=True)
+    expect(two).to_be_in_viewport()
+    two.tap()
+    expect(device.page.get_by_role("dialog")).to_have_count(0)
+    equals(lambda: person.item(groceries, "milk").get("quantity", {}).get("target"), 2, "the server has it")
+
+
+def test_the_add_button_leaves_the_focus_in_the_box(open_device, person, groceries):
+    """Not even for a moment does it leave, which would put a phone's keyboard away."""
+    device = open_device(person, f"/list/{groceries}", **PHONE)
+    box, button = device.add_box(), device.page.get_by_role("button", name="Add", exact=True)
+    box.evaluate("box => { globalThis.blurs = 0; box.addEventListener('blur', () => blurs++); }")
+    for name, press in ("tea", button.tap), ("rice", button.click):
+        box.fill(name)
+        press()
+        expect(device.name_button(name)).to_be_visible()
+    box.fill("3 lemons")
+    device.page.locator(".add button.chip").tap()
+    expect(device.page.locator(".add button.chip")).to_have_count(0)
+    assert device.page.evaluate("blurs") == 0
+    button.press("Enter")
+    expect(device.name_button("3 lemons")).to_be_visible()
+    expect(box).to_be_focused()
+
+
+def test_a_typo_is_removed_from_the_suggestions_for_good(open_device, person, groceries):
+    """Although it is still on the list, and is typed again. A slip can be taken back."""
+    device = open_device(person, f"/list/{groceries}", **PHONE)
+    page, box = device.page, device.add_box()
+    device.add("mlik", "mlinci")
+    device.check("mlik")
+    device.check("mlinci")
+    box.fill("mli")
+    typo, meant = (page.get_by_role("option", name=name) for name in ("mlik", "mlinci"))
+    for option in typo, meant:
+        option.get_by_title("Never suggest this again").tap()
+        expect(option.get_by_title("Suggest this again (")).to_be_visible()
+    for _ in range(page.get_by_role("option").all_inner_texts().index("mlinci") + 1):
+        box.press("ArrowDown")
+    box.press("Shift+Delete")
+    expect(meant.get_by_title("Never suggest this again")).to_be_visible()
+
+    device.add("mlik")
+    device.check("mlik")
+    page.reload()
+    box.fill("mli")
+    expect(page.get_by_role("option")).to_have_text(["mlinci"])
+    box.fill("")
+    page.get_by_role("button", name="Buy again").tap()
+    expect(page.locator(".again-name").filter(has_text="mli")).to_have_text(["mlinci"])

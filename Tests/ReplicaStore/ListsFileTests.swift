@@ -36,7 +36,7 @@ struct ListsFileTests {
             {"name": "Camping", "template": true, "pinned": true, "items": []},
             {"name": "Groceries", "items": [
                 {"name": "2 apples, red", "checked": true, "quantity": {"target": 3, "acquired": 1}, "unit": "kg",
-                 "category": "Fruit", "note": "two\\nlines"},
+                 "category": "Fruit", "note": "two\\nlines", "shops": ["00000000000000000000000000000000"]},
                 {"name": "milk", "checked": false, "due": "2025-05-05", "repeat": "P2W",
                  "assignee": "0000000a00000000000000000000000f"}
             ], "shops": [{"id": "00000000000000000000000000000000", "aisles": ["Fruit", "Dairy"]}],
@@ -57,6 +57,7 @@ struct ListsFileTests {
         #expect(apples.name == "2 apples, red" && apples.checked && apples.unit == "kg")
         #expect(apples.target == 3 && apples.acquired == 1)
         #expect(apples.category == "Fruit" && apples.note == "two\nlines")
+        #expect(apples.shops?.ids == [.zero])
         let milk = try #require(first[1].drafts.last)
         #expect(milk.due?.text == "2025-05-05" && milk.repetition?.text == "P2W")
         #expect(milk.assignee?.hex == "0000000a00000000000000000000000f")

@@ -31,6 +31,8 @@ test("rows without some items count the rest, and lose the headings that have no
     const rows = buildRows([item("a", "f"), item("b", "f"), item("c", "z"), item("d", "z", { checked: true })], look());
     const left = rowsWithout(rows, ({ id }) => id === "a" || id === "c");
     assert.deepEqual(left.map((row) => row.kind === "group" ? `[${row.category} ${row.count}]` : row.key), ["[f 1]", "b", "completed"]);
+    const expanded = buildRows([item("a"), item("d", null, { checked: true })], { ...look(), expanded: true });
+    assert.deepEqual(rowsWithout(expanded, ({ id }) => id === "d").map(({ key }) => key), ["a"]);
 });
 
 test("the completed come last, the latest first, behind a head that folds them", () => {

@@ -7,7 +7,7 @@ export const kinds = { list: 0, shelf: 1, account: 2 } as const;
 export const collections = { head: 0, items: 1, members: 2, shops: 3 } as const;
 export const fields = {
     name: 1, note: 2, category: 3, checked: 4, position: 5, quantity: 6, unit: 7, assignee: 8, due: 9, repeat: 10, aisles: 11,
-    series: 12, origin: 13,
+    series: 12, origin: 13, shops: 14,
     trashed: 16, createdMilliseconds: 17, pinned: 18, archived: 19, template: 20,
     role: 32, memberName: 33, invitationRole: 34, expiresMilliseconds: 35, invitedBy: 36,
 } as const;

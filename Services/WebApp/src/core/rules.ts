@@ -11,6 +11,8 @@ export interface Draft {
     checked?: boolean;
     note?: string | null;
     category?: string | null;
+    /** See shops.ts. */
+    shops?: string | null;
     assignee?: string | null;
     due?: string | null;
     repeat?: string | null;

@@ -1,5 +1,5 @@
 // What lies between the lists of the app and those of a file: their shapes and their names.
-import type { ListContent, ListDraft, ListSummary } from "../model/types";
+import { isStored, type ListContent, type ListDraft, type ListSummary } from "../model/types";
 import type { FileList, Format } from "./files";
 
 const extensions: Record<Format, string> = { json: "json", csv: "csv", text: "txt", markdown: "md" };
@@ -10,7 +10,7 @@ export const mediaTypes: Record<Format, string> = {
 export function fileList(list: ListContent, { template, archived, pinned, trashed }: ListSummary): FileList {
     return {
         name: list.name, template, archived, pinned, trashed,
-        members: list.members.map(({ name, role }) => ({ name, role })), shops: list.shops.filter(({ aisles }) => aisles.length > 0),
+        members: list.members.map(({ name, role }) => ({ name, role })), shops: list.shops.filter(isStored),
         items: list.wishes,
     };
 }

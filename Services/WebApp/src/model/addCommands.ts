@@ -2,6 +2,7 @@
 import { today } from "../core/dates";
 import { fields } from "../core/forms";
 import { rules } from "../core/rules";
+import { carriedShops } from "../core/shops";
 import { learnThings, shownName, thingOf } from "../core/things";
 import { changesOfNew, counted, draftsOf, limits, tooManyItems } from "./deeds";
 import type { Steps } from "./steps";
@@ -24,7 +25,8 @@ export class AddCommands {
         const { library } = this.steps;
         const open = new Set(library.items(list).filter(({ checked }) => !checked).map(({ thing }) => thing));
         const drafts = draftsOf(library.wishes(source).filter(({ name }) => !open.has(thingOf(name))));
-        if (drafts.length > 0) await this.addItems(list, drafts.map((draft) => ({ category: null, ...draft })));
+        const [from, to] = [library.shops(source), library.shops(list)];
+        if (drafts.length > 0) await this.addItems(list, drafts.map((draft) => ({ category: null, ...draft, shops: carriedShops(draft.shops, from, to) })));
     }
 
     private async addNext(list: ID, given: readonly ItemDraft[]): Promise<readonly ID[]> {

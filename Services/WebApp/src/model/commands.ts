@@ -145,6 +145,8 @@ export interface Model {
      * `limit`.
      */
     suggest(list: ID, text: string, limit: number): readonly Suggestion[];
+    /** A forgotten name is not suggested on this device, even if it is added again. */
+    setForgotten(name: string, isForgotten: boolean): Promise<void>;
     /** What the person may want to buy again, the most usual first. */
     usual(list: ID): readonly Suggestion[];
     /** The category that an item of this name gets by itself; null if none is certain. */

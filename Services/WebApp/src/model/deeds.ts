@@ -18,7 +18,7 @@ const ownerRole = 1;
 export const limits = { name: 500, note: 10_000, category: 100, unit: 40, items: 20_000 } as const;
 export const disputedFields: Record<Conflict["field"], number> = {
     name: fields.name, note: fields.note, category: fields.category, checked: fields.checked, unit: fields.unit, quantity: fields.quantity,
-    assignee: fields.assignee, due: fields.due, repeat: fields.repeat,
+    assignee: fields.assignee, due: fields.due, repeat: fields.repeat, shops: fields.shops,
 };
 
 const length = (value: string): number => value.length <= limits.unit ? value.length : [...new Intl.Segmenter().segment(value)].length;
@@ -164,6 +164,7 @@ export function changesOf(patch: ItemPatch & { checked?: boolean; acquired?: num
         if (value !== undefined && value !== null) changes.push({ field: fields[what], set: checked(value, what) || null });
         else if (value === null) changes.push({ field: fields[what], set: null });
     }
+    if (patch.shops !== undefined) changes.push({ field: fields.shops, set: patch.shops });
     if (patch.assignee !== undefined) changes.push({ field: fields.assignee, set: patch.assignee && fromHex(patch.assignee) });
     if (patch.due !== undefined) changes.push({ field: fields.due, set: patch.due && isDate(patch.due) ? patch.due : null });
     if (patch.repeat !== undefined) changes.push({ field: fields.repeat, set: parseRepeat(patch.repeat) && patch.repeat });

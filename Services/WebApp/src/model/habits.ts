@@ -28,13 +28,22 @@ export function note(
         const name = fold(draft.name);
         const before = noted.get(name) ?? known(name);
         const row: HabitRow = {
-            name, shown: draft.name.trim(), category: draft.category ?? before?.category ?? null,
+            ...before, name, shown: draft.name.trim(), category: draft.category ?? before?.category ?? null,
             count: (before?.count ?? 0) + uses, at: Date.now(), lists: [list, ...(before?.lists ?? []).filter((id) => id !== list)].slice(0, listsMax),
         };
         noted.set(name, row);
         transaction.put("habit", row);
     }
     return [...noted.values()];
+}
+
+/** Takes a name out of the suggestions, or puts it back. */
+export async function setForgotten(replica: Replica, name: string, isForgotten: boolean): Promise<void> {
+    const known = replica.habits.get(fold(name));
+    if (!known) return;
+    const row = { ...known, isForgotten };
+    await replica.run(async (transaction) => transaction.put("habit", row));
+    replica.habits.set(row.name, row);
 }
 
 /** Tells the category that an item of a name gets on the list if none is given. */
@@ -55,7 +64,7 @@ export function suggest(replica: Replica, list: string, typed: string, limit: nu
     const found: { row: HabitRow; rank: number }[] = [];
     for (const row of replica.habits.values()) {
         const place = row.name.indexOf(wanted);
-        if (place < 0 || open.has(row.name)) continue;
+        if (place < 0 || row.isForgotten || open.has(row.name)) continue;
         const starts = place === 0 ? 1_000 : row.name[place - 1] === " " ? 500 : 0;
         found.push({ row, rank: starts + (row.lists.includes(list) ? 200 : 0) + Math.min(row.count, 100) });
     }
@@ -67,7 +76,11 @@ export function suggest(replica: Replica, list: string, typed: string, limit: nu
         names.push(...catalogue.suggest(typed).filter(({ name }) => !taken.has(catalogue.key(name))).slice(0, limit - names.length).map(({ name }) => name));
     }
     const categoryOf = categoriser(replica, list);
-    return names.map((name) => ({ name, category: categoryOf(name) }));
+    const isListed = (name: string): boolean => {
+        const thing = catalogue?.find(name);
+        return Boolean(thing && catalogue!.key(thing.name) === catalogue!.key(name));
+    };
+    return names.map((name, place) => ({ name, category: categoryOf(name), isForgettable: place < found.length && !isListed(name) }));
 }
 
 /**
@@ -76,7 +89,7 @@ export function suggest(replica: Replica, list: string, typed: string, limit: nu
  */
 export function usual(replica: Replica, list: string, now: number): Suggestion[] {
     const catalogue = groceries.get();
-    const ranked = [...replica.habits.values()].map((row) =>
+    const ranked = [...replica.habits.values()].filter((row) => !row.isForgotten).map((row) =>
         ({ row, rank: row.count * 0.5 ** ((now - row.at) / halfLifeMilliseconds) * (row.lists.includes(list) ? 3 : 1) }));
     ranked.sort((left, right) => right.rank - left.rank);
     const names = ranked.slice(0, consideredMax).filter(({ row }) => row.lists.includes(list) || catalogue?.find(row.name))

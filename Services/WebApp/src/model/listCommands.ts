@@ -4,7 +4,7 @@ import { changesOfNew, checked, draftsOf, limits, newListId, tooManyItems } from
 import { headKey } from "./replicaWriter";
 import { changesOfShop } from "./shopCommands";
 import type { Steps } from "./steps";
-import type { ID, ListDraft, UndoStep } from "./types";
+import { isStored, type ID, type ListDraft, type UndoStep } from "./types";
 
 export class ListCommands {
     constructor(private readonly steps: Steps) {}
@@ -65,7 +65,7 @@ export class ListCommands {
     }
 
     async duplicateList(list: ID, name: string, options: { keepProgress?: boolean; template?: boolean } = {}): Promise<ID> {
-        const shops = this.steps.library.shops(list).filter(({ aisles }) => aisles.length > 0);
+        const shops = this.steps.library.shops(list).filter(isStored);
         const items = draftsOf(this.steps.library.wishes(list), options);
         const [id] = await this.createLists([{ name, template: options.template, items, shops }]);
         return id!;

@@ -127,6 +127,10 @@ export class PersonalModel implements Model {
         return habits.suggest(this.replica, list, typed, limit);
     }
 
+    setForgotten(name: string, isForgotten: boolean): Promise<void> {
+        return habits.setForgotten(this.replica, name, isForgotten);
+    }
+
     usual(list: ID): readonly Suggestion[] {
         this.learn();
         return habits.usual(this.replica, list, Date.now());

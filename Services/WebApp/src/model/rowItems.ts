@@ -23,7 +23,7 @@ export function itemOf(row: Wish & Partial<Row>, thing: string, wishes: readonly
         id, name, thing, note: row.note ?? null, category: row.category ?? null, checked: resting || row.checked === true, resting,
         quantity: target ? { target, acquired, remaining: Math.max(0, target - acquired) } : null,
         unit: row.unit ?? null, amounts: target ? [] : row.amounts ?? [],
-        assignee, assigneeName: assignee && entries.member(assignee), due: row.due ?? null, repeat: row.repeat ?? null,
+        assignee, assigneeName: assignee && entries.member(assignee), due: row.due ?? null, repeat: row.repeat ?? null, shops: row.shops ?? null,
         // The id of an entry begins with that of the replica that added it.
         wishes: wishes.map((wish) => ({ wish, by: entries.username(wish.id) })),
         updatedMilliseconds: latest.updated, updatedBy, updatedByMe: updatedBy === me,

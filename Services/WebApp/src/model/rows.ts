@@ -149,6 +149,8 @@ export interface HabitRow {
     count: number;
     at: number;
     lists: string[];
+    /** It is never suggested. The row stays, or the name would be learnt again from the lists. */
+    isForgotten?: boolean;
 }
 
 export const text = (view: EntryView | undefined | null, field: number): string | null => as(view, field, "string");

@@ -42,7 +42,7 @@ export interface Quantity {
  * is edited again.
  */
 export interface Conflict {
-    field: "name" | "note" | "category" | "checked" | "quantity" | "unit" | "assignee" | "due" | "repeat";
+    field: "name" | "note" | "category" | "checked" | "quantity" | "unit" | "assignee" | "due" | "repeat" | "shops";
     /** The wishes that are disputed, and the unit of the first. */
     wishes: readonly ID[];
     unit: string | null;
@@ -75,6 +75,8 @@ export interface Item {
     wishes: readonly { wish: Wish; by: string | null }[];
     note: string | null;
     category: string | null;
+    /** Where it is to be bought; see core/shops.ts. */
+    shops: string | null;
     /** Whether it is done, for good or because it is `resting`. */
     checked: boolean;
     /** It repeats, was ticked, and is not due again yet. */
@@ -109,6 +111,9 @@ export interface Shop {
     name: string | null;
     aisles: readonly string[];
 }
+
+/** The usual shop needs no entry until it has a name or an order. */
+export const isStored = ({ name, aisles }: Shop): boolean => name !== null || aisles.length > 0;
 
 /** An item that this person has ticked off, by itself, on this device. */
 export interface Tick {
@@ -225,6 +230,7 @@ export interface ItemPatch extends Plan {
     unit?: string | null;
     note?: string | null;
     category?: string | null;
+    shops?: string | null;
 }
 
 /** An edit of a row. */
@@ -259,6 +265,8 @@ export interface Suggestion {
     category: string | null;
     /** Whether this person has had it on a list, and not only the catalogue knows it. */
     isOwn?: boolean;
+    /** Whether only this device's memory suggests it, so that it can be forgotten. */
+    isForgettable?: boolean;
 }
 
 /**

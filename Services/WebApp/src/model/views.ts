@@ -7,7 +7,7 @@ import type { Conflict } from "./types";
 
 const disputable: [Conflict["field"], number][] = [
     ["name", fields.name], ["note", fields.note], ["category", fields.category], ["checked", fields.checked], ["unit", fields.unit],
-    ["quantity", fields.quantity], ["assignee", fields.assignee], ["due", fields.due], ["repeat", fields.repeat],
+    ["quantity", fields.quantity], ["assignee", fields.assignee], ["due", fields.due], ["repeat", fields.repeat], ["shops", fields.shops],
 ];
 
 const milliseconds = (time: bigint): number => Number(time >> 16n);

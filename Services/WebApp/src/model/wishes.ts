@@ -5,7 +5,7 @@ import { type Change, fields } from "../core/forms";
 import type { RuleChange, Wish } from "../core/rules";
 import { bytes, type EntryView, text, truth } from "./rows";
 
-const texts = ["note", "category", "unit", "repeat", "series", "origin"] as const;
+const texts = ["note", "category", "unit", "repeat", "series", "origin", "shops"] as const;
 
 /** Leaves out what is empty. A text that is no date counts as none, as on the server. */
 export function wishOf(id: string, view: EntryView): Wish {

@@ -2,6 +2,7 @@
 import { createElement, useSyncExternalStore } from "react";
 import type { AnchorHTMLAttributes, MouseEvent } from "react";
 import { addressOf, pathOf } from "../base";
+import { enter } from "./back";
 import { createStore } from "./kit/store";
 
 export type Route =
@@ -49,7 +50,7 @@ export function useRoute(): Route {
 
 export function navigate(path: string, options: { replace?: boolean } = {}): void {
     if (path === pathOf(location) + location.search) return;
-    history[options.replace ? "replaceState" : "pushState"](null, "", addressOf(path));
+    enter(addressOf(path), options.replace ?? false);
     scrollTo(0, 0);
     route.set(read());
 }

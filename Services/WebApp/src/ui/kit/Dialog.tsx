@@ -5,6 +5,7 @@ import { useId, useLayoutEffect, useRef } from "react";
 import type { FormEvent, KeyboardEvent, MouseEvent, ReactNode, SyntheticEvent } from "react";
 import { t } from "../../i18n/i18n";
 import { IconButton } from "./Button";
+import { closeLayers, useLayer } from "./layers";
 
 export interface DialogProps {
     title: string;
@@ -14,6 +15,8 @@ export interface DialogProps {
     wide?: boolean;
     /** Covers the whole screen. */
     full?: boolean;
+    /** Buttons beside the title. */
+    tools?: ReactNode;
     /** Stays below the title while the content scrolls. */
     head?: ReactNode;
     /**
@@ -24,9 +27,10 @@ export interface DialogProps {
     onKeyDown?: (event: KeyboardEvent) => void;
 }
 
-export function Dialog({ title, onClose, children, footer, wide, full, head, onSubmit, onKeyDown }: DialogProps) {
+export function Dialog({ title, onClose, children, footer, wide, full, tools, head, onSubmit, onKeyDown }: DialogProps) {
     const ref = useRef<HTMLDialogElement>(null);
     const heading = useId();
+    const isCovered = useLayer(onClose);
     useLayoutEffect(() => {
         const dialog = ref.current!;
         dialog.showModal();
@@ -36,7 +40,9 @@ export function Dialog({ title, onClose, children, footer, wide, full, head, onS
     const cancel = (event: SyntheticEvent) => {
         if (event.target !== ref.current) return;
         event.preventDefault();
-        onClose();
+        // Android's Back comes this way, and is meant for what is open within the dialog first.
+        if (event.cancelable && isCovered()) closeLayers(1);
+        else onClose();
     };
     const pressOutside = (event: MouseEvent) => {
         if (event.target === ref.current) onClose();
@@ -56,6 +62,7 @@ export function Dialog({ title, onClose, children, footer, wide, full, head, onS
             <Frame className="dialog-frame" {...(onSubmit && { onSubmit: submit, noValidate: true })}>
                 <div className="dialog-head">
                     <h2 id={heading} tabIndex={-1} onKeyDown={enter}>{title}</h2>
+                    {tools}
                     <IconButton icon="close" label={t("common.close")} onClick={onClose} />
                 </div>
                 {head}

@@ -5,6 +5,7 @@ import type { KeyboardEvent, ReactNode } from "react";
 import { createPortal } from "react-dom";
 import { Icon } from "./Icon";
 import type { IconName } from "./Icon";
+import { useLayer } from "./layers";
 
 export interface MenuItem {
     label: string;
@@ -56,6 +57,7 @@ export function Menu({ label, icon = "more", items, children, className }: MenuP
 function MenuList({ id, label, items, anchor, onClose }: { id: string; label: string; items: MenuItem[]; anchor: HTMLElement; onClose: () => void }) {
     const ref = useRef<HTMLDivElement>(null);
     const host = anchor.closest("dialog") ?? document.body;
+    useLayer(onClose);
     useLayoutEffect(() => {
         place(ref.current!, anchor);
         choices(ref.current!)[0]?.focus();

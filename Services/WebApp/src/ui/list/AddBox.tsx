@@ -2,14 +2,14 @@
 // typing, and several pasted lines become several items. While it is empty, a tap on it or the arrow
 // down opens what people buy again.
 import { useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
-import type { ClipboardEvent, FormEvent, KeyboardEvent, Ref } from "react";
+import type { ClipboardEvent, FormEvent, KeyboardEvent, MouseEvent, Ref } from "react";
 import { today } from "../../core/dates";
 import { rules } from "../../core/rules";
 import { groceries } from "../../groceries/categories";
 import { plural, t } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, Model } from "../../model/types";
-import { confirmDialog, Icon, IconButton, useStore } from "../kit";
-import { run } from "../run";
+import { announce, confirmDialog, Icon, IconButton, useStore } from "../kit";
+import { done, run } from "../run";
 import { BuyAgain } from "./BuyAgain";
 import { Category } from "./Category";
 import { Combobox } from "./Combobox";
@@ -20,13 +20,16 @@ import { withName } from "./itemDraft";
 const suggestionsMax = 6;
 const pastedWithoutAsking = 20;
 
+/** A press that took the focus from the box would put a phone's keyboard away. */
+const keepFocus = (event: MouseEvent): void => event.preventDefault();
+
 interface AddBoxProps {
     model: Model;
     list: ID;
     items: readonly Item[];
     /** Whether the list is for shopping, so that there are things to buy again. */
     shops: boolean;
-    inputRef: Ref<HTMLInputElement>;
+    inputRef?: Ref<HTMLInputElement>;
     onAdded: (items: readonly ID[]) => void;
     onLeave: () => void;
 }
@@ -35,6 +38,8 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     const [text, setText] = useState("");
     const [literal, setLiteral] = useState(false);
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);
+    /** They stay in sight until the text changes, so that a slip can be taken back. */
+    const [forgotten, setForgotten] = useState<readonly string[]>([]);
     const catalogue = useStore(groceries);
     const form = useRef<HTMLFormElement>(null);
     const draft: ItemDraft = useMemo(() => (literal || text.trim() === "" ? { name: text.trim() } : rules.line(text, today())), [text, literal]);
@@ -43,6 +48,13 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     const suggestions = useMemo(() => (sought === "" ? [] : model.suggest(list, sought, suggestionsMax)), [model, list, sought, catalogue]);
     const category = useMemo(() => (sought === "" ? null : model.categoryOf(list, sought)), [model, list, sought, catalogue]);
 
+    const forget = async (name: string) => {
+        const forgets = !forgotten.includes(name);
+        if (!await done(model.setForgotten(name, forgets))) return;
+        setForgotten((now) => forgets ? [...now, name] : now.filter((other) => other !== name));
+        announce(forgets ? t("list.forgotten", { name }) : name);
+    };
+    const focus = () => form.current?.querySelector<HTMLElement>("[data-add]")?.focus();
     const change = (value: string) => {
         setText(value);
         if (value === "") setLiteral(false);
@@ -56,6 +68,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     };
     const submit = (event: FormEvent) => {
         event.preventDefault();
+        focus();
         if (draft.name !== "") void add([draft]);
     };
     const paste = async (event: ClipboardEvent<HTMLInputElement>) => {
@@ -104,19 +117,22 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
                     event.preventDefault();
                     setAgain("keyboard");
                 }}
-                options={suggestions.map(({ name, category }) =>
-                    ({ key: name, text: name, hint: category, picture: shops ? catalogue?.find(name)?.picture ?? "" : undefined }))}
+                options={suggestions.map(({ name, category, isForgettable }) => ({
+                    key: name, text: name, hint: category, picture: shops ? catalogue?.find(name)?.picture ?? "" : undefined,
+                    isRemoved: isForgettable ? forgotten.includes(name) : undefined,
+                }))}
+                onRemove={(option) => void forget(option.text)}
                 onPick={(option) => void add([withName(draft, option.text)])} />
             {understood && draft.name === text.trim() && <span className="chip chip-quantity"><bdi>{understood}</bdi></span>}
             {understood && draft.name !== text.trim() && (
                 <button type="button" className={`chip chip-quantity${plan ? " chip-plan" : ""}`}
                     aria-label={t("list.takeLiterally", { quantity: understood })}
-                    title={t("list.takeLiterally", { quantity: understood })} onClick={() => setLiteral(true)}>
+                    title={t("list.takeLiterally", { quantity: understood })} onMouseDown={keepFocus} onClick={() => { focus(); setLiteral(true); }}>
                     <bdi>{understood}</bdi><Icon name="close" size={14} />
                 </button>
             )}
             {category && <span className="chip add-category"><Category name={category} /></span>}
-            <IconButton icon="check" label={t("list.add")} type="submit" className="add-button" disabled={draft.name === ""} />
+            <IconButton icon="check" label={t("list.add")} type="submit" className="add-button" disabled={draft.name === ""} onMouseDown={keepFocus} />
         </form>
     );
 }

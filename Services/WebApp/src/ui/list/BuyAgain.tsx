@@ -8,6 +8,7 @@ import { groceries } from "../../groceries/categories";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, Model, Suggestion } from "../../model/types";
 import { Icon, IconButton, useStore } from "../kit";
+import { useLayer } from "../kit/layers";
 import { run } from "../run";
 import { Category } from "./Category";
 import { Picture } from "./Picture";
@@ -34,6 +35,7 @@ export function BuyAgain({ model, list, items, focused, onAdded, onClose }: BuyA
     const [current, setCurrent] = useState(groups[0]?.things[0]);
     const grid = useRef<HTMLDivElement>(null);
     const heading = useId();
+    useLayer(onClose);
     useEffect(() => {
         if (focused) grid.current?.querySelector<HTMLElement>(".again-thing")?.focus();
     }, [focused]);

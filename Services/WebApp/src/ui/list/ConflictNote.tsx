@@ -1,24 +1,27 @@
 // Tells that two people set the same field at once. It says whose value holds, and
 // offers the other one.
 import { t } from "../../i18n/i18n";
-import type { Conflict } from "../../model/types";
+import type { Conflict, Shop } from "../../model/types";
 import { Button, Icon } from "../kit";
 import { dateWords } from "../plan/words";
 import { formatAmount } from "./format";
+import { shopNames } from "./shopWords";
 import { cut } from "./words";
 
 type Value = Conflict["standing"]["value"];
 
 interface ConflictNoteProps {
     conflict: Conflict;
+    shops?: readonly Shop[];
     readOnly: boolean;
     onResolve: (value: Value) => void;
 }
 
-export function ConflictNote({ conflict, readOnly, onResolve }: ConflictNoteProps) {
+export function ConflictNote({ conflict, shops, readOnly, onResolve }: ConflictNoteProps) {
     const { field, unit, standing, other } = conflict;
     const words = ({ value, member }: Conflict["standing"]) => {
         if (field === "checked") return t(value ? "list.conflict.checked" : "list.conflict.open");
+        if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("shops.any");
         if (value === null || value === "") return t("list.conflict.nothing");
         if (field === "assignee") return cut(member ?? t("list.somebody"));
         return dateWords(field, value) ?? cut(typeof value === "number" ? formatAmount(value, unit) : String(value), 60);

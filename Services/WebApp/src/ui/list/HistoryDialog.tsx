@@ -2,7 +2,7 @@
 // was there before.
 import { useEffect, useState } from "react";
 import { formatDate, t } from "../../i18n/i18n";
-import type { History, HistoryChange, ID, Item, ListContent, Member, Model } from "../../model/types";
+import type { History, HistoryChange, ID, Item, ListContent, Model } from "../../model/types";
 import { ModelError } from "../../model/types";
 import { Avatar, Button, Dialog, Empty, IconButton } from "../kit";
 import { done, errorText } from "../run";
@@ -54,7 +54,7 @@ export function HistoryDialog({ model, content, item, onClose }: HistoryDialogPr
                     <h3>{day}</h3>
                     <ol>
                         {changes.map((change, index) => (
-                            <Change key={`${change.at} ${index}`} change={change} members={content.members}
+                            <Change key={`${change.at} ${index}`} change={change} content={content}
                                 onRestore={canEdit && canGoBack(content, change) ? restore : null} />
                         ))}
                     </ol>
@@ -78,14 +78,14 @@ async function historyOf(model: Model, list: ID, item: Item | undefined, limit: 
     return { changes, knownSince: all[0].knownSince };
 }
 
-function Change({ change, members, onRestore }: {
-    change: ToldChange; members: readonly Member[]; onRestore: ((change: ToldChange) => void) | null;
+function Change({ change, content, onRestore }: {
+    change: ToldChange; content: ListContent; onRestore: ((change: ToldChange) => void) | null;
 }) {
     const person = personOf(change);
     return (
         <li className="change">
             <Avatar name={person ?? "?"} size={28} />
-            <p><b><bdi>{person ?? t("history.former")}</bdi></b> <span>{historyWords(change, members)}</span>
+            <p><b><bdi>{person ?? t("history.former")}</bdi></b> <span>{historyWords(change, content)}</span>
                 {change.returnedBy && <small>{t("history.returned", { name: change.returnedBy })}</small>}</p>
             {onRestore && <IconButton icon="restore" label={t("history.restore")} onClick={() => onRestore(change)} />}
             <time dateTime={change.at}>{formatDate(Date.parse(change.at), { timeStyle: "short" })}</time>

@@ -3,13 +3,14 @@
 import { useEffect, useId, useRef, useState } from "react";
 import type { KeyboardEvent } from "react";
 import { formatNumber, t } from "../../i18n/i18n";
-import type { ID, Item, ItemDraft, Member, RowPatch } from "../../model/types";
+import type { ID, Item, ItemDraft, Member, RowPatch, Shop } from "../../model/types";
 import { Button, Dialog, Field, IconButton, toast, useMedia } from "../kit";
 import { PlanFields } from "../plan/PlanFields";
 import { CategoryChips } from "./CategoryChips";
 import { Combobox } from "./Combobox";
 import { draftsOf, isUnderstood, patchOf, shownValue, typedStep, typedWhole } from "./itemDraft";
 import type { Typed, TypedField } from "./itemDraft";
+import { ShopChips } from "./ItemShops";
 import { fold } from "./rows";
 import { Wishes } from "./Wishes";
 import { cut } from "./words";
@@ -19,6 +20,7 @@ export interface EditorContext {
     units(): readonly string[];
     categories(): readonly string[];
     members(): readonly Member[];
+    shops(): readonly Shop[];
     /** Saves the edit. If that fails, the editor opens again with what was typed. */
     save(item: Item, patch: RowPatch, typed: Typed): Promise<void>;
     /** What was typed before the editor opened again. */
@@ -62,6 +64,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
         event.stopPropagation();
         give({});
     };
+    const seen = typed.seen ?? item.wishes.map(({ wish }) => wish.id);
     const changedMeanwhile = typed.name !== undefined && item.name !== opened.name;
     return (
         <Dialog title={t("list.editItem", { name: cut(opened.name) })} onClose={onDone} onKeyDown={press}
@@ -79,9 +82,11 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
                     error={hasName ? null : t("error.empty_name")} {...field("name")} />
                 {changedMeanwhile && <p className="editor-say" role="status">{t("list.changedMeanwhile", { name: cut(item.name) })}</p>}
                 <AmountFields item={item} typed={typed} units={context.units()} isUnderstood={hasAmount}
-                    onType={(change) => set({ ...change, seen: typed.seen ?? item.wishes.map(({ wish }) => wish.id) })} />
+                    onType={(change) => set({ ...change, seen })} />
+                {!opened.quantity && opened.amounts.length === 0 && <UsualAmounts disabled={!hasName} onChoose={(quantity) => give({ ...typed, quantity, seen })} />}
                 {!gone && <Wishes item={item} onRemove={context.removeWish} />}
                 <CategoryChips categories={context.categories()} value={shownValue(item, typed, "category")} onChange={(category) => set({ category })} />
+                <ShopChips shops={context.shops()} value={typed.shops === undefined ? item.shops : typed.shops} onChange={(shops) => set({ shops })} />
                 <label className="field">
                     <span>{t("list.field.note")}</span>
                     <textarea className="input" rows={2} maxLength={5000} dir={shownValue(item, typed, "note") ? "auto" : undefined} {...field("note")}
@@ -130,6 +135,22 @@ function AmountFields({ item, typed, units, isUnderstood, onType }: AmountFields
             </label>
             {!isUnderstood && <p id={say} className="field-error">{t("list.amountUnclear")}</p>}
         </div>
+    );
+}
+
+const usualAmounts = [2, 3, 4, 6];
+
+/** One press gives an item its first amount and closes the sheet. */
+function UsualAmounts({ disabled, onChoose }: { disabled: boolean; onChoose: (quantity: string) => void }) {
+    return (
+        <fieldset className="field" disabled={disabled}>
+            <legend>{t("list.saveWith")}</legend>
+            <div className="editor-chips">
+                {usualAmounts.map((amount) => (
+                    <button key={amount} type="button" className="editor-chip" onClick={() => onChoose(String(amount))}>{formatNumber(amount)}</button>
+                ))}
+            </div>
+        </fieldset>
     );
 }
 

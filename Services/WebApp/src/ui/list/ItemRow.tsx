@@ -1,14 +1,16 @@
 // One item of the list. It renders again only when something that it shows has changed.
 import { memo } from "react";
 import { formatRelative, t } from "../../i18n/i18n";
-import type { Conflict, Item } from "../../model/types";
+import type { Conflict, Item, Shop } from "../../model/types";
 import { Avatar, Icon } from "../kit";
 import { isPlanned, PlanNote } from "../plan/PlanNote";
 import { Category } from "./Category";
 import { ConflictNote } from "./ConflictNote";
 import { formatQuantity } from "./format";
 import type { EditorContext } from "./ItemEditor";
+import { ShopNote } from "./ItemShops";
 import { Picture } from "./Picture";
+import { shopNames } from "./shopWords";
 import { cut } from "./words";
 
 /**
@@ -36,6 +38,8 @@ export interface ItemRowProps {
     first: boolean;
     last: boolean;
     showsCategory: boolean;
+    /** Those of the list, if the row may have to name any. */
+    shops?: readonly Shop[];
     shared: boolean;
     readOnly: boolean;
     /** Who has just changed the item: a name, empty if it is not known. Null if nobody has. */
@@ -61,7 +65,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             aria-posinset={position} aria-setsize={count}>
             <Face {...props} />
             {item.conflicts.map((conflict) => (
-                <ConflictNote key={conflict.field + conflict.wishes[0]} conflict={conflict} readOnly={readOnly}
+                <ConflictNote key={conflict.field + conflict.wishes[0]} conflict={conflict} shops={props.shops} readOnly={readOnly}
                     onResolve={(value) => actions.resolve(conflict, value)} />
             ))}
         </div>
@@ -98,7 +102,7 @@ function Face(props: ItemRowProps) {
                         <button type="button" className="item-name" dir="auto" data-col="name" tabIndex={tabIndex} onClick={press}
                             aria-description={t("list.editHint")}>{item.name}</button>
                     )}
-                    <Details item={item} showsCategory={props.showsCategory} />
+                    <Details item={item} showsCategory={props.showsCategory} shops={shopNames(item.shops, props.shops)} />
                 </div>
                 {shared && <By item={item} live={live} />}
                 {quantity && (item.quantity && !readOnly && !item.checked && !selecting
@@ -126,12 +130,13 @@ function Face(props: ItemRowProps) {
 
 export const Mark = () => <span className="item-mark"><Icon name="check" size={18} /></span>;
 
-function Details({ item, showsCategory }: { item: Item; showsCategory: boolean }) {
+function Details({ item, showsCategory, shops }: { item: Item; showsCategory: boolean; shops: string }) {
     const category = showsCategory ? item.category : null;
-    if (!item.note && !category && !isPlanned(item)) return null;
+    if (!item.note && !category && !shops && !isPlanned(item)) return null;
     return (
         <div className="item-details">
             <PlanNote item={item} />
+            {shops && <ShopNote names={shops} />}
             {item.note && <span className="item-note" dir="auto">{item.note}</span>}
             {category && <span className="chip"><Category name={category} /></span>}
         </div>

@@ -8,6 +8,7 @@ import { places as usualPlaces } from "../../groceries/order";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, ListContent, Model } from "../../model/types";
 import { announce, Button, Empty, useHotkey, useMinute, useStore } from "../kit";
+import { useLayer } from "../kit/layers";
 import { HistoryDialog } from "./HistoryDialog";
 import { ItemEditor } from "./ItemEditor";
 import { SelectionBar } from "./SelectionBar";
@@ -73,6 +74,7 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
         isPlacedCompleted: (item) => isCompleted(item) && (isShopping || !comesBack(item)),
     }), [content.shop.aisles.join("\n"), usual, view, sought, expanded, isCompleted, isShopping, wanted]);
     const selection = useSelection(base);
+    useLayer(selection.end, Boolean(selection.ids));
     const live = useLiveMarks(model, content);
     const drop = async (rows: readonly Row[], place: number) => {
         const row = rows[place];
@@ -133,7 +135,8 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
                 actions={actions} expanded={expanded || sought !== ""}
                 onExpand={(expanded) => setCompleted(expanded ? "expanded" : "collapsed")} added={added} />
             {selection.ids && <SelectionBar model={model} content={content} selection={selection} ids={selection.ids} />}
-            {isShopping && <ShoppingMode model={model} content={content} rows={base} live={live} onClose={() => setShopping(false)} />}
+            {isShopping && <ShoppingMode model={model} content={content} rows={base} live={live} readOnly={readOnly} pictures={pictures}
+                added={added} onAdded={show} onClose={() => setShopping(false)} />}
             {counted && <TakenDialog model={model} content={content} opened={counted} readOnly={readOnly} onClose={() => setCounted(null)} />}
             {editing.item && <ItemEditor key={editing.key} item={editing.item} gone={editing.gone} context={actions.editor}
                 onDone={() => editing.edit(null)} />}

@@ -87,6 +87,7 @@ export function RowList(props: RowListProps) {
                 item={row.item} readOnly={readOnly} actions={actions} shared={content.members.length > 1}
                 showsCategory={props.view === "hand" || row.completed} live={props.live.get(row.key) ?? null}
                 added={row.key === added?.id} current={focus.current === row.key}
+                shops={row.item.shops || row.item.conflicts.length > 0 ? content.shops : undefined}
                 dragged={dragged === row.key} draggable={!readOnly && !row.completed} selected={selection.ids && selection.ids.has(row.key)} />
         );
     };

@@ -1,18 +1,23 @@
-// The open list for the shop: large rows that are ticked by a press anywhere, and nothing else. The
-// screen stays on.
-import { useLayoutEffect, useMemo, useRef } from "react";
-import type { KeyboardEvent, MouseEvent } from "react";
+// The open list for the shop: large rows of what is for this shop, undo, and the box that adds items.
+// The screen stays on.
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { KeyboardEvent } from "react";
+import { isForElsewhere } from "../../core/shops";
 import { plural, t } from "../../i18n/i18n";
-import type { ID, Item, ListContent, Model } from "../../model/types";
-import { Dialog, Empty, Progress } from "../kit";
+import type { ID, ListContent, Model } from "../../model/types";
+import { Button, Dialog, Empty, Progress, useStore } from "../kit";
 import { isPutOff } from "../plan/words";
 import { run } from "../run";
-import { formatQuantity } from "./format";
+import { SyncBadge } from "../shell/SyncBadge";
+import { Undo } from "../shell/Undo";
+import { AddBox } from "./AddBox";
 import { GroupHead } from "./Heads";
-import { Mark } from "./ItemRow";
+import type { Added } from "./RowList";
 import { rowsWithout } from "./rows";
 import type { Row } from "./rows";
 import { ShopChoice } from "./ShopChoice";
+import { ShopRow } from "./ShopRow";
+import { shopNames } from "./shopWords";
 import { useGlide } from "./useGlide";
 import { useRowFocus } from "./useRowFocus";
 import { useWakeLock } from "./useWakeLock";
@@ -24,15 +29,21 @@ interface ShoppingModeProps {
     /** The rows of the list, with the completed ones at the end. */
     rows: readonly Row[];
     live: ReadonlyMap<ID, string>;
+    readOnly: boolean;
+    /** Whether the list is one of groceries. */
+    pictures: boolean;
+    added: Added | null;
+    onAdded: (items: readonly ID[]) => void;
     onClose: () => void;
 }
 
 /** Right after rows have moved, a finger may hit another one than it was meant for. */
 const settlingMilliseconds = 350;
 
-export function ShoppingMode({ model, content, rows: all, live, onClose }: ShoppingModeProps) {
+export function ShoppingMode({ model, content, rows: all, live, readOnly, pictures, added, onAdded, onClose }: ShoppingModeProps) {
     useWakeLock();
-    const rows = useMemo(() => rowsWithout(all, isPutOff), [all]);
+    const [showsAll, setShowsAll] = useState(false);
+    const rows = useMemo(() => rowsWithout(all, (item) => isPutOff(item) || !showsAll && isForElsewhere(item, content)), [all, showsAll, content]);
     const settled = useRef({ rows, at: 0 });
     useLayoutEffect(() => {
         const { rows: before } = settled.current;
@@ -43,9 +54,20 @@ export function ShoppingMode({ model, content, rows: all, live, onClose }: Shopp
     const focus = useRowFocus(container, rows);
     const shown = useWindow(container, rows, [focus.current]);
     useGlide(shown, rows, null);
-    const items = content.items.filter((item) => !isPutOff(item));
+    const revealed = useRef(added);
+    useEffect(() => {
+        if (added === revealed.current) return;
+        const place = rows.findIndex(({ key }) => key === added?.id);
+        if (place >= 0) {
+            revealed.current = added;
+            shown.reveal(place);
+        } else if (content.items.some((item) => item.id === added?.id && isForElsewhere(item, content))) setShowsAll(true);
+    });
+    const due = content.items.filter((item) => !isPutOff(item));
+    const items = due.filter((item) => !isForElsewhere(item, content));
     const left = items.filter((item) => !item.checked).length;
-    const words = left > 0 ? t("shopping.left", { count: left }) : t("dashboard.done");
+    const elsewhere = due.filter((item) => !item.checked).length - left;
+    const words = left > 0 ? t("shopping.left", { count: left }) : t(elsewhere > 0 ? "shopping.doneHere" : "dashboard.done");
     const press = (event: KeyboardEvent) => {
         if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
         event.preventDefault();
@@ -62,21 +84,27 @@ export function ShoppingMode({ model, content, rows: all, live, onClose }: Shopp
             );
         }
         return (
-            <ShopRow key={row.key} item={row.item} {...place} current={focus.current === row.key} live={live.has(row.key)}
+            <ShopRow key={row.key} item={row.item} {...place} current={focus.current === row.key} live={live.has(row.key) || row.key === added?.id}
+                elsewhere={isForElsewhere(row.item, content) ? shopNames(row.item.shops, content.shops) : ""}
                 onTick={({ detail }) => {
                     if (detail === 0 || performance.now() > settled.current.at) void run(model.setChecked(content.id, [row.key], !row.item.checked));
                 }} />
         );
     };
     return (
-        <Dialog full title={content.name} onClose={onClose} head={
+        <Dialog full title={content.name} onClose={onClose} tools={<Undo model={model} />} head={
             <div className="shopping-head">
                 <strong role="status">{words}</strong>
                 <Progress value={items.length - left} max={items.length} label={words} />
+                <Unsynced model={model} />
                 <ShopChoice model={model} content={content} />
             </div>
-        }>
-            {left === 0 && <Empty icon="check" title={t("dashboard.done")} />}
+        } footer={!readOnly && <AddBox model={model} list={content.id} items={content.items} shops={pictures} onAdded={onAdded} onLeave={onClose} />}>
+            {(elsewhere > 0 || showsAll) && (
+                <Button kind="ghost" className="shopping-elsewhere" icon={showsAll ? "eyeOff" : "eye"} aria-expanded={showsAll}
+                    label={t("shopping.elsewhere", { count: elsewhere })} onClick={() => setShowsAll(!showsAll)} />
+            )}
+            {left === 0 && !(showsAll && elsewhere > 0) && <Empty icon="check" title={words} />}
             <div ref={container} role="list" aria-label={content.name} className="rows shopping" onFocus={focus.onFocus} onBlur={focus.onBlur}
                 onKeyDown={press}>
                 {shown.segments.map((segment) => segment.kind === "spacer"
@@ -87,30 +115,8 @@ export function ShoppingMode({ model, content, rows: all, live, onClose }: Shopp
     );
 }
 
-interface ShopRowProps {
-    item: Item;
-    position: number;
-    count: number;
-    current: boolean;
-    /** Whether somebody else has just changed the item. */
-    live: boolean;
-    onTick: (event: MouseEvent) => void;
-}
-
-function ShopRow({ item, position, count, current, live, onTick }: ShopRowProps) {
-    const quantity = formatQuantity(item);
-    return (
-        <div role="listitem" className={live ? "shop-item item-live" : "shop-item"} data-key={item.id} data-item="" data-checked={item.checked || undefined}
-            aria-posinset={position} aria-setsize={count}>
-            <button type="button" role="checkbox" aria-checked={item.checked} data-col="check" tabIndex={current ? 0 : -1} onClick={onTick}
-                aria-label={[item.name, quantity].filter(Boolean).join(", ")} aria-description={item.note ?? undefined}>
-                <Mark />
-                <span className="shop-words">
-                    <span className="item-name" dir="auto">{item.name}</span>
-                    {item.note && <span className="item-note" dir="auto">{item.note}</span>}
-                </span>
-                {quantity && <bdi className="shop-quantity">{quantity}</bdi>}
-            </button>
-        </div>
-    );
+/** Shown only while ticks do not reach the others. */
+function Unsynced({ model }: { model: Model }) {
+    const { phase } = useStore(model.sync);
+    return <div aria-live="polite">{!["synced", "syncing", "waiting"].includes(phase) && <SyncBadge model={model} />}</div>;
 }

@@ -1,8 +1,9 @@
 // Describes past changes in words.
 import { has, t } from "../../i18n/i18n";
-import type { HistoryChange, ItemDraft, Member, SetAside, Wish } from "../../model/types";
+import type { HistoryChange, ItemDraft, ListContent, SetAside, Wish } from "../../model/types";
 import { dateWords } from "../plan/words";
 import { formatAmount } from "./format";
+import { shopNames } from "./shopWords";
 import { cut } from "./words";
 
 const roles: Record<string, string> = { 1: "owner", 2: "editor", 3: "viewer" };
@@ -20,7 +21,7 @@ export function personOf({ by, item, itemName }: HistoryChange): string | null {
 export type ToldChange = HistoryChange & { units?: readonly [from: string | null, to: string | null] };
 
 export function historyWords(
-    { by, field, from, fromKnown, to, itemName, item, units = [null, null] }: ToldChange, members: readonly Member[],
+    { by, field, from, fromKnown, to, itemName, item, units = [null, null] }: ToldChange, { members, shops }: Pick<ListContent, "members" | "shops">,
 ): string {
     if (field === "removed" && !itemName && fromKnown && typeof from !== "string") return t("history.link.ended");
     const quoted = (text: string) => t("history.quoted", { text: cut(text, 60) });
@@ -28,6 +29,7 @@ export function historyWords(
     const role = field === "role" || field === "invitation";
     const words = (value: unknown, unit: string | null) => {
         if (role) return t(`role.${roles[String(value)] ?? value}`);
+        if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("history.formerShop");
         if (field === "assignee") return members.find(({ user }) => user === value)?.name ?? t("history.former");
         return typeof value === "number" ? formatAmount(value, unit) : dateWords(field, value) ?? quoted(String(value));
     };
@@ -54,7 +56,8 @@ export function asideWords({ changes, itemName, unit = null }: SetAside): string
     return changes.flatMap(({ field, to }) => {
         if (typeof to === "boolean") return has(`history.${field}.${to}`) ? [t(`history.${field}.${to}`, { name })] : [];
         const isAmount = field === "quantity" && to !== null;
-        const text = isAmount ? (String(to).startsWith("+") ? "+" : "") + formatAmount(Number(to), unit) : dateWords(field, to) ?? to ?? "–";
+        const text = isAmount ? (String(to).startsWith("+") ? "+" : "") + formatAmount(Number(to), unit)
+            : field === "shops" && to ? "…" : dateWords(field, to) ?? to ?? "–";
         const label = has(`list.field.${field}`) && t(`list.field.${field}`);
         return label ? [`${label}: ${text}`] : [];
     });
@@ -66,7 +69,7 @@ export function isRestorable({ field, item, from, fromKnown, to }: HistoryChange
     if (field === "removed") return typeof from === "string";
     if (field === "name") return typeof from === "string" && from !== "";
     if (item === null) return false;
-    return ["note", "category", "checked", "target", "unit", "assignee", "due", "repeat"].includes(field) && from !== to;
+    return ["note", "category", "checked", "target", "unit", "assignee", "due", "repeat", "shops"].includes(field) && from !== to;
 }
 
 /**
@@ -77,7 +80,7 @@ export function draftBefore(changes: readonly HistoryChange[], removedAt: string
     const removal = changes.findIndex(({ at, field }) => at === removedAt && field === "removed");
     const draft: Record<string, unknown> = {};
     for (const { field, to } of changes.slice(removal + 1).reverse()) {
-        if (["note", "category", "unit", "target", "acquired", "checked", "assignee", "due", "repeat"].includes(field)) draft[field] = to ?? undefined;
+        if (["note", "category", "unit", "target", "acquired", "checked", "assignee", "due", "repeat", "shops"].includes(field)) draft[field] = to ?? undefined;
     }
     return { ...draft, name };
 }

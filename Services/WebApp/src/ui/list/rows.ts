@@ -66,10 +66,11 @@ export function rowsWithout(rows: readonly Row[], isLeftOut: (item: Item) => boo
     const left = rows.filter((row) => row.kind !== "item" || !isLeftOut(row.item));
     const counts = new Map<string | null, number>();
     for (const row of left) if (row.kind === "item" && !row.completed) counts.set(row.category, (counts.get(row.category) ?? 0) + 1);
+    const completedOut = rows.filter((row) => row.kind === "item" && row.completed && isLeftOut(row.item)).length;
     return left.flatMap((row): Row[] => {
-        if (row.kind !== "group") return [row];
-        const count = counts.get(row.category);
-        return count === undefined ? [] : [{ ...row, count }];
+        if (row.kind === "item") return [row];
+        const count = row.kind === "group" ? counts.get(row.category) : row.count - completedOut;
+        return count ? [{ ...row, count }] : [];
     });
 }
 

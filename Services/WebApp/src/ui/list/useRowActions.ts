@@ -46,6 +46,7 @@ export function useRowActions(around: Around): RowActions {
                 units: () => [...new Set([...commonUnits, ...now().content.items.flatMap(({ unit }) => (unit === null ? [] : [unit]))])],
                 categories: () => now().model.categories(list()),
                 members: () => now().content.members,
+                shops: () => now().content.shops,
                 async save(item, patch, typed) {
                     if (await done(now().model.editItem(list(), item.id, patch))) return;
                     const { editing } = now();

@@ -1,0 +1,37 @@
+// An item in shopping mode: a large row that is ticked by a press anywhere.
+import type { MouseEvent, ReactElement } from "react";
+import type { Item } from "../../model/types";
+import { formatQuantity } from "./format";
+import { Mark } from "./ItemRow";
+import { ShopNote } from "./ItemShops";
+
+interface ShopRowProps {
+    item: Item;
+    position: number;
+    count: number;
+    current: boolean;
+    /** Whether the item has just been added, or changed by somebody else. */
+    live: boolean;
+    /** The names of its shops, if this one is not among them. */
+    elsewhere: string;
+    onTick: (event: MouseEvent) => void;
+}
+
+export function ShopRow({ item, position, count, current, live, elsewhere, onTick }: ShopRowProps): ReactElement {
+    const quantity = formatQuantity(item);
+    return (
+        <div role="listitem" className={live ? "shop-item item-live" : "shop-item"} data-key={item.id} data-item="" data-checked={item.checked || undefined}
+            aria-posinset={position} aria-setsize={count}>
+            <button type="button" role="checkbox" aria-checked={item.checked} data-col="check" tabIndex={current ? 0 : -1} onClick={onTick}
+                aria-label={[item.name, quantity].filter(Boolean).join(", ")} aria-description={[elsewhere, item.note].filter(Boolean).join(", ") || undefined}>
+                <Mark />
+                <span className="shop-words">
+                    <span className="item-name" dir="auto">{item.name}</span>
+                    {item.note && <span className="item-note" dir="auto">{item.note}</span>}
+                    {elsewhere && <ShopNote names={elsewhere} />}
+                </span>
+                {quantity && <bdi className="shop-quantity">{quantity}</bdi>}
+            </button>
+        </div>
+    );
+}
