@@ -115,6 +115,11 @@ export interface Model {
      * they get that category in the same step.
      */
     moveItems(list: ID, items: readonly ID[], after: ID | null, category?: string | null): Promise<void>;
+    /**
+     * Moves or copies items to the end of another list. If the server does not take them there, moved
+     * ones come back, and `SyncStatus.setAside` tells so.
+     */
+    transferItems(list: ID, items: readonly ID[], target: ID, isCopy: boolean): Promise<void>;
     /** Resting items stay. */
     clearCompleted(list: ID): Promise<void>;
     /** Ends a conflict by setting the value that shall hold. */
@@ -145,6 +150,8 @@ export interface Model {
      * `limit`.
      */
     suggest(list: ID, text: string, limit: number): readonly Suggestion[];
+    /** A forgotten name is not suggested on this device, even if it is added again. */
+    setForgotten(name: string, isForgotten: boolean): Promise<void>;
     /** What the person may want to buy again, the most usual first. */
     usual(list: ID): readonly Suggestion[];
     /** The category that an item of this name gets by itself; null if none is certain. */

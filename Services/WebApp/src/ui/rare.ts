@@ -10,3 +10,4 @@ export { Subscriber } from "./notifications/subscription";
 export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";
 export { TokensDialog } from "./settings/TokensDialog";
+export { TransferDialog } from "./dialogs/TransferDialog";

@@ -13,6 +13,7 @@ import { closeOverlay, overlay } from "../overlay";
 const NotificationsDialog = onDemand("NotificationsDialog");
 const ExportDialog = onDemand("ExportDialog");
 const ImportDialog = onDemand("ImportDialog");
+const TransferDialog = onDemand("TransferDialog");
 
 export function Overlays({ model, accounts }: { model: Model; accounts: Accounts }) {
     const shown = useStore(overlay);
@@ -25,6 +26,7 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "share": return <ShareDialog model={model} id={shown.list} onClose={closeOverlay} />;
     case "notifications": return <NotificationsDialog model={model} list={shown.list} />;
     case "aisles": return <AislesDialog model={model} list={shown.list} />;
+    case "transfer": return <TransferDialog model={model} {...shown} />;
     case "export": return <ExportDialog model={model} list={shown.list} />;
     case "import": return <ImportDialog model={model} list={shown.list} />;
     case "sync": return <SyncDialog model={model} accounts={accounts} />;
