@@ -1,3 +1,4 @@
+internal import Accounts
 internal import Crypto
 internal import HTTPTypes
 internal import Hummingbird
