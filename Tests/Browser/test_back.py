@@ -1,4 +1,5 @@
-"""Back closes what lies over a screen, one thing at a time, and otherwise leaves the screen at once."""
+"""Back closes what lies over a screen, one thing at a time, and only then leaves the screen."""
+
 import pytest
 from device import ALL_LISTS, Device
 from playwright.sync_api import expect
@@ -34,8 +35,11 @@ def test_back_closes_every_kind_of_sheet_and_then_leaves_the_list(phone, person,
     page = phone.page
     layers = page.locator("dialog, .menu, .again, .selection")
     for opening in (
-        page.get_by_role("button", name="More for this list").tap, lambda: phone.choose("Arrange aisles"), phone.sync_button().tap,
-        page.get_by_role("button", name="Shop with this list").tap, page.get_by_role("button", name="Buy again").tap,
+        page.get_by_role("button", name="More for this list").tap,
+        lambda: phone.choose("Arrange aisles"),
+        phone.sync_button().tap,
+        page.get_by_role("button", name="Shop with this list").tap,
+        page.get_by_role("button", name="Buy again").tap,
         lambda: phone.choose("Select several"),
     ):
         opening()
@@ -80,12 +84,17 @@ def test_sheets_that_were_closed_otherwise_cost_no_press_of_back(phone):
 
 def test_closing_a_sheet_leaves_the_list_scrolled_as_it_is(phone, person, groceries):
     page = phone.page
-    person.call("POST", f"/lists/{groceries}/items", {"text": "\n".join(f"thing no. {number}" for number in range(25))})
+    person.call(
+        "POST",
+        f"/lists/{groceries}/items",
+        {"text": "\n".join(f"thing no. {number}" for number in range(25))},
+    )
     with phone.editor("milk") as editor:
         editor.get_by_role("button", name="Cancel").tap()
     with phone.editor("thing no. 15") as editor:
         scrolled = page.evaluate("scrollY")
         back(phone)
         expect(editor).to_have_count(0)
-    drawn = "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(scrollY))))"
+    drawn = """new Promise((done) =>
+        requestAnimationFrame(() => requestAnimationFrame(() => done(scrollY))))"""
     assert page.evaluate(drawn) == scrolled > 0

@@ -1,4 +1,5 @@
 """Items that are for some shops only."""
+
 import json
 import os
 import subprocess
@@ -27,11 +28,15 @@ def add_shops(device: Device, *names: str) -> None:
 def choose_shops(device: Device, item: str, *names: str) -> None:
     with device.editor(item) as editor:
         for name in names:
-            editor.get_by_role("group", name="Where to buy").get_by_role("button", name=name).click()
+            editor.get_by_role("group", name="Where to buy").get_by_role(
+                "button", name=name
+            ).click()
         editor.get_by_role("button", name="Save", exact=True).click()
 
 
-def test_shopping_mode_shows_what_is_for_this_shop_and_the_rest_on_request(device, person, groceries):
+def test_shopping_mode_shows_what_is_for_this_shop_and_the_rest_on_request(
+    device, person, groceries
+):
     page = device.open_list(groceries).page
     add_shops(device, "Bakery", "Market")
     choose_shops(device, "bread", "Bakery")
@@ -40,7 +45,10 @@ def test_shopping_mode_shows_what_is_for_this_shop_and_the_rest_on_request(devic
 
     page.get_by_role("button", name="Shop with this list").click()
     shop = page.get_by_role("dialog", name="Groceries")
-    names, elsewhere = shop.locator(".item-name"), shop.get_by_role("button", name="for other shops")
+    names, elsewhere = (
+        shop.locator(".item-name"),
+        shop.get_by_role("button", name="for other shops"),
+    )
     expect(names).to_have_text(["milk", "apples"])
     shop.get_by_role("radiogroup").get_by_text("Bakery").click()
     expect(names).to_have_text(["milk", "bread"])
@@ -71,9 +79,15 @@ def test_shopping_mode_shows_what_is_for_this_shop_and_the_rest_on_request(devic
 def test_scripts_name_shops_and_two_choices_at_once_are_both_offered(device, person, groceries):
     page = device.open_list(groceries).page
     add_shops(device, "Bakery", "Market")
-    equals(lambda: [shop["name"] for shop in person.read(groceries)["shops"]], [None, "Bakery", "Market"], "the server has the shops")
+    equals(
+        lambda: [shop["name"] for shop in person.read(groceries)["shops"]],
+        [None, "Bakery", "Market"],
+        "the server has the shops",
+    )
     usual, bakery, market = (shop["id"] for shop in person.read(groceries)["shops"])
-    rolls = person.call("POST", f"/lists/{groceries}/items", {"text": "6 rolls", "shops": ["bakery", USUAL, bakery]})
+    rolls = person.call(
+        "POST", f"/lists/{groceries}/items", {"text": "6 rolls", "shops": ["bakery", USUAL, bakery]}
+    )
     assert rolls["shops"] == rolls["rows"][0]["shops"] == [usual, bakery]
     assert person.edit(groceries, rolls["id"], note="soft")["shops"] == [usual, bakery]
     assert person.edit(groceries, rolls["id"], shops=None)["shops"] == []
@@ -95,13 +109,32 @@ def test_scripts_name_shops_and_two_choices_at_once_are_both_offered(device, per
 
 def test_the_command_line_imports_sets_shows_and_exports_shops(person, tmp_path):
     def larder(*arguments: str, status: int = 0) -> str:
-        around = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "LARDER_SERVER": person.url, "LARDER_PASSWORD": person.password}
-        done = subprocess.run([ROOT / ".build/release/larder", *arguments], env=around, capture_output=True, text=True, timeout=60)
+        around = {
+            "PATH": os.environ["PATH"],
+            "HOME": str(tmp_path),
+            "LARDER_SERVER": person.url,
+            "LARDER_PASSWORD": person.password,
+        }
+        done = subprocess.run(
+            [ROOT / ".build/release/larder", *arguments],
+            env=around,
+            capture_output=True,
+            text=True,
+            timeout=60,
+        )
         assert done.returncode == status, done.stderr
         return done.stdout + done.stderr
 
     bakery, file = "a" * 32, tmp_path / "food.json"
-    file.write_text(json.dumps({"name": "Food", "items": [{"name": "rolls", "shops": [bakery]}], "shops": [{"id": bakery, "name": "Bakery"}]}))
+    file.write_text(
+        json.dumps(
+            {
+                "name": "Food",
+                "items": [{"name": "rolls", "shops": [bakery]}],
+                "shops": [{"id": bakery, "name": "Bakery"}],
+            }
+        )
+    )
     larder("login", person.username)
     larder("import", str(file))
     assert "rolls  (at Bakery)" in larder("show", "Food")
