@@ -1,4 +1,5 @@
 """Moving and copying items to another list: offline, with undo, and when that list refuses them."""
+
 from collections.abc import Callable
 
 import pytest
@@ -24,7 +25,9 @@ def transfer(device: Device, name: str, target: str, action: str = "Move") -> No
 
 
 def on_server(person: Person, expected: dict[str, list[str]]) -> None:
-    equals(lambda: {key: person.names(key) for key in expected}, expected, "the server has the items")
+    equals(
+        lambda: {key: person.names(key) for key in expected}, expected, "the server has the items"
+    )
 
 
 @pytest.fixture
@@ -36,7 +39,9 @@ def party(person: Person, other: Person) -> str:
 
 
 @pytest.fixture
-def laptop(open_device: Callable[..., Device], person: Person, groceries: str, party: str) -> Device:
+def laptop(
+    open_device: Callable[..., Device], person: Person, groceries: str, party: str
+) -> Device:
     """It has both lists, and shows the groceries."""
     device = open_device(person, name="laptop").open_list(groceries)
     device.wait_names("milk", "bread", "apples")
@@ -46,12 +51,24 @@ def laptop(open_device: Callable[..., Device], person: Person, groceries: str, p
 
 
 def test_a_selection_moves_offline_with_its_details_and_outlives_the_tab(
-    laptop: Device, person: Person, register: Callable[[str], Person], groceries: str, party: str,
+    laptop: Device,
+    person: Person,
+    register: Callable[[str], Person],
+    groceries: str,
+    party: str,
 ) -> None:
     uninvited = register("carl")
     uninvited.join(person.invite(groceries))
     person.edit(groceries, person.item(groceries, "milk")["id"], assignee=uninvited.user)
-    person.edit(groceries, person.item(groceries, "apples")["id"], note="red", category="Fruit", acquire=1, assignee=person.user, due="2037-01-02")
+    person.edit(
+        groceries,
+        person.item(groceries, "apples")["id"],
+        note="red",
+        category="Fruit",
+        acquire=1,
+        assignee=person.user,
+        due="2037-01-02",
+    )
     expect(laptop.row("apples")).to_contain_text("red")
     before = {fact[0]: fact for fact in person.facts(groceries)}
     laptop.go_offline()
@@ -74,7 +91,9 @@ def test_a_selection_moves_offline_with_its_details_and_outlives_the_tab(
     assert person.item(party, "milk")["assignee"] is None
 
 
-def test_moves_and_copies_are_undone_before_and_after_a_sync(laptop: Device, person: Person, groceries: str, party: str) -> None:
+def test_moves_and_copies_are_undone_before_and_after_a_sync(
+    laptop: Device, person: Person, groceries: str, party: str
+) -> None:
     before = person.facts(groceries)
     untouched = {groceries: ["milk", "bread", "apples"], party: []}
     transfer(laptop, "apples", "Party", "Copy")
@@ -98,7 +117,12 @@ def test_moves_and_copies_are_undone_before_and_after_a_sync(laptop: Device, per
 
 @pytest.mark.parametrize("refusal", ["removed", "viewer", "trashed"])
 def test_an_item_that_the_other_list_refuses_never_leaves(
-    laptop: Device, person: Person, other: Person, groceries: str, party: str, refusal: str,
+    laptop: Device,
+    person: Person,
+    other: Person,
+    groceries: str,
+    party: str,
+    refusal: str,
 ) -> None:
     milk = person.item(groceries, "milk")
     laptop.go_offline()
@@ -120,8 +144,10 @@ def test_an_item_that_the_other_list_refuses_never_leaves(
     assert person.item(groceries, "milk") == milk
 
 
-def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(laptop: Device, person: Person, groceries: str, party: str) -> None:
-    """The clock makes the device redo all its operations. Only the edited item stays on both lists."""
+def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(
+    laptop: Device, person: Person, groceries: str, party: str
+) -> None:
+    """The clock makes the device redo its operations. Only the edited item is on both lists."""
     laptop.go_offline()
     laptop.page.evaluate("() => { const now = Date.now; Date.now = () => now() + 3_600_000; }")
     laptop.add("eggs")
@@ -131,3 +157,29 @@ def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(laptop: Device, person
     laptop.go_online()
     on_server(person, {groceries: ["milk", "bread", "apples"], party: ["eggs", "milk"]})
     laptop.wait_names("milk", "bread", "apples")
+
+
+def test_shops_go_by_name_and_an_undo_that_is_refused_loses_nothing(
+    laptop: Device, person: Person, groceries: str, party: str
+) -> None:
+    for list_id, name in (party, "market"), (groceries, "Market"):
+        laptop.open_list(list_id).choose("Arrange aisles")
+        dialog = laptop.page.get_by_role("dialog")
+        dialog.get_by_role("button", name="Add a shop").click()
+        dialog.get_by_role("textbox").fill(name)
+        dialog.get_by_role("textbox").press("Enter")
+        expect(dialog.locator(".shops")).to_be_visible()
+        dialog.get_by_role("button", name="Close").click()
+    with laptop.editor("milk") as sheet:
+        sheet.get_by_role("button", name="Market").click()
+        sheet.get_by_role("button", name=TITLE).click()
+    choose(laptop, "Party", "Move")
+    on_server(person, {groceries: ["bread", "apples"], party: ["milk"]})
+    laptop.go_offline()
+    laptop.undo("Moved milk to Party")
+    person.call("DELETE", f"/lists/{groceries}")
+    laptop.go_online()
+    laptop.open_list(party).wait_names("milk")
+    with laptop.editor("milk") as sheet:
+        expect(sheet.get_by_role("button", name="market")).to_have_attribute("aria-pressed", "true")
+    assert person.names(party) == ["milk"]
