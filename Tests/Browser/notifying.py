@@ -1,23 +1,26 @@
 """What tests of notifications do as an operator, and in a browser that has no push service."""
+
 import json
 import time
 
 import redis
 from playwright.sync_api import Page
-
 from push_service import Inbox
 from stack import Stack
 from waiting import equals, eventually
 
 QUEUE = "bull:notifications:"
-UNFINISHED = """return redis.call('LLEN', KEYS[1] .. 'wait') + redis.call('LLEN', KEYS[1] .. 'active') + redis.call('ZCARD', KEYS[1] .. 'prioritized')"""
+UNFINISHED = """return redis.call('LLEN', KEYS[1] .. 'wait')
+    + redis.call('LLEN', KEYS[1] .. 'active') + redis.call('ZCARD', KEYS[1] .. 'prioritized')"""
 
 
 def subscribing_at(inbox: Inbox) -> str:
     """A script that replaces the browser's `subscribe`, which would call its vendor."""
     return """(() => {
         const found = () => localStorage.subscribedWith === undefined ? null : {
-            options: { applicationServerKey: new Uint8Array(JSON.parse(localStorage.subscribedWith)).buffer },
+            options: {
+                applicationServerKey: Uint8Array.from(JSON.parse(localStorage.subscribedWith)),
+            },
             toJSON: () => (SUBSCRIPTION),
             unsubscribe: async () => delete localStorage.subscribedWith,
         };
@@ -33,14 +36,24 @@ def deliver(page: Page, origin: str, text: str) -> None:
     """Hands a decrypted message to the service worker, as the browser would."""
     tools = page.context.new_cdp_session(page)
     registrations: list[dict] = []
-    tools.on("ServiceWorker.workerRegistrationUpdated", lambda event: registrations.extend(event["registrations"]))
+    tools.on(
+        "ServiceWorker.workerRegistrationUpdated",
+        lambda event: registrations.extend(event["registrations"]),
+    )
     tools.send("ServiceWorker.enable")
-    eventually(lambda: registrations, "the service worker is known", while_waiting=lambda: page.wait_for_timeout(20))
-    tools.send("ServiceWorker.deliverPushMessage", {"origin": origin, "registrationId": registrations[0]["registrationId"], "data": text})
+    eventually(
+        lambda: registrations,
+        "the service worker is known",
+        while_waiting=lambda: page.wait_for_timeout(20),
+    )
+    tools.send(
+        "ServiceWorker.deliverPushMessage",
+        {"origin": origin, "registrationId": registrations[0]["registrationId"], "data": text},
+    )
 
 
 def shown(page: Page) -> list[list[str]]:
-    return page.evaluate("""navigator.serviceWorker.ready.then((registration) => registration.getNotifications())
+    return page.evaluate("""navigator.serviceWorker.ready.then((own) => own.getNotifications())
         .then((all) => all.map(({ title, body, data }) => [title, body, data]))""")
 
 
@@ -56,15 +69,27 @@ class Jobs:
 
     def __init__(self, stack: Stack):
         self.stack = stack
-        self.redis = redis.Redis.from_url(stack.redis_url("operator"), decode_responses=True, protocol=2)
+        self.redis = redis.Redis.from_url(
+            stack.redis_url("operator"), decode_responses=True, protocol=2
+        )
 
     def join(self, list_id: str, deeds: int) -> None:
         """Waits until so many deeds are collected, and has them told."""
-        equals(lambda: self.redis.zcard(f"larder:notify:news:{list_id}"), deeds, "the sync-batcher has noted the edits")
-        self._run(eventually(lambda: self.redis.get(f"{QUEUE}de:join-{list_id}"), "a job waits for more edits"))
+        equals(
+            lambda: self.redis.zcard(f"larder:notify:news:{list_id}"),
+            deeds,
+            "the sync-batcher has noted the edits",
+        )
+        self._run(
+            eventually(
+                lambda: self.redis.get(f"{QUEUE}de:join-{list_id}"), "a job waits for more edits"
+            )
+        )
 
     def round(self) -> None:
-        due = eventually(lambda: self.redis.zscore(f"{QUEUE}repeat", "round"), "the round is scheduled")
+        due = eventually(
+            lambda: self.redis.zscore(f"{QUEUE}repeat", "round"), "the round is scheduled"
+        )
         self._run(f"repeat:round:{int(due)}")
 
     def wait_done(self) -> None:

@@ -1,5 +1,6 @@
 """A stand-in for a vendor's push service, on loopback. It holds the browsers' keys, and checks and
 decrypts each message with libraries that share no code with Larder."""
+
 import base64
 import json
 import os
@@ -27,9 +28,12 @@ def decoded(text: str) -> bytes:
 @dataclass
 class Inbox:
     """One subscription."""
+
     origin: str
-    path: str = field(default_factory=lambda: f"/push/{uuid.uuid4().hex}")
-    key: ec.EllipticCurvePrivateKey = field(default_factory=lambda: ec.generate_private_key(ec.SECP256R1()))
+    path: str = field(default_factory=lambda: f"/push-{uuid.uuid4().hex}")
+    key: ec.EllipticCurvePrivateKey = field(
+        default_factory=lambda: ec.generate_private_key(ec.SECP256R1())
+    )
     secret: bytes = field(default_factory=lambda: os.urandom(16))
     # The statuses of the next answers. After them it is 201.
     statuses: list[int] = field(default_factory=list)
@@ -40,8 +44,13 @@ class Inbox:
     @property
     def subscription(self) -> dict:
         """As a browser's `PushSubscription.toJSON()`."""
-        point = self.key.public_key().public_bytes(serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint)
-        return {"endpoint": self.origin + self.path, "keys": {"p256dh": encoded(point), "auth": encoded(self.secret)}}
+        point = self.key.public_key().public_bytes(
+            serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint
+        )
+        return {
+            "endpoint": self.origin + self.path,
+            "keys": {"p256dh": encoded(point), "auth": encoded(self.secret)},
+        }
 
     def texts(self, server_key: str) -> list[str]:
         """The messages so far. Fails unless they follow RFC 8030, 8291 and 8292."""
@@ -52,15 +61,27 @@ class Inbox:
         head, claims, signature = map(decoded, token.split("."))
         assert key == server_key and json.loads(head)["alg"] == "ES256" and len(signature) == 64
         ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), decoded(key)).verify(
-            utils.encode_dss_signature(int.from_bytes(signature[:32], "big"), int.from_bytes(signature[32:], "big")),
-            token.rsplit(".", 1)[0].encode(), ec.ECDSA(hashes.SHA256()))
+            utils.encode_dss_signature(
+                int.from_bytes(signature[:32], "big"), int.from_bytes(signature[32:], "big")
+            ),
+            token.rsplit(".", 1)[0].encode(),
+            ec.ECDSA(hashes.SHA256()),
+        )
         told = json.loads(claims)
-        assert told["aud"] == self.origin and 0 < told["exp"] - time.time() <= 24 * 3600 and told["sub"].startswith("https://")
+        assert (
+            told["aud"] == self.origin
+            and 0 < told["exp"] - time.time() <= 24 * 3600
+            and told["sub"].startswith("https://")
+        )
         assert headers["Content-Encoding"] == "aes128gcm" and int(headers["TTL"]) > 0
         assert re.fullmatch(r"[\w-]{1,32}", headers["Topic"])
         record_size = int.from_bytes(body[16:20], "big")
-        assert len(body) <= 4096 and len(body) - 86 <= record_size, "one record, which every service must accept"
-        return http_ece.decrypt(body, private_key=self.key, auth_secret=self.secret, version="aes128gcm").decode()
+        assert len(body) <= 4096 and len(body) - 86 <= record_size, (
+            "one record, which every service must accept"
+        )
+        return http_ece.decrypt(
+            body, private_key=self.key, auth_secret=self.secret, version="aes128gcm"
+        ).decode()
 
 
 class PushService:
@@ -70,12 +91,18 @@ class PushService:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 inbox = inboxes[self.path]
-                inbox.requests.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
+                inbox.requests.append(
+                    (self.headers, self.rfile.read(int(self.headers["Content-Length"])))
+                )
                 inbox.answers.wait()
                 status = inbox.statuses.pop(0) if inbox.statuses else 201
                 reason = f"no, says {self.path}".encode() if status >= 400 else b""
                 self.send_response(status)
-                for name, value in ("Retry-After", "1"), ("Location", self.path), ("Content-Length", str(len(reason))):
+                for name, value in (
+                    ("Retry-After", "1"),
+                    ("Location", self.path),
+                    ("Content-Length", str(len(reason))),
+                ):
                     self.send_header(name, value)
                 self.end_headers()
                 self.wfile.write(reason)

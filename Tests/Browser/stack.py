@@ -122,6 +122,12 @@ class Stack:
         query = " union ".join(f"select '{shard}' from shard_{shard}.document where id = '\\x{list_id}'" for shard in owners)
         return [owners[shard] for shard in sorted(self._done("psql", self._postgres(), "-qtAc", query).split())]
 
+    def stores(self, text: str) -> bool:
+        """Whether any shard has an entry that contains the text."""
+        shards = self._done("psql", self._postgres(), "-qtAc", "select nspname from pg_namespace where nspname like 'shard\\_%'").split()
+        query = " union ".join(f"select 1 from {shard}.entry where position('\\x{text.encode().hex()}'::bytea in state) > 0" for shard in shards)
+        return bool(self._done("psql", self._postgres(), "-qtAc", query).strip())
+
     def _postgres(self) -> str:
         port, password = ((self.home / place / "postgres").read_text().strip() for place in ("ports", "secrets"))
         return f"postgresql://larder:{password}@127.0.0.1:{port}/larder"

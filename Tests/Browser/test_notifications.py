@@ -1,15 +1,15 @@
 """Notifications, from an edit to the service worker. No vendor's push service takes part."""
+
 import json
+from collections.abc import Iterator
 from dataclasses import replace
-from typing import Iterator
 
 import pytest
 import redis
-from playwright.sync_api import Browser, Playwright, expect
-
 from api import PASSWORD, Person, Refused, ask
 from conftest import CHROMIUM, OPTIONS
 from notifying import Jobs, deliver, shown, subscribing_at, zone_at
+from playwright.sync_api import Browser, Playwright, expect
 from push_service import Inbox, decoded
 from stack import Stack
 from waiting import equals, eventually
@@ -38,19 +38,39 @@ def whole_browser(playwright: Playwright) -> Iterator[Browser]:
     running.close()
 
 
-def subscribe(stack: Stack, person: Person, list_id: str, *statuses: int, occasions: list[str] = ALL, **rest: str) -> Inbox:
+def subscribe(
+    stack: Stack,
+    person: Person,
+    list_id: str,
+    *statuses: int,
+    occasions: list[str] = ALL,
+    **rest: str,
+) -> Inbox:
     inbox = stack.push.inbox(*statuses)
-    person.call("PUT", SUBSCRIPTION, {**inbox.subscription, "lists": [{"id": list_id, "occasions": occasions}], **rest})
+    person.call(
+        "PUT",
+        SUBSCRIPTION,
+        {**inbox.subscription, "lists": [{"id": list_id, "occasions": occasions}], **rest},
+    )
     return inbox
 
 
 def another_session(person: Person) -> Person:
-    _, _, answer = ask(person.url, "POST", "/v1/sessions", {"username": person.username, "password": PASSWORD}, source=person.source)
+    _, _, answer = ask(
+        person.url,
+        "POST",
+        "/v1/sessions",
+        {"username": person.username, "password": PASSWORD},
+        source=person.source,
+    )
     return replace(person, token=json.loads(answer)["accessToken"])
 
 
 def bodies(inbox: Inbox, asker: Person) -> list[str]:
-    return [json.loads(text)["notification"]["body"] for text in inbox.texts(asker.call("GET", "/notifications")["publicKey"])]
+    return [
+        json.loads(text)["notification"]["body"]
+        for text in inbox.texts(asker.call("GET", "/notifications")["publicKey"])
+    ]
 
 
 @pytest.fixture
@@ -61,15 +81,25 @@ def family(person: Person, other: Person) -> str:
     return list_id
 
 
-def test_ten_items_make_one_notification_which_the_service_worker_shows(stack, jobs, open_device, whole_browser, person, other, family):
+def test_ten_items_make_one_notification_which_the_service_worker_shows(
+    stack, jobs, open_device, whole_browser, person, other, family
+):
     inbox = stack.push.inbox()
-    phone = open_device(other, f"/list/{family}", browser=whole_browser, init=subscribing_at(inbox), permissions=["notifications"])
+    phone = open_device(
+        other,
+        f"/list/{family}",
+        browser=whole_browser,
+        init=subscribing_at(inbox),
+        permissions=["notifications"],
+    )
     page = phone.page
     phone.wait_installed()
     phone.choose("Notifications")
     page.get_by_role("checkbox", name="Somebody goes shopping").uncheck()
     page.get_by_role("button", name="Turn on").click()
-    expect(page.locator(".toast").get_by_text("Notifications are on for this list.")).to_be_visible()
+    expect(
+        page.locator(".toast").get_by_text("Notifications are on for this list.")
+    ).to_be_visible()
     key = other.call("GET", "/notifications")["publicKey"]
     assert json.loads(page.evaluate("localStorage.subscribedWith")) == list(decoded(key))
 
@@ -80,7 +110,17 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(stack, j
     jobs.join(family, deeds=10)
     [text] = inbox.texts(key)
     deliver(page, stack.url, text)
-    equals(lambda: shown(page), [["Groceries", f"{person.username} added: {', '.join(names)}", f"{stack.url}/list/{family}"]], "it is shown")
+    equals(
+        lambda: shown(page),
+        [
+            [
+                "Groceries",
+                f"{person.username} added: {', '.join(names)}",
+                f"{stack.url}/list/{family}",
+            ]
+        ],
+        "it is shown",
+    )
 
     # The server has lost the subscription; the app sends it again when it starts.
     inbox.statuses.append(410)
@@ -95,12 +135,18 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(stack, j
     # Going shopping is in the list's menu.
     theirs = subscribe(stack, person, family, language="de")
     phone.choose("I’m going shopping")
-    equals(lambda: bodies(theirs, person), [f"{other.username} geht einkaufen. Fehlt noch etwas?"], "the other member is told")
+    equals(
+        lambda: bodies(theirs, person),
+        [f"{other.username} geht einkaufen. Fehlt noch etwas?"],
+        "the other member is told",
+    )
 
     phone.choose("Notifications")
     expect(page.get_by_role("checkbox", name="Somebody goes shopping")).not_to_be_checked()
     page.get_by_role("button", name="Turn off").click()
-    expect(page.locator(".toast").get_by_text("Notifications are off for this list.")).to_be_visible()
+    expect(
+        page.locator(".toast").get_by_text("Notifications are off for this list.")
+    ).to_be_visible()
     person.add(family, "unheard")
     jobs.join(family, deeds=1)
     assert len(inbox.requests) == 3
@@ -113,17 +159,31 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(stack, j
     page.locator(".sidebar [aria-haspopup=menu]").click()
     page.get_by_role("menuitem", name="Log out").click()
     page.get_by_role("dialog").get_by_role("button", name="Log out").click()
-    equals(lambda: (page.evaluate("localStorage.subscribedWith"), shown(page)), (None, []), "nothing is left")
+    equals(
+        lambda: (page.evaluate("localStorage.subscribedWith"), shown(page)),
+        (None, []),
+        "nothing is left",
+    )
 
 
-def test_none_for_the_author_a_removed_member_an_ended_session_or_who_has_not_asked(stack, jobs, register, person, other, family):
+def test_none_for_the_author_a_removed_member_an_ended_session_or_who_has_not_asked(
+    stack, jobs, register, person, other, family
+):
     removed, stranger, locked = register("carl"), register("dora"), register("emil")
     for member in removed, locked:
         member.join(person.invite(family))
     ended = another_session(other)
     told = subscribe(stack, other, family)
-    silent = {who: subscribe(stack, session, family) for who, session in
-              {"author": person, "removed": removed, "ended": ended, "stranger": stranger, "locked": locked}.items()}
+    silent = {
+        who: subscribe(stack, session, family)
+        for who, session in {
+            "author": person,
+            "removed": removed,
+            "ended": ended,
+            "stranger": stranger,
+            "locked": locked,
+        }.items()
+    }
     silent["another list"] = subscribe(stack, another_session(other), other.create_list("Own"))
     silent["other occasions"] = subscribe(stack, another_session(other), family, occasions=["due"])
     person.add(family, "milk")
@@ -135,42 +195,69 @@ def test_none_for_the_author_a_removed_member_an_ended_session_or_who_has_not_as
     for _ in range(2):
         person.call("POST", f"/lists/{family}/shopping")
         jobs.wait_done()
-    assert bodies(told, other) == [f"{person.username} added: milk", f"{person.username} is going shopping. Anything missing?"]
+    assert bodies(told, other) == [
+        f"{person.username} added: milk",
+        f"{person.username} is going shopping. Anything missing?",
+    ]
     assert [who for who, inbox in silent.items() if inbox.requests] == []
     with pytest.raises(Refused, match="403"):
         stranger.call("POST", f"/lists/{family}/shopping")
 
 
-def test_an_assignment_is_told_once_and_only_to_whom_it_concerns(stack, jobs, person, other, family):
+def test_an_assignment_is_told_once_and_only_to_whom_it_concerns(
+    stack, jobs, person, other, family
+):
     bins = person.add(family, "bins", target=2)
-    mine, theirs = (subscribe(stack, one, family, occasions=["assigned"]) for one in (person, other))
+    mine, theirs = (
+        subscribe(stack, one, family, occasions=["assigned"]) for one in (person, other)
+    )
     person.edit(family, bins["id"], assignee=other.user)
-    eventually(lambda: any("assignee" in deed for deed in jobs.redis.zrevrange(f"larder:notify:news:{family}", 0, -1)), "it is noted")
+    eventually(
+        lambda: any(
+            "assignee" in deed
+            for deed in jobs.redis.zrevrange(f"larder:notify:news:{family}", 0, -1)
+        ),
+        "it is noted",
+    )
     jobs.join(family, deeds=jobs.redis.zcard(f"larder:notify:news:{family}"))
     person.edit(family, bins["id"], acquired=1)
     person.add(family, "dishes", assignee=person.user)
     jobs.join(family, deeds=2)
-    assert bodies(theirs, other) == [f"{person.username} assigned to you: bins"] and not mine.requests
+    assert (
+        bodies(theirs, other) == [f"{person.username} assigned to you: bins"] and not mine.requests
+    )
 
 
-def test_the_round_reminds_once_a_day_and_restores_what_redis_has_lost(stack, jobs, person, other, family):
+def test_the_round_reminds_once_a_day_tidies_and_restores_what_redis_has_lost(
+    stack, jobs, person, other, family
+):
     (noon, today), (night, _) = zone_at(12), zone_at(2)
     person.add(family, "bins", due=today)
     person.add(family, "dishes", due=today, assignee=person.user)
     person.add(family, "taxes", due="2999-01-01")
     awake = subscribe(stack, other, family, occasions=["due"], timeZone=noon)
     asleep = subscribe(stack, person, family, occasions=["due", "added"], timeZone=night)
+    ended = another_session(other)
+    forgotten = subscribe(stack, ended, family, occasions=["due"], timeZone=noon)
+    ended.call("DELETE", "/sessions")
+    assert stack.stores(forgotten.path)
     with redis.Redis.from_url(stack.redis_url("gateway"), protocol=2) as gateway:
         assert gateway.zrem("larder:notify:lists", family) == 1
     jobs.round()
     jobs.round()
     assert bodies(awake, other) == ["Due today: bins"] and not asleep.requests
     assert family in jobs.redis.zrevrange("larder:notify:lists", 0, -1)
+    eventually(lambda: not stack.stores(forgotten.path), "an ended session's endpoint is deleted")
+    assert stack.stores(awake.path) and not forgotten.requests
 
 
-def test_404_and_410_end_a_subscription_429_and_5xx_are_retried_and_redirects_not_followed(stack, jobs, person, other, family):
-    inboxes = {statuses: subscribe(stack, another_session(other), family, *statuses, occasions=["added"])
-               for statuses in ((404,), (410,), (429,), (500, 503), (403,), (307,))}
+def test_404_and_410_end_a_subscription_429_and_5xx_are_retried_and_redirects_not_followed(
+    stack, jobs, person, other, family
+):
+    inboxes = {
+        statuses: subscribe(stack, another_session(other), family, *statuses, occasions=["added"])
+        for statuses in ((404,), (410,), (429,), (500, 503), (403,), (307,))
+    }
     leaver = another_session(other)
     left = subscribe(stack, leaver, family, 503, occasions=["shopping"])
     left.answers.clear()
@@ -193,7 +280,9 @@ def test_404_and_410_end_a_subscription_429_and_5xx_are_retried_and_redirects_no
     assert "answered 403 no, says" in log and inboxes[403,].path not in log
 
 
-def test_a_push_service_that_hangs_delays_no_edit_and_no_live_update(stack, jobs, device, person, other, family):
+def test_a_push_service_that_hangs_delays_no_edit_and_no_live_update(
+    stack, jobs, device, person, other, family
+):
     hanging = subscribe(stack, person, family, occasions=["shopping"])
     hanging.answers.clear()
     try:
@@ -211,9 +300,14 @@ def test_a_push_service_that_hangs_delays_no_edit_and_no_live_update(stack, jobs
 def test_bad_subscriptions_are_refused_and_the_former_one_stays(stack, jobs, person, other, family):
     inbox = subscribe(stack, other, family, occasions=["shopping"])
     good = {**stack.push.inbox().subscription, "lists": []}
-    for field, value in (("endpoint", f"{stack.url}/v1/lists"), ("keys", {**good["keys"], "p256dh": "B" + "A" * 86}), ("timeZone", "Middle/Earth"),
-                         ("appUrl", "javascript:alert(1)//"), ("lists", [{"id": "milk", "occasions": []}]),
-                         ("lists", [{"id": family, "occasions": ["everything"]}])):
+    for field, value in (
+        ("endpoint", f"{stack.url}/v1/lists"),
+        ("keys", {**good["keys"], "p256dh": "B" + "A" * 86}),
+        ("timeZone", "Middle/Earth"),
+        ("appUrl", "javascript:alert(1)//"),
+        ("lists", [{"id": "milk", "occasions": []}]),
+        ("lists", [{"id": family, "occasions": ["everything"]}]),
+    ):
         with pytest.raises(Refused, match=f"422 invalid_field: The field `{field}"):
             other.call("PUT", SUBSCRIPTION, {**good, field: value})
     with pytest.raises(Refused, match="limit_exceeded"):

@@ -269,6 +269,8 @@ def test_rows_are_paged_markup_stays_text_and_no_secret_is_sent(studio, person, 
     for name in names:
         person.add(made, name)
     invitation = person.invite(made)
+    inbox = studio.stack.push.inbox()
+    person.call("PUT", "/notifications/subscription", {**inbox.subscription, "lists": []})
     shard = studio.wait_alike(made)[0]
 
     operator = open_studio()
@@ -304,6 +306,7 @@ def test_rows_are_paged_markup_stays_text_and_no_secret_is_sent(studio, person, 
     sent = "\n".join(row for table in tables for row in every_row(table))
     assert sent.count(f"username: {person.username} · password: (hidden)") == 3
     assert set(re.findall(r"(?:password|tokens?): (\S+)", sent)) == {"(hidden)"}
+    assert set(re.findall(r"subscription: (\S+)", sent)) == {"(hidden)"} and inbox.path not in sent
     assert invitation not in sent and person.password not in sent
     assert sent.count("thing 54: ") == 3
 
