@@ -14,6 +14,7 @@ from api import Person
 from device import Device, leaders
 from profile_copy import Profile
 from proxies import HOME_SERVER
+from push_service import PushService
 from stack import ROOT, Stack
 from waiting import eventually
 
@@ -41,7 +42,7 @@ def pytest_configure(config: pytest.Config) -> None:
 def shared_stack():
     """The services that all tests share which do not stop any of them."""
     given = Stack.given()
-    stack = given or Stack.start()
+    stack = given or Stack.start(PushService())
     yield stack
     if not given:
         stack.stop()

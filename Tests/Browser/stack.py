@@ -8,10 +8,13 @@ import socket
 import subprocess
 import tempfile
 from pathlib import Path
+from typing import TYPE_CHECKING
 
-from push_service import PushService
 from server_logs import alarming_lines
 from waiting import eventually
+
+if TYPE_CHECKING:  # the Python of Home Assistant's tests lacks what it imports
+    from push_service import PushService
 
 ROOT = Path(__file__).resolve().parents[2]
 WEB_ROOT = ROOT / ".build" / "webapp"
@@ -34,7 +37,7 @@ class Stack:
         self.url = url
         self.home = home
         self.is_own = is_own
-        self.push: PushService | None = None
+        self.push: "PushService | None" = None
 
     @classmethod
     def given(cls) -> "Stack | None":
@@ -43,13 +46,14 @@ class Stack:
         return cls(url.rstrip("/"), Path(home), is_own) if url and home else None
 
     @classmethod
-    def start(cls) -> "Stack":
+    def start(cls, push: "PushService | None" = None) -> "Stack":
+        """The services may send notifications to `push`, which is stopped with them."""
         home = Path(tempfile.mkdtemp(prefix="larder-browser-"))
         port = free_port()
         (home / "ports").mkdir()
         (home / "ports" / "gateway").write_text(f"{port}\n")
         stack = cls(f"http://127.0.0.1:{port}", home, is_own=True)
-        stack.push = PushService()
+        stack.push = push
         try:
             stack.mend()
         except BaseException:

@@ -12,6 +12,7 @@ from axe_playwright_python.base import AXE_SCRIPT
 from conftest import DESKTOP
 from looks import AXE, AXE_RULES, LIGHTNESS, OVERFLOW
 from playwright.sync_api import expect
+from push_service import PushService
 from stack import Stack
 from studio import PATIENCE_SECONDS, Operator, Studio
 from waiting import eventually
@@ -25,7 +26,7 @@ UNAVAILABLE = "status of 503"
 @pytest.fixture(scope="module")
 def running():
     """These tests stop servers and damage rows, so no others use their stack."""
-    stack = Stack.start()
+    stack = Stack.start(PushService())
     try:
         studio = Studio(stack)
         yield studio
