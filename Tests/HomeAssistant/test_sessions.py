@@ -137,3 +137,5 @@ async def test_a_token_for_one_list_takes_the_place_of_the_password_until_it_is_
     told = await home.fill_in(flows.async_progress()[0]["flow_id"], username=person.username, password=PASSWORD)
     assert told["reason"] == "reauth_successful" and "token" not in entry.data
     await home.eventually(lambda: home.state("todo.party"), "0")
+    await home.hass.async_block_till_done()
+    await home.live(entry)
