@@ -10,8 +10,13 @@ from stack import Stack
 from waiting import equals, eventually
 
 QUEUE = "bull:notifications:"
-UNFINISHED = """return redis.call('LLEN', KEYS[1] .. 'wait')
-    + redis.call('LLEN', KEYS[1] .. 'active') + redis.call('ZCARD', KEYS[1] .. 'prioritized')"""
+# Counts the jobs that wait, run, or will be tried again.
+UNFINISHED = """
+local count = redis.call('LLEN', KEYS[1] .. 'wait') + redis.call('LLEN', KEYS[1] .. 'active')
+for _, id in ipairs(redis.call('ZRANGE', KEYS[1] .. 'delayed', 0, -1)) do
+    count = count + (tonumber(redis.call('HGET', KEYS[1] .. id, 'atm')) or 0)
+end
+return count + redis.call('ZCARD', KEYS[1] .. 'prioritized')"""
 
 
 def subscribing_at(inbox: Inbox) -> str:
@@ -32,8 +37,10 @@ def subscribing_at(inbox: Inbox) -> str:
     })()""".replace("SUBSCRIPTION", json.dumps(inbox.subscription))
 
 
-def deliver(page: Page, origin: str, text: str) -> None:
-    """Hands a decrypted message to the service worker, as the browser would."""
+def show(page: Page, origin: str, text: str) -> list[list[str]]:
+    """Hands a decrypted message to the service worker, as the browser would, and returns what is
+    shown then. On a busy machine Chromium may lose a delivery, so it is repeated; the tag makes
+    repetitions replace one another."""
     tools = page.context.new_cdp_session(page)
     registrations: list[dict] = []
     tools.on(
@@ -46,10 +53,13 @@ def deliver(page: Page, origin: str, text: str) -> None:
         "the service worker is known",
         while_waiting=lambda: page.wait_for_timeout(20),
     )
-    tools.send(
-        "ServiceWorker.deliverPushMessage",
-        {"origin": origin, "registrationId": registrations[0]["registrationId"], "data": text},
-    )
+    message = {"origin": origin, "registrationId": registrations[0]["registrationId"], "data": text}
+
+    def deliver() -> None:
+        tools.send("ServiceWorker.deliverPushMessage", message)
+        page.wait_for_timeout(1_000)
+
+    return eventually(lambda: shown(page), "it is shown", within=60, while_waiting=deliver)
 
 
 def shown(page: Page) -> list[list[str]]:
@@ -93,7 +103,7 @@ class Jobs:
         self._run(f"repeat:round:{int(due)}")
 
     def wait_done(self) -> None:
-        equals(lambda: self.redis.eval(UNFINISHED, 1, QUEUE), 0, "no job waits or runs")
+        equals(lambda: self.redis.eval(UNFINISHED, 1, QUEUE), 0, "the jobs are done", within=60)
 
     def _run(self, job: str) -> None:
         assert self.redis.zscore(f"{QUEUE}delayed", job), f"{job} is delayed"

@@ -8,7 +8,7 @@ import pytest
 import redis
 from api import PASSWORD, Person, Refused, ask
 from conftest import CHROMIUM, OPTIONS
-from notifying import Jobs, deliver, shown, subscribing_at, zone_at
+from notifying import Jobs, show, shown, subscribing_at, zone_at
 from playwright.sync_api import Browser, Playwright, expect
 from push_service import Inbox, decoded
 from stack import Stack
@@ -109,28 +109,20 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(
     person.call("POST", f"/lists/{family}/shopping")
     jobs.join(family, deeds=10)
     [text] = inbox.texts(key)
-    deliver(page, stack.url, text)
-    equals(
-        lambda: shown(page),
-        [
-            [
-                "Groceries",
-                f"{person.username} added: {', '.join(names)}",
-                f"{stack.url}/list/{family}",
-            ]
-        ],
-        "it is shown",
-    )
+    body = f"{person.username} added: {', '.join(names)}"
+    assert show(page, stack.url, text) == [["Groceries", body, f"{stack.url}/list/{family}"]]
 
     # The server has lost the subscription; the app sends it again when it starts.
     inbox.statuses.append(410)
     person.add(family, "lost")
     jobs.join(family, deeds=1)
-    with page.expect_response(f"**/v1{SUBSCRIPTION}"):
-        page.reload()
+    page.reload()
+    statuses = "url => performance.getEntriesByName(url).map((entry) => entry.responseStatus)"
+    sent = f"{stack.url}/v1{SUBSCRIPTION}"
+    eventually(lambda: 204 in page.evaluate(statuses, sent), "it is sent again", within=30)
     person.add(family, "found")
     jobs.join(family, deeds=1)
-    assert bodies(inbox, other)[2:] == [f"{person.username} added: found"]
+    assert bodies(inbox, other)[1:] == [f"{person.username} added: {n}" for n in ("lost", "found")]
 
     # Going shopping is in the list's menu.
     theirs = subscribe(stack, person, family, language="de")

@@ -20,9 +20,7 @@ export function boardMenu(
     const whole = summary ? listMenu(model, summary) : [];
     const completed = items.filter((item) => item.checked).map((item) => item.id);
     return [
-        !content.trashed && content.members.length > 1 && { label: t("notify.shopping"), icon: "basket", onSelect: () => void goShopping(model, list) },
-        !content.trashed && { label: t("common.notifications"), icon: "bell", onSelect: () => showOverlay({ kind: "notifications", list }) },
-        edits && { label: t("list.select"), icon: "select", divided: !content.trashed, disabled: items.length === 0, onSelect: select },
+        edits && { label: t("list.select"), icon: "select", disabled: items.length === 0, onSelect: select },
         edits && { label: t("aisles.title"), icon: "category", onSelect: () => showOverlay({ kind: "aisles", list }) },
         edits && {
             label: t("list.clearCompleted"), icon: "check", disabled: !items.some(isClearable), onSelect: () => void run(model.clearCompleted(list)),
@@ -31,11 +29,18 @@ export function boardMenu(
             label: t("list.uncheckAll"), icon: "restore", disabled: completed.length === 0,
             onSelect: () => void run(model.setChecked(list, completed, false)),
         },
-        ...whole.slice(0, -1).map((item, index) => ({ ...item, divided: index === 0 && (edits || !content.trashed) })),
+        ...[...notifying(model, content), ...whole.slice(0, -1)].map((item, index) => ({ ...item, divided: edits && index === 0 })),
         { label: t("history.title"), icon: "history", onSelect: history },
         { label: t("list.print"), icon: "print", onSelect: () => print() },
         ...whole.slice(-1),
     ];
+}
+
+function notifying(model: Model, { id: list, members, trashed }: ListContent): MenuItem[] {
+    if (trashed) return [];
+    const choose: MenuItem = { label: t("common.notifications"), icon: "bell", onSelect: () => showOverlay({ kind: "notifications", list }) };
+    const shop: MenuItem = { label: t("notify.shopping"), icon: "basket", onSelect: () => void goShopping(model, list) };
+    return members.length > 1 ? [shop, choose] : [choose];
 }
 
 async function goShopping(model: Model, list: ID): Promise<void> {
