@@ -17,7 +17,6 @@ package final class JobWorker: Service {
     package typealias Handler = @Sendable ([TakenJob]) async -> Void
 
     /// How often the waiting jobs are counted for the metrics.
-    private static let countInterval = Duration.seconds(10)
     private static let listingInterval = Duration.seconds(60)
 
     let queue: JobQueue
@@ -108,7 +107,7 @@ package final class JobWorker: Service {
         repeat {
             guard let found = try? await queue.redis.poll(lengths) else { continue }
             counts.waiting.record(found.compactMap(\.int).reduce(0, +))
-        } while (try? await ServiceThread.shared.sleep(untilNext: Self.countInterval)) != nil
+        } while (try? await ServiceThread.shared.sleep(untilNext: options.countInterval)) != nil
     }
 
     /// Keeps a second connection open, until cancelled. Bull's clients find workers by the names of

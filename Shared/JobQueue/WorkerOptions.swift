@@ -18,6 +18,8 @@ package struct WorkerOptions: Sendable {
     package var closeDuration = Duration.seconds(10)
     /// How long an idle worker waits to be woken before it checks the queue by itself.
     package var idleDuration = Duration.seconds(15)
+    /// How often the waiting jobs are counted for the metrics.
+    var countInterval = Duration.seconds(10)
 
     package init(name: String, batchMax: Int = 64, inFlightMax: Int = 256) {
         self.name = name
@@ -30,6 +32,7 @@ package struct WorkerOptions: Sendable {
     package var unhurried: WorkerOptions {
         var options = self
         (options.stalledInterval, options.idleDuration) = (.seconds(120), .seconds(60))
+        options.countInterval = .seconds(30)
         return options
     }
 }
