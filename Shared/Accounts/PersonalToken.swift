@@ -87,9 +87,3 @@ extension PersonalToken {
             usedMilliseconds: uses.compactMap { time($0.fields[.seenMilliseconds]) }.max())
     }
 }
-
-extension Field {
-    fileprivate static let readOnly = Field(rawValue: 72)
-    /// The ids of lists, one after the other.
-    fileprivate static let lists = Field(rawValue: 73)
-}

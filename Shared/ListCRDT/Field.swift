@@ -70,6 +70,11 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let sessionsDocument = Field(rawValue: 63)
     /// Set on a request with an `Idempotency-Key`: what it has edited.
     package static let receipt = Field(rawValue: 64)
+    /// Set on a personal token, like the next one, which has the ids of lists one after the other.
+    package static let readOnly = Field(rawValue: 72)
+    package static let lists = Field(rawValue: 73)
+    /// Set on a session's subscription to notifications: a `Subscription` of WebPush, as JSON.
+    package static let subscription = Field(rawValue: 80)
 
     package let rawValue: UInt16
 

@@ -2,11 +2,6 @@ package import Accounts
 internal import Foundation
 package import ListCRDT
 
-extension Field {
-    /// A `Subscription` as JSON.
-    package static let subscription = Field(rawValue: 80)
-}
-
 /// Keeps subscriptions on the ring: a document for each person with an entry for each session, and
 /// rosters of the people who have any. A subscription counts only while its session lives.
 package struct SubscriptionStore: Sendable {

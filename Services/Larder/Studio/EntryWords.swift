@@ -4,7 +4,6 @@ package import ListCRDT
 import ReplicaStore
 import Ring
 import ShardStore
-import WebPush
 
 /// Decodes an entry for operators. No password hash or token gets into its words.
 package struct EntryWords: Encodable, Equatable, Sendable {
@@ -29,6 +28,7 @@ package struct EntryWords: Encodable, Equatable, Sendable {
         .usedToken: "used token", .issuedTokens: "issued tokens", .seenMilliseconds: "seen",
         .device: "device", .address: "address", .endedMilliseconds: "ended",
         .sessionsDocument: "sessions", .receipt: "receipt", .subscription: "subscription",
+        .readOnly: "read-only", .lists: "lists",
     ]
 
     /// The name of the item, list or person.
