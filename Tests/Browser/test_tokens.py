@@ -24,20 +24,20 @@ def test_a_token_from_the_settings_adds_apples_by_the_line_in_the_manual_until_i
     dialog = page.get_by_role("dialog", name="Personal tokens")
     dialog.get_by_label("What it is for").fill("<b>Shortcut</b>")
     dialog.get_by_label("All lists").uncheck()
-    dialog.get_by_label("Groceries").check()
+    dialog.get_by_label("Party").check()
     dialog.get_by_role("button", name="Make a token").click()
     token = dialog.get_by_label("Your new token").input_value()
-    expect(dialog.get_by_role("listitem")).to_contain_text("<b>Shortcut</b>Never used · Can edit · Groceries · without an end")
+    expect(dialog.get_by_role("listitem")).to_contain_text("<b>Shortcut</b>Never used · Can edit · Party · without an end")
 
     line, = re.findall(r"^curl .*2 kg apples.*$", (ROOT / "Services/Gateway/HTTP/tokens.md").read_text(), re.M)
 
     def curl(list_id: str) -> dict:
         given = {"PATH": os.environ["PATH"], "server": person.url, "list": list_id, "token": token}
         return json.loads(subprocess.run(["sh", "-c", line], env=given, capture_output=True, check=True, timeout=30).stdout)
-    curl(groceries)
-    apples = person.item(groceries, "apples")
+    curl(party)
+    apples = person.item(party, "apples")
     assert (apples["quantity"]["target"], apples["unit"]) == (2, "kg")
-    assert curl(party)["error"]["message"] == "This token is for other lists."
+    assert curl(groceries)["error"]["message"] == "This token is for other lists."
 
     page.keyboard.press("Escape")
     page.get_by_role("button", name="Personal tokens").click()
@@ -46,7 +46,7 @@ def test_a_token_from_the_settings_adds_apples_by_the_line_in_the_manual_until_i
     dialog.get_by_role("button", name="Revoke: <b>Shortcut</b>").click()
     page.get_by_role("button", name="Revoke", exact=True).click()
     expect(dialog.get_by_role("listitem")).to_have_count(0)
-    eventually(lambda: curl(party)["error"]["code"] == "unauthorized", "the token is refused")
+    eventually(lambda: curl(groceries)["error"]["code"] == "unauthorized", "the token is refused")
 
 
 def test_the_bridge_follows_what_a_token_is_for_notes_its_use_and_closes_when_it_is_revoked(person, groceries):
