@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import profile_copy
+import story_rows
 from api import Person, Refused, ask
 from command_line import CommandLine
 from comparison import differences
@@ -19,6 +20,8 @@ def lists_are_whole(release: str, url: str, household: dict[str, Any]) -> None:
     anna = log_in(url, "anna")
     found = {list_id: read_list(anna, list_id) for list_id in household["lists"]}
     assert_kept(release, differences(household["lists"], found, "stored"))
+    if "rows" in household:
+        story_rows.api_shows(anna, household["rows"]["servers"], "merged")
 
 
 def sessions_go_on(url: str, household: dict[str, Any]) -> None:

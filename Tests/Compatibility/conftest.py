@@ -12,6 +12,7 @@ from deployment import deployed
 from fixture import FIXTURES
 from player import Player
 from programs import TODAY
+from story import log_in
 
 
 def pytest_configure():
@@ -37,10 +38,14 @@ def players():
     with ExitStack() as cleanup, ThreadPoolExecutor(2) as pool:
 
         def start(fixture):
-            servers = cleanup.enter_context(deployed(TODAY))
+            # The first log-in verifies the release's hash, and later ones are cheap.
+            servers = cleanup.enter_context(deployed(TODAY, LARDER_PASSWORD_COST="10"))
             fixture.load_servers(servers)
             servers.up()
             servers.wait_serving()
+            if fixture.tells_of("push"):
+                # Subscriptions end with their sessions. Listing these renews them from Redis.
+                log_in(servers.url, "bert").call("GET", "/sessions")
             return cleanup.enter_context(closing(Player(servers, fixture.release)))
 
         yield {fixture: pool.submit(start, fixture) for fixture in FIXTURES}

@@ -4,18 +4,28 @@ import json
 import re
 import subprocess
 import tempfile
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from socketserver import BaseRequestHandler, TCPServer
 from typing import Any
 
+import inboxes
 from api import ask
 from programs import PATIENCE_SECONDS, Build, output, run
 from server_logs import alarming_lines
 from waiting import eventually
 
-# The history in a fixture must not be pruned, however old the fixture is.
-SETTINGS = {"LARDER_REGISTRATION": "open", "LARDER_HISTORY_DAYS": "36500"}
+SETTINGS = {
+    "LARDER_REGISTRATION": "open",
+    # The history in a fixture must not be pruned, however old the fixture is.
+    "LARDER_HISTORY_DAYS": "36500",
+    "LARDER_PUSH_HOSTS": inboxes.ORIGIN,
+}
+# A second database of the private Postgres stands for the servers onto which a ring grows.
+ADDED_SERVERS = ("z1/b", "z2/b", "z3/b")
+ADDED_DATABASE = "added"
 
 
 def role(service: str) -> str:
@@ -31,6 +41,7 @@ class Deployment:
         self.home = folder / "home"
         self.settings = {**SETTINGS, **settings, "LARDER_HOME": str(self.home)}
         self.url = self.address("gateway")
+        self.has_added_servers = False
 
     def shell(self, script: str, *arguments: str | Path, stdin: str = "") -> str:
         """Runs a script that has the functions of the build's scripts/lib.sh."""
@@ -44,9 +55,20 @@ class Deployment:
     def address(self, name: str) -> str:
         return f"http://127.0.0.1:{self.port(name)}"
 
+    def add_servers(self) -> None:
+        """Storage-replicas know them from their next start."""
+        self.shell('own_home; start_postgres; ask_postgres "create database $1"', ADDED_DATABASE)
+        first, added = self.shell('postgres_url larder; postgres_url "$1"', ADDED_DATABASE).split()
+        urls = [first] * 3 + [f"{name}={added}" for name in ADDED_SERVERS]
+        self.settings["LARDER_POSTGRES_URLS"] = ",".join(urls)
+        self.has_added_servers = True
+
     def up(self, *options: str) -> None:
         """Starts whatever does not run."""
         try:
+            # With LARDER_POSTGRES_URLS, scripts/up does not start it.
+            if self.has_added_servers:
+                self.shell("start_postgres")
             self.shell('"$ROOT/scripts/up" --detach --built "$@"', *options)
         except AssertionError as failure:
             failure.add_note(self.log_tails())
@@ -95,6 +117,17 @@ class Deployment:
             for log in sorted((self.home / "logs").glob("*.log"))
             for line in log.read_text(errors="replace").splitlines()[-5:]
         )
+
+
+@contextmanager
+def absent_server() -> Iterator[str]:
+    """The address of a server that hangs up. Clients would try a closed port for many seconds."""
+    with TCPServer(("127.0.0.1", 0), BaseRequestHandler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"127.0.0.1:{server.server_address[1]}"
+        finally:
+            server.shutdown()
 
 
 @contextmanager

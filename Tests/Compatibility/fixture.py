@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import redis_dump
-from deployment import Deployment
+from deployment import ADDED_DATABASE, Deployment
 
 FOLDER = Path(__file__).resolve().parent / "fixtures"
 TRANSCRIPTS = ("live", "api", "sync", "commands")
@@ -16,7 +16,7 @@ TRANSCRIPTS = ("live", "api", "sync", "commands")
 LOAD_SHARDS = """
 own_home
 start_postgres
-psql -Xq --single-transaction -v ON_ERROR_STOP=1 -f "$1" "$(postgres_url larder)"
+psql -Xq --single-transaction -v ON_ERROR_STOP=1 -f "$1" "$(postgres_url "$2")"
 """
 
 
@@ -44,16 +44,30 @@ class Fixture:
         lines = (self.folder / "surface.txt").read_text().splitlines()
         return {line for line in lines if line.startswith(f"{kind} ")}
 
+    def tells_of(self, part: str) -> bool:
+        return part in self.read("story")
+
+    def _dumps(self, servers: Deployment) -> dict[str, Path]:
+        """The file of each database."""
+        dumps = {"larder": self.folder / "shards.sql"}
+        if servers.has_added_servers:
+            dumps[ADDED_DATABASE] = self.folder / "added-shards.sql"
+        return dumps
+
     def save_servers(self, servers: Deployment, redis_url: str) -> None:
-        sql = servers.shell('pg_dump --no-owner --no-privileges "$(postgres_url larder)"')
-        # Without pg_dump's headings, and the commands that only some versions of psql know.
-        sql = re.sub(r"(?m)^(--.*|\\(un)?restrict .*|)\n", "", sql)
-        (self.folder / "shards.sql").write_text(sql)
+        for database, file in self._dumps(servers).items():
+            dump = 'pg_dump --no-owner --no-privileges "$(postgres_url "$1")"'
+            sql = servers.shell(dump, database)
+            # Without pg_dump's headings, and the commands that only some versions of psql know.
+            file.write_text(re.sub(r"(?m)^(--.*|\\(un)?restrict .*|)\n", "", sql))
         self.write("redis", redis_dump.dump(redis_url))
         shutil.copyfile(servers.home / "signing-key", self.folder / "signing-key")
 
     def load_servers(self, servers: Deployment) -> None:
-        servers.shell(LOAD_SHARDS, self.folder / "shards.sql")
+        if self.tells_of("ring"):
+            servers.add_servers()
+        for database, file in self._dumps(servers).items():
+            servers.shell(LOAD_SHARDS, file, database)
         with redis_dump.plain_redis(servers) as url:
             redis_dump.load(url, self.read("redis"), self.read("story")["savedAt"])
         shutil.copyfile(self.folder / "signing-key", servers.home / "signing-key")

@@ -31,7 +31,11 @@ def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
     household["commandLine"] = story.fill_command_line(laptop, servers.url)
     (fixture.folder / "command-line.sql").write_text(laptop.dump())
     with browser_of(story.log_in(servers.url, "bert")) as device:
-        household["browser"] = story.fill_browser(device)
+        script = CommandLine(servers.build, servers.folder / "script")
+        household |= story.fill_since_030(servers, household, device, script)
+        if "tokens" in household:
+            (fixture.folder / "script.sql").write_text(script.dump())
+        household["browser"] = story.fill_browser(device, household)
         fixture.write("browser", Profile.of(device.page).content)
     return household
 

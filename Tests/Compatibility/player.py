@@ -8,9 +8,8 @@ A step that `reads` changes nothing and may be repeated.
 import csv
 import json
 import shlex
-import threading
 import time
-from socketserver import BaseRequestHandler, TCPServer
+from contextlib import ExitStack
 from string import Template
 from typing import Any
 
@@ -18,7 +17,7 @@ import sync_wire
 from api import PASSWORD, ask
 from command_line import CommandLine
 from comparison import differences, masked
-from deployment import Deployment
+from deployment import Deployment, absent_server
 from live_client import LiveClient, PlainClient, SocketIOClient
 from programs import PATIENCE_SECONDS, run
 from superseded import unexcused
@@ -37,19 +36,16 @@ class Player:
         self.folder = servers.folder / "player"
         self.folder.mkdir()
         self.clients: dict[str, LiveClient] = {}
-        # A server that hangs up at once. Clients would try a closed port for many seconds.
-        self.absent = TCPServer(("127.0.0.1", 0), BaseRequestHandler)
-        threading.Thread(target=self.absent.serve_forever, daemon=True).start()
+        self.cleanup = ExitStack()
         self.values = {
             "folder": str(self.folder),
-            "absent": f"127.0.0.1:{self.absent.server_address[1]}",
+            "absent": self.cleanup.enter_context(absent_server()),
         }
         # For all steps together, so that a change which concerns many of them fails soon.
         self.retry_seconds: float = PATIENCE_SECONDS / 2
 
     def close(self) -> None:
-        self.absent.shutdown()
-        self.absent.server_close()
+        self.cleanup.close()
         for client in self.clients.values():
             client.close()
 

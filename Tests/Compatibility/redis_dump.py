@@ -1,5 +1,6 @@
 """Redis' keys as JSON. Bytes are written as Latin-1 text."""
 
+import re
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -86,14 +87,21 @@ def load(url: str, keys: list[dict[str, Any]], dumped_milliseconds: int) -> None
                 return int(value) + age * scale
         return value
 
+    def renamed(name: str) -> str:
+        """The id of a schedule's job ends in its time."""
+        return re.sub(r"(repeat:\w+:)(\d+)$", lambda job: f"{job[1]}{moved(job[2])}", name)
+
     with connect(url) as redis:
         for found in keys:
-            value = found["value"]
+            key, value = renamed(found["key"]), found["value"]
             if found["type"] in ("hash", "zset"):
-                value = {name: moved(each) for name, each in value.items()}
-            _write(redis, found["key"], found["type"], value)
+                value = {renamed(name): moved(each) for name, each in value.items()}
+            if key.startswith("larder:session:") and "generation" in value:
+                # The shards have the original expiry, which only a later generation replaces.
+                value["generation"] = int(value["generation"]) + 1
+            _write(redis, key, found["type"], value)
             if found["ttl"] >= 0:
-                redis.pexpire(found["key"], found["ttl"])
+                redis.pexpire(key, found["ttl"])
 
 
 def _write(redis: Any, key: str, kind: str, value: Any) -> None:

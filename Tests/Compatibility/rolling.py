@@ -12,7 +12,8 @@ from traffic import Traffic
 
 # Starts a further instance of a service as scripts/up would, on ports of its own.
 START_SPARE = """
-export LARDER_POSTGRES_URLS="$(postgres_url larder)" LARDER_SIGNING_KEY="$LARDER_HOME/signing-key"
+export LARDER_POSTGRES_URLS="${LARDER_POSTGRES_URLS:-$(postgres_url larder)}"
+export LARDER_SIGNING_KEY="$LARDER_HOME/signing-key"
 export LARDER_LISTEN="127.0.0.1:$(port spare)" LARDER_LIVE_LISTEN="127.0.0.1:$(port spare)"
 export LARDER_HEALTH_LISTEN="127.0.0.1:$(port spare-health)" LARDER_REDIS_URL="$(redis_url "$1")"
 start spare "$BIN/$1"

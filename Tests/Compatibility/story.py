@@ -5,6 +5,10 @@ import json
 from typing import Any
 
 import profile_copy
+import story_push
+import story_ring
+import story_rows
+import story_tokens
 from api import PASSWORD, Person, ask
 from command_line import CommandLine
 from deployment import Deployment
@@ -105,7 +109,32 @@ def fill_command_line(larder: CommandLine, url: str) -> dict[str, Any]:
     return {"user": user, "lists": lists}
 
 
-def fill_browser(device: Device) -> dict[str, Any]:
+def fill_since_030(
+    servers: Deployment, household: dict[str, Any], berts: Device, *scripts: CommandLine
+) -> dict[str, Any]:
+    """Grows the ring under what is stored, and adds what came with 0.3.0. The scripts log in with
+    a token, and leave edits unsent. Earlier releases get nothing."""
+    if "/v1/tokens" not in servers.get("/v1/openapi.json")["paths"]:
+        return {}
+    anna, bert = (person_of(servers.url, session) for session in household["sessions"])
+    tokens = story_tokens.fill(anna)
+    push = story_push.fill(anna, bert, berts)
+    names = ["servers", "browser", *(larder.folder.name for larder in scripts)]
+    pairs = {name: story_rows.prepare(name, anna, berts) for name in names}
+    # It would report the restart of the storage-replicas as errors.
+    berts.go_offline()
+    ring = story_ring.grow(servers)
+    berts.go_online()
+    story_rows.edit_by_api(anna, bert, pairs["servers"])
+    for larder in scripts:
+        story_tokens.log_in(larder, servers.url, tokens)
+        story_rows.edit_in_command_line(larder, pairs[larder.folder.name])
+        story_rows.add_meanwhile(bert, pairs[larder.folder.name])
+    lists = household["lists"] | {each: read_list(anna, each) for each in pairs["servers"]["ids"]}
+    return {"lists": lists, "tokens": tokens, "push": push, "rows": pairs, "ring": ring}
+
+
+def fill_browser(device: Device, household: dict[str, Any]) -> dict[str, Any]:
     """Leaves the browser offline, with edits unsent."""
     picnic = device.create_list("Picnic")
     device.add("blanket", "plates")
@@ -114,5 +143,9 @@ def fill_browser(device: Device) -> dict[str, Any]:
     device.add("lemonade")
     device.check("blanket")
     assert profile_copy.waiting(device.page) >= 2, "the edits are not in the outbox"
+    if "rows" in household:
+        pair = household["rows"]["browser"]
+        story_rows.edit_in_app(device, pair)
+        story_rows.add_meanwhile(person_of(device.url, household["sessions"][0]), pair)
     items = [["blanket", True, 0], ["lemonade", False, 0], ["plates", False, 0]]
     return {"lists": {picnic: items}}

@@ -6,6 +6,11 @@ from functools import partial
 
 import checks
 import pytest
+import redis_dump
+import story_push
+import story_ring
+import story_rows
+import story_tokens
 from command_line import CommandLine
 from deployment import deployed
 from fixture import FIXTURES
@@ -22,6 +27,19 @@ def releases_with(has):
     )
 
 
+def releases_that_stored(part):
+    return releases_with(lambda fixture: fixture.tells_of(part))
+
+
+def schedules(fixture):
+    return [
+        (queue[1], name)
+        for found in fixture.read("redis")
+        if (queue := re.fullmatch(r"bull:(\w+):repeat", found["key"]))
+        for name in found["value"]
+    ]
+
+
 def delayed_jobs(fixture):
     keys = {found["key"]: found["value"] for found in fixture.read("redis")}
     return [
@@ -29,6 +47,7 @@ def delayed_jobs(fixture):
         for key, jobs in keys.items()
         if (queue := re.fullmatch(r"bull:(\w+):delayed", key))
         for job in jobs
+        if not job.startswith("repeat:")
     ]
 
 
@@ -57,6 +76,41 @@ def test_delayed_jobs_run_when_they_are_due(fixture, servers):
         equals(partial(shown, queue, job), wanted, f"{job} of {queue}", PATIENCE_SECONDS)
 
 
+@releases_with(schedules)
+def test_each_schedule_has_one_next_job(fixture, servers):
+    with redis_dump.connect(servers.operator_variables()["LARDER_REDIS_URL"]) as redis:
+
+        def count(queue, name):
+            jobs = redis.zrange(f"bull:{queue}:delayed", 0, -1)
+            return sum(job.startswith(f"repeat:{name}:") for job in jobs)
+
+        for queue, name in schedules(fixture):
+            equals(partial(count, queue, name), 1, f"{name} of {queue}", PATIENCE_SECONDS)
+
+
+@releases_that_stored("ring")
+def test_a_grown_ring_keeps_its_servers_and_shards(fixture, servers):
+    story_ring.is_as_grown(servers, fixture.read("story")["ring"])
+
+
+@releases_that_stored("tokens")
+def test_personal_tokens_keep_their_scopes_and_ended_ones_stay_ended(fixture, servers):
+    story_tokens.keep_their_scopes(log_in(servers.url, "anna"), fixture.read("story")["tokens"])
+
+
+@releases_that_stored("push")
+def test_a_subscription_is_notified_in_its_language(fixture, servers):
+    story_push.phone_is_notified(log_in(servers.url, "anna"), fixture.read("story")["push"])
+
+
+@releases_that_stored("rows")
+def test_a_command_line_with_a_token_shows_and_delivers_sums_shops_and_a_move(fixture, servers):
+    anna = log_in(servers.url, "anna")
+    larder = CommandLine(TODAY, servers.folder / "script")
+    larder.load((fixture.folder / "script.sql").read_text(), anna.user, servers.url)
+    story_rows.command_line_delivers(larder, anna, fixture.read("story")["rows"]["script"])
+
+
 def test_the_command_line_delivers_unsent_edits_once_and_stays_logged_in(fixture, servers):
     unsent = fixture.read("story")["commandLine"]
     larder = CommandLine(TODAY, servers.folder / "laptop")
@@ -67,17 +121,28 @@ def test_the_command_line_delivers_unsent_edits_once_and_stays_logged_in(fixture
 
 
 def test_the_web_app_delivers_unsent_edits_once_and_stays_logged_in(fixture, servers):
-    unsent = fixture.read("story")["browser"]
+    household = fixture.read("story")
+    unsent = household["browser"]
     bert = log_in(servers.url, "bert")
     with browser_of(bert, Profile(fixture.read("browser"))) as device:
         checks.browser_delivers(device, bert, unsent)
         checks.browser_goes_on(device, bert, next(iter(unsent["lists"])), "later")
+        if "rows" in household:
+            story_rows.app_delivers(device, household["rows"]["browser"])
+            anna = log_in(servers.url, "anna")
+            story_push.browser_keeps_its_choices(device, anna, household["push"])
 
 
 @releases_with(lambda fixture: "command larder backup" in fixture.surface("command"))
 def test_a_backup_is_restored_to_empty_servers(fixture):
+    household = fixture.read("story")
     with deployed(TODAY) as servers:
+        if "ring" in household:
+            servers.add_servers()
         servers.up(f"--restore={fixture.folder / 'backup'}")
         servers.wait_serving()
-        checks.lists_are_whole(fixture.release, servers.url, fixture.read("story"))
+        checks.lists_are_whole(fixture.release, servers.url, household)
+        if "ring" in household:
+            story_ring.is_as_grown(servers, household["ring"])
+            story_tokens.keep_their_scopes(log_in(servers.url, "anna"), household["tokens"])
         servers.wait_replicated()

@@ -1,5 +1,7 @@
 """Nothing that a release offered has disappeared."""
 
+from functools import cache
+
 import pytest
 import surface_built
 import surface_served
@@ -11,6 +13,11 @@ from superseded import assert_kept
 @pytest.fixture(scope="module")
 def built():
     return surface_built.of(TODAY)
+
+
+@pytest.fixture(scope="module")
+def served():
+    return cache(surface_served.of)
 
 
 def assert_offered(fixture, kind, today):
@@ -25,11 +32,11 @@ def test_the_build_has_every_released(kind, fixture, built):
 
 
 @pytest.mark.parametrize("kind", surface_served.KINDS)
-def test_the_services_show_every_released(kind, fixture, servers, replay):
+def test_the_services_show_every_released(kind, fixture, servers, replay, served):
     # Some metrics and streams appear with their first use.
     for transcript in TRANSCRIPTS:
         replay(fixture, transcript)
-    assert_offered(fixture, kind, surface_served.of(servers, fixture.read("story")["savedAt"]))
+    assert_offered(fixture, kind, served(servers, fixture.read("story")["savedAt"]))
 
 
 def test_a_live_connection_still_gets_digests(fixture, replay):

@@ -27,6 +27,7 @@ REPORTS = {
     "shards repair": "",
     "shards verify": "--wait 5",
     "ring status": "",
+    "ring servers": "",
     "jobs list": "",
     "jobs failed": "sync --limit 5",
     "jobs find": "trash --state delayed",
@@ -58,6 +59,11 @@ def commands(tour: Recorder) -> None:
     if "command larder sessions" in tour.offered:
         tour.larder("hana", "sessions --json", types_only=True)
         tour.larder("hana", "export --format=json")
+    if "command larder transfer" in tour.offered:
+        tour.larder("hana", "add Kitchen '2 kg rice' --category Staples --offline --json")
+        tour.larder("hana", "transfer Kitchen rice --to 'Bag 1' --copy --offline --json")
+        for line in "new cron --read-only --list Kitchen --days 1", "list", "revoke cron":
+            tour.larder("hana", f"tokens {line} --json")
     tour.larder("hana", SYNC, types_only=True)
     tour.record({"watch": "Kitchen", "by": "hana", "types_only": True})
     _failures(tour)

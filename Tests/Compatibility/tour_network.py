@@ -1,6 +1,7 @@
 """What is recorded of a release's HTTP API, sync and live updates. Each tour has its own people,
 so that it can be replayed alone."""
 
+import inboxes
 import sync_wire
 from api import PASSWORD, ask
 from command_line import CommandLine
@@ -34,6 +35,10 @@ def api(tour: Recorder) -> None:
     tour.http("cleo", "PATCH /v1/lists/$list", 200, {"name": "Bazaar", "trashed": False})
     tour.http("cleo", "GET /v1/lists/$list/history?limit=100", 200)
     tour.http("cleo", "GET /v1/lists", 200)
+    if "route POST /v1/tokens" in tour.offered:
+        _rows(tour)
+        _tokens(tour)
+        _notifications(tour)
     if "route GET /v1/admin" in tour.offered:
         _accounts(tour)
     tour.http("cleo", "DELETE /v1/sessions", 204)
@@ -84,6 +89,37 @@ def _members(tour: Recorder) -> None:
         tour.http("cleo", "POST /v1/lists/$other/members", 200, {"membersOf": "$list"})
     tour.http("cleo", f"PUT {members}/$dora_id", 200, {"role": "viewer"})
     tour.http("cleo", f"DELETE {members}/$dora_id", 204)
+
+
+def _rows(tour: Recorder) -> None:
+    items = "/v1/lists/$baking/items"
+    tour.http("cleo", "POST /v1/lists", 201, {"name": "Baking"}, keep={"baking": "id"})
+    for name, text in ("first", "1 kg sugar"), ("second", "500 g sugar"):
+        wish = {"text": text, "category": "Staples", "shops": ["0" * 32]}
+        tour.http("cleo", f"POST {items}", 201, wish, keep={name: "id"})
+    wishes = ["$first", "$second"]
+    copy = {"to": "$other", "items": wishes, "copy": True}
+    tour.http("cleo", "POST /v1/lists/$baking/transfer", 200, copy)
+    tour.http("cleo", f"PATCH {items}/$first", 200, {"wishes": wishes, "checked": True})
+    tour.http("cleo", "GET /v1/lists/$baking", 200)
+
+
+def _tokens(tour: Recorder) -> None:
+    scope = {"name": "display", "readOnly": True, "lists": ["$list"], "expiresInSeconds": 3600}
+    tour.http("cleo", "POST /v1/tokens", 201, scope, keep={"display": "token", "token_id": "id"})
+    tour.http("cleo", "GET /v1/tokens", 200)
+    tour.http("display", "POST /v1/lists/$list/items", 403, {"name": "plums"})
+    tour.http("cleo", "DELETE /v1/tokens/$token_id", 204)
+    tour.http("display", "GET /v1/tokens/current", 401)
+
+
+def _notifications(tour: Recorder) -> None:
+    lists = [{"id": "$baking", "occasions": ["added", "shopping", "assigned", "due"]}]
+    subscription = {**inboxes.named("tablet").subscription, "lists": lists}
+    tour.http("cleo", "GET /v1/notifications", 200)
+    tour.http("cleo", "PUT /v1/notifications/subscription", 204, subscription)
+    tour.http("cleo", "DELETE /v1/notifications/subscription", 204)
+    tour.http("cleo", "POST /v1/lists/$baking/shopping", 204)
 
 
 def _accounts(tour: Recorder) -> None:

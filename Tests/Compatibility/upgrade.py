@@ -9,6 +9,10 @@ import checks
 import releases
 import rolling
 import story
+import story_push
+import story_ring
+import story_rows
+import story_tokens
 from api import Person
 from command_line import CommandLine
 from deployment import Deployment, deployed
@@ -37,8 +41,10 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
     anna, bert = (story.person_of(url, session) for session in household["sessions"])
     kept, updated = (CommandLine(old, servers.folder / name) for name in ("kept", "updated"))
     unsent = {larder: story.fill_command_line(larder, url) for larder in (kept, updated)}
+    scripts = [CommandLine(old, servers.folder / name) for name in ("old script", "new script")]
     with browser_of(bert) as device:
-        unsent_in_browser = story.fill_browser(device)
+        household |= story.fill_since_030(servers, household, device, *scripts)
+        unsent_in_browser = story.fill_browser(device, household)
         upgrade(servers)
         checks.lists_are_whole(release, url, household)
         checks.invitation_is_known(url, household)
@@ -46,6 +52,10 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
         checks.sessions_go_on(url, household)
         print("ok  open sessions are refreshed, and an ended one is not")
         _test_browser(device, bert, unsent_in_browser, old)
+        if "rows" in household:
+            story_rows.app_delivers(device, household["rows"]["browser"])
+            story_push.browser_keeps_its_choices(device, anna, household["push"])
+            print("ok  it shows sums, shops and a move made offline, and is still notified")
     checks.command_line_delivers(kept, anna, unsent[kept])
     checks.command_line_goes_on(kept, anna)
     print("ok  the old command line delivers its edits once, refreshes, and syncs both ways")
@@ -53,9 +63,27 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
     for larder in kept, updated:
         checks.command_line_goes_on(CommandLine(TODAY, larder.folder), anna)
     print("ok  today's command line does the same with the old one's data")
+    if "rows" in household:
+        _test_since_030(release, servers, household, scripts)
     servers.wait_replicated()
     servers.wait_serving()
     print("ok  all copies are equal, and the ring reports no trouble")
+
+
+def _test_since_030(
+    release: str, servers: Deployment, household: dict[str, Any], scripts: list[CommandLine]
+) -> None:
+    anna = story.log_in(servers.url, "anna")
+    for larder in scripts[0], CommandLine(TODAY, scripts[1].folder):
+        story_rows.command_line_delivers(larder, anna, household["rows"][larder.folder.name])
+    print("ok  both command lines deliver sums, shops and a move with their stored token")
+    story_tokens.keep_their_scopes(anna, household["tokens"])
+    story_push.phone_is_notified(anna, household["push"])
+    print("ok  personal tokens keep their scopes, and a subscription gets its notification")
+    story_ring.is_as_grown(servers, household["ring"])
+    story_ring.drain(servers)
+    checks.lists_are_whole(release, servers.url, household)
+    print("ok  the grown ring is kept, and can be drained without loss")
 
 
 def _test_browser(device: Device, person: Person, unsent: dict[str, Any], old: Build) -> None:
