@@ -27,13 +27,13 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    /// Shows edits that other commands make on this device.
+    /// Shows what other commands edit or fetch on this device.
     private static func lookHere(_ store: ReplicaStore, _ screen: WatchScreen) async throws {
-        var seen = try await store.foreignChanges()
+        var seen: Int?
         while true {
             try await Task.sleep(for: lookInterval)
             let now = try await store.foreignChanges()
-            if now != seen { try await screen.look(by: "you", at: nil) }
+            if now != seen { try await screen.look() }
             seen = now
         }
     }
@@ -72,7 +72,7 @@ struct WatchCommand: AsyncParsableCommand {
                 await screen.note(nil)
                 if let delta { try await store.join(delta, into: list) }
                 try await catchUp(store, list, context, screen)
-                try await screen.look(by: nil, at: nil)
+                try await screen.look()
             case .unfollowed(list):
                 throw DeviceError.refused("forbidden", "The list is no longer shared with you.")
             case .digest(list, let context): try await catchUp(store, list, context, screen)
@@ -82,7 +82,7 @@ struct WatchCommand: AsyncParsableCommand {
                 } else {
                     try await pull(store, list, screen)
                 }
-                try await screen.look(by: change.by, at: change.atMilliseconds)
+                try await screen.look(after: change)
             case .error(let code, let message, let about) where about == nil || about == list:
                 throw DeviceError.tryAgain(code, message)
             default: break
@@ -105,6 +105,6 @@ struct WatchCommand: AsyncParsableCommand {
     {
         let report = try await store.sync(.only([list]), patience: .zero, limit: .seconds(10))
         if case .unfinished(let why) = report.outcome { await screen.note(why) }
-        try await screen.look(by: nil, at: nil)
+        try await screen.look()
     }
 }

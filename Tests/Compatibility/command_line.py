@@ -35,8 +35,7 @@ class CommandLine:
 
         def lines() -> list[str]:
             self("add", list_name, f"item-{uuid.uuid4().hex}", "--offline")
-            # An edit that `watch` first notices during a sync has no author.
-            return [line for line in log.read_text().split("\n")[:-1] if '"by"' in line]
+            return log.read_text().split("\n")[:-1]
 
         command = (self.build.bin / "larder", "watch", list_name, "--json", "--data", self.folder)
         with (

@@ -104,8 +104,7 @@ extension Integration {
                 try await stack.larder(
                     "members", "Groceries", "--member", "bob", "--role", "viewer", as: "ana")
                 try await eventually(within: .seconds(20), "it is told who changed a role") {
-                    // The watch may find ana's own edit on her device before the bridge tells of it.
-                    ["ana", "you"].contains { seen().contains("\($0)  bob is now viewer") }
+                    seen().contains("ana  bob is now viewer")
                 }
                 try await watch.end(SIGTERM)
                 try await stack.settle("bob", "ana")
