@@ -60,7 +60,7 @@ package struct GatewayClient: Sendable {
             request.body = .bytes(body)
         }
         do {
-            let response = try await HTTPClient.shared.execute(request, timeout: timeout)
+            let response = try await HTTPConnections.execute(request, timeout: timeout)
             let retryAfter = response.headers.first(name: "Retry-After").flatMap(UInt32.init)
             let body = try await response.body.collect(upTo: Self.answerBytesMax)
             return Answer(
@@ -101,9 +101,8 @@ package struct GatewayClient: Sendable {
 
     private static func words(_ error: any Error) -> String {
         switch error {
-        case let error as HTTPClientError
-        where error == .deadlineExceeded || error == .connectTimeout:
-            "no answer in time"
+        case is ConnectAttempts.TimedOut: "no answer in time"
+        case let error as HTTPClientError where error == .deadlineExceeded: "no answer in time"
         case let error as HTTPClientError: error.shortDescription
         case let error as IOError:
             error.errnoCode == ECONNREFUSED ? "connection refused" : error.description

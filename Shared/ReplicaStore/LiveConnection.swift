@@ -12,6 +12,8 @@ package struct LiveConnection: Sendable {
     /// The server sends something more often than this. A longer silence means that the connection
     /// is dead.
     static let silenceMax = Duration.seconds(50)
+    private static let connectPatience = Duration.seconds(15)
+    private static let attempts = ConnectAttempts()
 
     private typealias Frames = NIOAsyncChannel<WebSocketFrame, WebSocketFrame>
 
@@ -75,22 +77,43 @@ package struct LiveConnection: Sendable {
         let port = url.port ?? (secure ? 443 : 80)
         let tls = secure ? try NIOSSLContext(configuration: .makeClientConfiguration()) : nil
         do {
-            let upgraded: EventLoopFuture<Frames?> = try await ClientBootstrap(
-                group: .singletonMultiThreadedEventLoopGroup
-            )
-            .connectTimeout(.seconds(5))
-            .connect(host: host, port: port) { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    try Self.configure(channel, tls, host: host, port: port, path)
-                }
+            let frames = try await Self.attempts.run(within: Self.connectPatience) { step, left in
+                let limit = TimeAmount(min(ConnectAttempts.limits[step], left))
+                return try await Self.open(tls, host: host, port: port, path, within: limit)
             }
-            if let frames = try await upgraded.get() { return frames }
+            if let frames { return frames }
         } catch {
             throw DeviceError.tryAgain(
                 "live_unreachable", "The live connection to \(host):\(port) cannot be made.")
         }
         throw DeviceError.tryAgain(
             "live_refused", "The server at \(host):\(port) refused the live connection.")
+    }
+
+    /// Returns nil if the server answers, but not with a WebSocket.
+    private static func open(
+        _ tls: NIOSSLContext?, host: String, port: Int, _ path: String, within limit: TimeAmount
+    ) async throws -> Frames? {
+        let deadline = NIODeadline.now() + limit
+        do {
+            let (channel, upgraded): (any Channel, EventLoopFuture<Frames?>) =
+                try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+                .connectTimeout(limit)
+                .connect(host: host, port: port) { channel in
+                    channel.eventLoop.makeCompletedFuture {
+                        (channel, try configure(channel, tls, host: host, port: port, path))
+                    }
+                }
+            let alarm = channel.eventLoop.scheduleTask(deadline: deadline) {
+                channel.close(promise: nil)
+            }
+            // The alarm also closes a connection that was refused.
+            upgraded.whenSuccess { if $0 != nil { alarm.cancel() } }
+            return try await upgraded.get()
+        } catch {
+            if NIODeadline.now() >= deadline { throw ConnectAttempts.TimedOut() }
+            throw error
+        }
     }
 
     private static func configure(

@@ -51,6 +51,7 @@ final class Socket: @unchecked Sendable {  // guard: one thread at a time uses i
         self.context = context
         let mark = Int32(clamping: highWaterMark)
         try set(ZMQ_LINGER, ZeroMQLimits.lingerMilliseconds)
+        try set(ZMQ_CONNECT_TIMEOUT, ZeroMQLimits.connectMilliseconds)
         try set(ZMQ_RECONNECT_IVL, ZeroMQLimits.reconnectMilliseconds)
         try set(ZMQ_RECONNECT_IVL_MAX, ZeroMQLimits.reconnectMillisecondsMax)
         try set(ZMQ_HEARTBEAT_IVL, ZeroMQLimits.heartbeatMilliseconds)

@@ -13,6 +13,8 @@ package enum ZeroMQLimits {
 
     /// How long a closed socket still tries to send what it holds.
     static let lingerMilliseconds: Int32 = 300
+    /// After this a new attempt is made. The system would wait two minutes for an answer.
+    static let connectMilliseconds: Int32 = 3_000
     static let reconnectMilliseconds: Int32 = 50
     static let reconnectMillisecondsMax: Int32 = 1_000
     /// A peer that is silent for three times as long counts as dead.
