@@ -10,6 +10,7 @@ extension RouterCore {
         let ask = asks.values[index]
         guard operations[ask.operation]?.part.document == part.document else { return }
         asks.remove(at: index)
+        noteAnswer(of: ask.shard, now)
         switch kind {
         case .applied:
             let result = (try? WriteResult(decoding: part.payload)) ?? WriteResult(.refused)

@@ -145,6 +145,13 @@ package struct RouterCore: ~Copyable {
         return effects
     }
 
+    /// A shard that answers has an owner, whatever the last look at the leases has shown.
+    mutating func noteAnswer(of shard: ShardID, _ now: UInt64) {
+        guard ownerless?[shard] != nil else { return }
+        ownerless?[shard] = now
+        absent.remove(shard)
+    }
+
     // MARK: - Requests
 
     private mutating func begin(

@@ -28,13 +28,10 @@ extension Integration {
                 try await stack.end("storage-replica-1", SIGKILL)
                 try await stack.postgres.start()
                 try stack.start("storage-replica-1")
-                var found: [String]?
                 try await eventually(within: .seconds(60), "the list can be read") {
-                    // While shards are taken over, a 503 may follow a good answer.
-                    found = try? await ana.items(of: list)
-                    return found != nil
+                    try await ana.send("GET", "/v1/lists/\(list)").status != 503
                 }
-                #expect(found == items)
+                #expect(try await ana.items(of: list) == items)
             }
         }
     }

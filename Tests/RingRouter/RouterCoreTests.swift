@@ -83,6 +83,28 @@ struct RouterCoreTests {
         #expect(write(3, 3_001) == 3)
     }
 
+    @Test("Shards whose new owner has answered are asked again before their leases are seen")
+    func newOwner() throws {
+        let bench = try Bench()
+        let write = { (id: UInt64, now: UInt64) in
+            var part = bench.part(Bench.write().encoded, id: id)
+            part.deadlineMilliseconds = now + 2_000
+            bench.feed(.request(.write, from: "asker", part), now: now)
+        }
+        let all = Set(bench.home)
+        bench.feed(.absent([]), now: 0)
+        bench.feed(.absent(all), now: 1_000)
+        write(1, 2_900)
+        bench.feed(.absent(all), now: 3_000)
+        for shard in bench.home.prefix(2) { try bench.applied(shard, .committed, now: 3_010) }
+        // This look at the leases began before the takeover.
+        bench.feed(.absent(all), now: 3_011)
+        write(2, 3_012)
+        for shard in bench.home.prefix(2) { try bench.applied(shard, .committed, now: 3_020) }
+        let outcomes = try bench.replies.map { try WriteResult(decoding: $0.payload).status }
+        #expect(outcomes == [.committed, .committed])
+    }
+
     @Test(
         "A write that two homes know under its dot as something else comes from another life of its replica"
     )
