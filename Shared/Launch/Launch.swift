@@ -1,5 +1,6 @@
 package import ArgumentParser
 internal import CMimalloc
+internal import Foundation
 internal import Observability
 
 /// What an executable does before it parses its arguments.
@@ -13,6 +14,16 @@ package enum Launch {
         // needed in its worst moment.
         mi_option_set(mi_option_decommit_delay, 0)
         identifyRelease()
-        await command.main(nil)
+        await command.main(recoveredArguments)
+    }
+
+    /// Nil if Swift has found the arguments. It looks for them beside the environment, and finds none
+    /// if a preloaded library has set a variable. The service would then run with its defaults.
+    private static var recoveredArguments: [String]? {
+        guard CommandLine.arguments.isEmpty,
+            let bytes = FileHandle(forReadingAtPath: "/proc/self/cmdline")?.readDataToEndOfFile()
+        else { return nil }
+        let words = bytes.dropLast().split(separator: 0, omittingEmptySubsequences: false)
+        return words.dropFirst().map { String(decoding: $0, as: UTF8.self) }
     }
 }

@@ -13,30 +13,33 @@ extension Stack {
     func prepareClocks() async throws {
         if layout.clocks.isEmpty { return }
         for (name, ahead) in layout.clocks { try setClock(of: name, secondsAhead: ahead) }
-        let source = directory.file("timers.c")
-        try Self.timersSource.write(to: source, atomically: true, encoding: .utf8)
-        try await TestSupport.run([
-            "/usr/bin/env", "clang", "-shared", "-fPIC", "-o", timers.path, source.path,
-        ])
+        try await SharedLibrary.compiled(Self.corrections, in: directory)
     }
 
-    /// libfaketime 0.9.10 also shifts the timers of monotonic clocks, which no wrong clock does: a
-    /// sleep of a second would last a day. This comes before it, and leaves them alone.
-    private static let timersSource = """
+    /// Comes before libfaketime 0.9.10, and keeps it from two things. It would shift the timers of
+    /// monotonic clocks, which no wrong clock does: a sleep of a second would last a day. And it
+    /// would leave a semaphore in /dev/shm for each process, which changes how a later process with
+    /// the same id starts.
+    private static let corrections = """
+        #include <errno.h>
+        #include <semaphore.h>
         #include <sys/syscall.h>
         #include <unistd.h>
         int timerfd_settime(int timer, int flags, const void *next, void *last) {
             return syscall(SYS_timerfd_settime, timer, flags, next, last);
         }
+        sem_t *sem_open(const char *name, int flags, ...) {
+            errno = EACCES;
+            return SEM_FAILED;
+        }
         """
-
-    private var timers: URL { directory.file("timers.so") }
 
     func clockVariables(of name: String) -> [String: String] {
         guard layout.clocks[name] != nil else { return [:] }
         return [
             // The loader expands $LIB.
-            "LD_PRELOAD": "\(timers.path) /usr/$LIB/faketime/libfaketimeMT.so.1",
+            "LD_PRELOAD":
+                "\(SharedLibrary.path(in: directory)) /usr/$LIB/faketime/libfaketimeMT.so.1",
             "FAKETIME_TIMESTAMP_FILE": clockFile(of: name).path, "FAKETIME_CACHE_DURATION": "1",
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",
         ]
