@@ -13,7 +13,7 @@ internal import TestSupport
 package final class Neighbours: Sendable {
     package struct Tally: Sendable {
         package internal(set) var requests = 0
-        /// Requests that were answered with 503 or `stale_replica`, and repeated as those demand.
+        /// How often a request was answered with 503, and repeated.
         package internal(set) var retries = 0
         /// Descriptions of what went wrong.
         package internal(set) var failures: [String] = []
@@ -159,8 +159,6 @@ private final class End: Sendable {
 private struct NeighbourLife {
     /// The edits go to so many items in turn.
     private static let items = 50
-    /// A second apart: about as long as it waits for one answer.
-    private static let retriesMax = 10
 
     private let token: String
     private let user: UserID
@@ -171,9 +169,7 @@ private struct NeighbourLife {
     private var pushes = 0
     /// The number of pushes before the device took its present replica id.
     private var born = 0
-    private var isToBeRetried = false
-    /// Whether the last push may have been saved without the device being told.
-    private var isInDoubt = false
+    private var lastAnswer = Retries.Answer.other
 
     var acknowledged: Dot { Dot(device.replica, device.acknowledged) }
 
@@ -190,14 +186,15 @@ private struct NeighbourLife {
         if Neighbours.isRenewal(number) { connection = nil }
         let isLook = number % 5 == 4
         if !isLook { edit() }
-        var retries = 0
+        var retries = Retries()
         while true {
-            isToBeRetried = false
             let failure = isLook ? look() : push()
-            guard isToBeRetried, retries < Self.retriesMax else { return (failure, retries) }
-            retries += 1
+            switch retries.next(after: lastAnswer) {
+            case .finish: return (failure, retries.count)
             // `Retry-After` is usually one second.
-            end.wait(1)
+            case .waitAndRepeat: end.wait(1)
+            case .takeNewReplica: beginAgain()
+            }
         }
     }
 
@@ -212,7 +209,7 @@ private struct NeighbourLife {
         if connection == nil { connection = BlockingConnection(port) }
         let answer = connection?.exchange(request)
         if answer == nil { connection = nil }
-        isToBeRetried = answer?.status == 503
+        lastAnswer = answer?.status == 503 ? .unavailable : .other
         return answer
     }
 
@@ -221,25 +218,20 @@ private struct NeighbourLife {
         let request = RawHTTP.request(
             "POST", "/v1/sync", token: token, type: SyncFormat.mediaType,
             body: device.request().encoded())
-        let wasInDoubt = isInDoubt
-        isInDoubt = true
         guard let answer = exchange(request) else { return "no answer to a push" }
         guard answer.status == 200, let response = try? SyncResponse(decoding: answer.body),
             let part = response.documents.first
         else { return "a push is answered \(answer.status): \(answer.text)" }
-        isInDoubt = part.status == .notConfirmed
-        if part.status == .staleReplica, wasInDoubt { return beginAgain() }
+        if part.status == .staleReplica { lastAnswer = .staleReplica }
         return device.take(part, pushed: pushed) ? nil : "a push is answered \(part.status)"
     }
 
     /// After a lost answer a device cannot know whether a copy of it uses the same replica id, so
     /// it takes a new one.
-    private mutating func beginAgain() -> String? {
+    private mutating func beginAgain() {
         device = RawDevice(list: device.list, of: user)
         born = pushes
         edit()
-        isToBeRetried = true
-        return "a push is answered stale_replica, again and again"
     }
 
     private mutating func look() -> String? {

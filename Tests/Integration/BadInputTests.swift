@@ -9,7 +9,7 @@ import Testing
 extension Integration {
     @Suite("Bad input", Besieged())
     struct BadInputTests {
-        private static let seed = UInt64.random(in: .min ... .max)
+        private static let seed = SeededRandom.testSeed
 
         let site: Besieged.Site
 
