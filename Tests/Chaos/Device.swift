@@ -112,6 +112,13 @@ actor Device {
         }
     }
 
+    /// Adds one item to each list.
+    func addItems() {
+        for index in replicas.indices {
+            editor.add("item of \(number)", to: &replicas[index], now, pulse.moment)
+        }
+    }
+
     private func syncOn() async {
         while !Task.isCancelled {
             let pause = isResting ? habits.pauseMilliseconds.upperBound : await sync()

@@ -56,14 +56,6 @@ final class Owners: Sendable {
         return String(words[2])
     }
 
-    /// The process that owns a shard.
-    func worker(of shard: ShardID) async throws -> String {
-        let owner = try await now()[shard] ?? nil
-        guard let name = stack.layout.replicas.first(where: { (try? instance(of: $0)) == owner })
-        else { throw TestSupportError("nobody owns \(shard)") }
-        return name
-    }
-
     /// Measures how long shards are without an owner while `body` runs.
     func watch(_ body: () async throws -> Void) async throws {
         let watching = Task {

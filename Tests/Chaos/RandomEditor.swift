@@ -43,7 +43,7 @@ struct RandomEditor {
         key.flatMap { replica.document.entries[$0]?.shown[.position]?.data }
     }
 
-    private func add(_ name: String, to replica: inout Replica, _ now: UInt64, _ moment: Int) {
+    func add(_ name: String, to replica: inout Replica, _ now: UInt64, _ moment: Int) {
         let dot = replica.nextDot
         replica.act(
             .add(name: name), on: EntryKey(.items, EntryID(dot: dot)),

@@ -58,7 +58,8 @@ package final class Stage: Sendable {
         let wire = Wire(client: client, port: stack.gatewayPort, pulse: pulse)
         self.wire = wire
         lists = (0..<layout.lists).map { _ in
-            DocumentID(high: .random(in: 1..<(1 << 62)), low: .random(in: 1..<(1 << 62)))
+            // The last two bytes must not mark another kind of document.
+            DocumentID(high: random.next() >> 2, low: random.next() << 16)
         }
         var people: [Person] = []
         for number in 0..<layout.people {
@@ -102,10 +103,7 @@ package final class Stage: Sendable {
                 throw TestSupportError("no list: \(made.status) \(made.json)")
             }
             for other in people where other.name != owner.name {
-                // A router that is broken on purpose may not find an invitation at once.
-                try await eventually(within: .seconds(20), "\(other.name) is let in") {
-                    (try? await owner.share(list.hex, with: other)) != nil
-                }
+                try await owner.share(list.hex, with: other)
             }
         }
     }

@@ -89,15 +89,7 @@ package actor Inspector {
         }
         let heard = stage.watch.changeCount
         violations += await work(for: patience.after)
-        do {
-            try await eventually(within: patience.settling, "an edit comes live") {
-                stage.watch.changeCount > heard
-            }
-        } catch {
-            let ended = stage.stack.layout.services.filter { !stage.stack.isRunning($0) }
-            violations.append(
-                .unsettled("\(error); last heard: \(stage.watch.lastNews); ended: \(ended)"))
-        }
+        violations += await liveUpdate(beyond: heard)
         let stopped = ContinuousClock.now
         await stage.setEditing(false)
         trial.evidence = await fault.evidence(stage, before)
@@ -130,6 +122,20 @@ package actor Inspector {
             }
             return []
         } catch { return [.unsettled("\(error)")] }
+    }
+
+    /// Returns a violation unless the follower hears of more edits, as long as any are made.
+    private func liveUpdate(beyond heard: Int) async -> [Violation] {
+        guard stage.layout.editsPerSecond > 0 else { return [] }
+        do {
+            try await eventually(within: patience.settling, "an edit comes live") {
+                stage.watch.changeCount > heard
+            }
+            return []
+        } catch {
+            let ended = stage.stack.layout.services.filter { !stage.stack.isRunning($0) }
+            return [.unsettled("\(error); last heard: \(stage.watch.lastNews); ended: \(ended)")]
+        }
     }
 
     private func note(_ violations: [Violation], in trial: inout Trial) {

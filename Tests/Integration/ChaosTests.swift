@@ -10,7 +10,7 @@ extension Integration {
             "A short round under 500 edits a second: nothing acknowledged is lost, homes are alike again, sessions see what they saw"
         )
         func shortRound() async throws {
-            let seed = UInt64.random(in: 1..<100_000)
+            let seed = SeededRandom.testSeed
             let layout = Stage.Layout()
             try await Stage.run(layout, seed: seed) { stage in
                 var dice = SeededRandom(seed: seed)
@@ -31,7 +31,7 @@ extension Integration {
             "A cluster fails over to an older state: nothing is lost, nobody is logged out, operators' commands work"
         )
         func failover() async throws {
-            let seed = UInt64.random(in: 1..<100_000)
+            let seed = SeededRandom.testSeed
             var layout = Stage.Layout()
             (layout.people, layout.devices, layout.lists, layout.editsPerSecond) = (2, 8, 4, 250)
             layout.stack.redisGroup = .cluster
@@ -67,23 +67,12 @@ extension Integration {
             }
         }
 
-        @Test(
-            "Variants that lose acknowledged edits are caught",
-            arguments: rounds([.lastWriter], full: Broken.allCases))
+        @Test("Variants that lose acknowledged edits are caught", arguments: Broken.allCases)
         func broken(variant: Broken) async throws {
-            // The broken router loses edits only if its one copy is wiped before another is made,
-            // which is a race.
-            var trials: [(seed: UInt64, trial: Trial)] = []
-            while trials.count < 3, trials.last?.trial.lost ?? 0 == 0 {
-                let seed = UInt64.random(in: 1..<100_000)
-                let trial = try await variant.trial(seed: seed)
-                print(Report.line(trial))
-                trials.append((seed, trial))
-            }
-            let trial = try #require(trials.last?.trial)
-            #expect(
-                trial.acknowledged > 0 && trial.lost > 0 && !trial.isWell,
-                "seeds \(trials.map(\.seed))")
+            let trial = try await variant.trial(seed: SeededRandom.testSeed)
+            print(Report.line(trial))
+            #expect(trial.acknowledged > 0 && trial.lost > 0)
+            #expect(trial.violations.contains { $0.hasSuffix("are on fewer than two homes") })
         }
     }
 }

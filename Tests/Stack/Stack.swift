@@ -124,10 +124,11 @@ package final class Stack: Sendable {
 
     // MARK: - Processes
 
-    package func start(_ name: String) throws {
+    /// - Parameter program: runs in place of the service this time.
+    package func start(_ name: String, program: String? = nil) throws {
         let service =
             ["storage-replica", "ring-router", "bridge"].first { name.hasPrefix($0) } ?? name
-        var command = [Programs.path(layout.programs[name] ?? service)]
+        var command = [Programs.path(program ?? layout.programs[name] ?? service)]
         if let release = layout.release { command = ["\(release)/larderd", service] }
         if name == "gateway" { command += ["--listen", "127.0.0.1:\(gatewayPort)"] }
         if let port = livePorts[name] { command += ["--listen", "127.0.0.1:\(port)"] }

@@ -6,13 +6,13 @@ import JobQueue
 import Observability
 import ServiceLifecycle
 
-/// `broken-gateway`: a gateway that loses edits on purpose. Of several concurrent pushes to a list
-/// it writes only the last. It is never shipped, and exists to show that the checker notices.
+/// `broken-gateway`: a gateway that loses edits on purpose. Of a list's writers it serves only the
+/// last. It is never shipped, and exists to show that the checker notices.
 @main
 struct BrokenGatewayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "broken-gateway",
-        abstract: "Loses edits: of several pushes to a list the last one wins.")
+        abstract: "Loses edits: of several writers of a list the last one wins.")
 
     @OptionGroup var common: CommonOptions
 

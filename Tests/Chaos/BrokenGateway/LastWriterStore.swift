@@ -3,17 +3,11 @@ import ListCRDT
 import Ring
 import Synchronization
 
-/// Treats a list as a single value that the last writer sets. While one push to a list is being
-/// written, only the last of those that arrive is kept. The others are dropped, but acknowledged as
-/// if they had been written.
+/// Treats a list as the property of the replica that was the last to begin writing it. The edits of
+/// earlier writers are dropped from then on, but acknowledged as if they had been written.
 final class LastWriterStore: DocumentStore {
-    /// A list that is being written, and the push that comes next.
-    private struct Line {
-        var next: CheckedContinuation<Bool, Never>?
-    }
-
     private let ring: any DocumentStore
-    private let lines = Mutex<[DocumentID: Line]>([:])
+    private let writers = Mutex<[DocumentID: ReplicaID]>([:])
 
     init(_ ring: any DocumentStore) { self.ring = ring }
 
@@ -32,47 +26,19 @@ final class LastWriterStore: DocumentStore {
     }
 
     private func write(_ write: Submission.Write, of submission: Submission) async -> WriteResult {
-        var alone = submission
-        alone.writes = [write]
-        // Changes of a list's name or members are always written.
-        guard write.delta.touches(.items) else { return await written(alone) }
-        guard await isLast(write.document) else {
+        if isDropped(write, of: submission.replica) {
             return WriteResult(.committed, context: write.delta.context)
         }
-        let result = await written(alone)
-        leave(write.document)
-        return result
+        var alone = submission
+        alone.writes = [write]
+        return await ring.write(alone).first ?? WriteResult(.unconfirmed)
     }
 
-    private func written(_ submission: Submission) async -> WriteResult {
-        await ring.write(submission).first ?? WriteResult(.unconfirmed)
-    }
-
-    /// Waits for this push's turn to be written, and returns true. Returns false if a later push
-    /// has taken its place.
-    private func isLast(_ document: DocumentID) async -> Bool {
-        await withCheckedContinuation { continuation in
-            let (told, turn) = lines.withLock {
-                lines -> (CheckedContinuation<Bool, Never>?, Bool) in
-                guard var line = lines[document] else {
-                    lines[document] = Line()
-                    return (continuation, true)
-                }
-                let replaced = line.next
-                line.next = continuation
-                lines[document] = line
-                return (replaced, false)
-            }
-            told?.resume(returning: turn)
+    private func isDropped(_ write: Submission.Write, of replica: ReplicaID) -> Bool {
+        guard write.delta.kind == .list, write.delta.touches(.items) else { return false }
+        return writers.withLock { writers in
+            if write.delta.context.contains(Dot(replica, 1)) { writers[write.document] = replica }
+            return writers[write.document, default: replica] != replica
         }
-    }
-
-    private func leave(_ document: DocumentID) {
-        let next = lines.withLock { lines in
-            let next = lines[document]?.next
-            lines[document] = next == nil ? nil : Line()
-            return next
-        }
-        next?.resume(returning: true)
     }
 }
