@@ -43,8 +43,7 @@ def test_in_the_shop_a_press_anywhere_on_a_row_ticks_it_and_the_screen_stays_on(
     expect(shop.get_by_role("status")).to_have_text("2 left")
     expect(names).to_have_text(["bread", "apples", "milk"])
     equals(lambda: person.item(groceries, "milk")["checked"], True, "the server has it")
-    # Right after rows have moved, taps do not count, but keys do.
-    shop.get_by_role("checkbox", name="milk").press("Space")
+    shop.get_by_role("checkbox", name="milk").tap()
     expect(names).to_have_text(["milk", "bread", "apples"])
     expect(shop.get_by_role("checkbox", name=words("apples, 3"))).to_be_visible()
 

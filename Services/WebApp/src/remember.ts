@@ -2,12 +2,15 @@
 // and writing does nothing.
 import { ownName } from "./base";
 
+/** For all tabs and for good, or for this tab while it is open. */
+type Area = "localStorage" | "sessionStorage";
+
 const key = (name: string) => ownName(`larder.${name}`);
 
-export function remembered(name: string): string | null {
-    try { return localStorage.getItem(key(name)); } catch { return null; }
+export function remembered(name: string, area: Area = "localStorage"): string | null {
+    try { return globalThis[area].getItem(key(name)); } catch { return null; }
 }
 
-export function remember(name: string, value: string): void {
-    try { localStorage.setItem(key(name), value); } catch { /* not here */ }
+export function remember(name: string, value: string, area: Area = "localStorage"): void {
+    try { globalThis[area].setItem(key(name), value); } catch { /* not here */ }
 }

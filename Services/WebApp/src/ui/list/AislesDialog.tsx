@@ -49,7 +49,7 @@ function AisleList({ aisles, onMove }: AisleListProps) {
     const base = aisles.map((category): Row => ({ kind: "group", key: groupKey(category), category, count: 0 }));
     const reorder = useReorder(base, [0, base.length - 1], (rows, place) => onMove(rows.flatMap(nameOf), place));
     const { rows, dragged, byKeyboard } = reorder;
-    const shown = useWindow(container, rows, []);
+    const shown = useWindow(container, rows);
     reorder.attach(shown);
     useGlide(shown, rows, dragged);
     useGestures(container, {

@@ -33,6 +33,7 @@ import { useLiveMarks } from "./useLiveMarks";
 import { usePlacement } from "./usePlacement";
 import { usePreference } from "./usePreference";
 import { useReorder } from "./useReorder";
+import { useResumed } from "./useResumed";
 import { useRowActions } from "./useRowActions";
 import { useRows } from "./useRows";
 import { useSelection } from "./useSelection";
@@ -58,19 +59,20 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const [filter, setFilter] = useState<string | null>(null);
     const [history, setHistory] = useState<{ item?: Item } | null>(null);
     const [counted, setCounted] = useState<Item | null>(null);
-    const [isShopping, setShopping] = useState(false);
+    const resumed = useResumed(`board.${id}`, (): { isShopping: boolean } => ({ isShopping }));
+    const [isShopping, setShopping] = useState<boolean>(resumed?.isShopping ?? false);
     const addInput = useRef<HTMLInputElement>(null);
     const [wanted] = useState(wantedItem);
-    const [added, setAdded] = useState<Added | null>(wanted === null ? null : { id: wanted });
+    const [added, setAdded] = useState<Added | null>(wanted === null || resumed ? null : { id: wanted });
 
     const editing = useEditing(content.items);
-    const { isCompleted, release } = usePlacement(content.items);
+    const { isCompleted, completedAt, release } = usePlacement(content.items);
     const sought = useDeferredValue(filter ?? "");
     const usual = useStore(usualPlaces);
     const pictures = usePictures(id, content.items);
     const expanded = completed === "expanded" || isShopping;
     const base = useRows(content.items, () => ({
-        view, filter: sought, expanded, wanted, aisles: aislesOf(content, content.shop, usualOrder),
+        view, filter: sought, expanded, wanted, completedAt, aisles: aislesOf(content, content.shop, usualOrder),
         isPlacedCompleted: (item) => isCompleted(item) && (isShopping || !comesBack(item)),
     }), [content.shop.aisles.join("\n"), usual, view, sought, expanded, isCompleted, isShopping, wanted]);
     const selection = useSelection(base);

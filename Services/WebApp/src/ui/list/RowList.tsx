@@ -12,6 +12,7 @@ import { useGestures } from "./useGestures";
 import type { Reorder } from "./useReorder";
 import { useRowFocus } from "./useRowFocus";
 import type { Selection } from "./useSelection";
+import { useTapTarget } from "./useTapTarget";
 import { useWindow } from "./useWindow";
 import { run } from "../run";
 
@@ -42,7 +43,8 @@ export function RowList(props: RowListProps) {
     const { rows, dragged } = reorder;
     const container = useRef<HTMLDivElement>(null);
     const focus = useRowFocus(container, rows);
-    const shown = useWindow(container, rows, [focus.current, dragged]);
+    const shown = useWindow(container, rows, { kept: [focus.current, dragged], name: `sight.${content.id}` });
+    useTapTarget(container);
     reorder.attach(shown);
     useGlide(shown, rows, dragged);
     useGestures(container, {
@@ -95,9 +97,7 @@ export function RowList(props: RowListProps) {
         <div ref={container} role="list" aria-label={content.name} className={dragged ? "rows rows-dragging" : "rows"}
             onFocus={focus.onFocus} onBlur={focus.onBlur}
             onKeyDown={(event) => pressedInRow(event, { ...props, rows, focus })}>
-            {shown.segments.map((segment) => segment.kind === "spacer"
-                ? <div key={`spacer ${segment.first}`} style={{ blockSize: segment.height }} aria-hidden="true" />
-                : rows.slice(segment.first, segment.last + 1).map((row, index) => draw(row, segment.first + index)))}
+            {shown.draw(draw)}
         </div>
     );
 }

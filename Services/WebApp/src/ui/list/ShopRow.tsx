@@ -1,5 +1,5 @@
 // An item in shopping mode: a large row that is ticked by a press anywhere.
-import type { MouseEvent, ReactElement } from "react";
+import type { ReactElement } from "react";
 import type { Item } from "../../model/types";
 import { formatQuantity } from "./format";
 import { Mark } from "./ItemRow";
@@ -14,7 +14,7 @@ interface ShopRowProps {
     live: boolean;
     /** The names of its shops, if this one is not among them. */
     elsewhere: string;
-    onTick: (event: MouseEvent) => void;
+    onTick: () => void;
 }
 
 export function ShopRow({ item, position, count, current, live, elsewhere, onTick }: ShopRowProps): ReactElement {

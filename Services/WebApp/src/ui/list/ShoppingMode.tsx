@@ -1,6 +1,6 @@
 // The open list for the shop: large rows of what is for this shop, undo, and the box that adds items.
 // The screen stays on.
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import type { KeyboardEvent } from "react";
 import { isForElsewhere } from "../../core/shops";
 import { plural, t } from "../../i18n/i18n";
@@ -19,7 +19,9 @@ import { ShopChoice } from "./ShopChoice";
 import { ShopRow } from "./ShopRow";
 import { shopNames } from "./shopWords";
 import { useGlide } from "./useGlide";
+import { useResumed } from "./useResumed";
 import { useRowFocus } from "./useRowFocus";
+import { useTapTarget } from "./useTapTarget";
 import { useWakeLock } from "./useWakeLock";
 import { useWindow } from "./useWindow";
 
@@ -37,22 +39,17 @@ interface ShoppingModeProps {
     onClose: () => void;
 }
 
-/** Right after rows have moved, a finger may hit another one than it was meant for. */
-const settlingMilliseconds = 350;
+const isItem = (row: Row): boolean => row.kind === "item";
 
 export function ShoppingMode({ model, content, rows: all, live, readOnly, pictures, added, onAdded, onClose }: ShoppingModeProps) {
     useWakeLock();
-    const [showsAll, setShowsAll] = useState(false);
+    const showedAll: boolean | undefined = useResumed(`showsAll.${content.id}`, (): boolean => showsAll);
+    const [showsAll, setShowsAll] = useState(showedAll ?? false);
     const rows = useMemo(() => rowsWithout(all, (item) => isPutOff(item) || !showsAll && isForElsewhere(item, content)), [all, showsAll, content]);
-    const settled = useRef({ rows, at: 0 });
-    useLayoutEffect(() => {
-        const { rows: before } = settled.current;
-        const hasMoved = before.some(({ key }, index) => rows[index]?.key !== key);
-        settled.current = { rows, at: hasMoved ? performance.now() + settlingMilliseconds : settled.current.at };
-    }, [rows]);
     const container = useRef<HTMLDivElement>(null);
-    const focus = useRowFocus(container, rows);
-    const shown = useWindow(container, rows, [focus.current]);
+    const focus = useRowFocus(container, rows, isItem);
+    const shown = useWindow(container, rows, { kept: [focus.current], name: `shoppingSight.${content.id}`, itemHeight: 73 });
+    useTapTarget(container);
     useGlide(shown, rows, null);
     const revealed = useRef(added);
     useEffect(() => {
@@ -67,7 +64,8 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
     const items = due.filter((item) => !isForElsewhere(item, content));
     const left = items.filter((item) => !item.checked).length;
     const elsewhere = due.filter((item) => !item.checked).length - left;
-    const words = left > 0 ? t("shopping.left", { count: left }) : t(elsewhere > 0 ? "shopping.doneHere" : "dashboard.done");
+    const doneWords = t(elsewhere > 0 ? "shopping.doneHere" : "dashboard.done");
+    const words = left > 0 ? t("shopping.left", { count: left }) : doneWords;
     const press = (event: KeyboardEvent) => {
         if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
         event.preventDefault();
@@ -86,9 +84,7 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
         return (
             <ShopRow key={row.key} item={row.item} {...place} current={focus.current === row.key} live={live.has(row.key) || row.key === added?.id}
                 elsewhere={isForElsewhere(row.item, content) ? shopNames(row.item.shops, content.shops) : ""}
-                onTick={({ detail }) => {
-                    if (detail === 0 || performance.now() > settled.current.at) void run(model.setChecked(content.id, [row.key], !row.item.checked));
-                }} />
+                onTick={() => void run(model.setChecked(content.id, [row.key], !row.item.checked))} />
         );
     };
     return (
@@ -104,12 +100,10 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
                 <Button kind="ghost" className="shopping-elsewhere" icon={showsAll ? "eyeOff" : "eye"} aria-expanded={showsAll}
                     label={t("shopping.elsewhere", { count: elsewhere })} onClick={() => setShowsAll(!showsAll)} />
             )}
-            {left === 0 && !(showsAll && elsewhere > 0) && <Empty icon="check" title={words} />}
+            {(rows.length === 0 || rows[0].kind === "completed") && <Empty icon="check" title={doneWords} />}
             <div ref={container} role="list" aria-label={content.name} className="rows shopping" onFocus={focus.onFocus} onBlur={focus.onBlur}
                 onKeyDown={press}>
-                {shown.segments.map((segment) => segment.kind === "spacer"
-                    ? <div key={`spacer ${segment.first}`} style={{ blockSize: segment.height }} aria-hidden="true" />
-                    : rows.slice(segment.first, segment.last + 1).map((row, index) => draw(row, segment.first + index)))}
+                {shown.draw(draw)}
             </div>
         </Dialog>
     );

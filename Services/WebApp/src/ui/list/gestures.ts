@@ -27,6 +27,7 @@ interface Press {
     pointer: number;
     row: HTMLElement;
     key: string;
+    wasChecked: boolean;
     startX: number;
     startY: number;
     lastX: number;
@@ -81,6 +82,7 @@ export class RowGestures {
         const canHold = !byHandle && (onAmount || !target.closest(".item-stepper"));
         this.press = {
             phase: byHandle ? "held" : "pressed", byHandle, onAmount, pointer: event.pointerId, row, key: row.dataset.key!,
+            wasChecked: isChecked(row),
             startX: event.clientX, startY: event.clientY, lastX: event.clientX, lastAt: event.timeStamp, velocity: 0,
             timer: canHold ? window.setTimeout(() => this.hold(), longPressMilliseconds) : 0,
         };
@@ -119,11 +121,13 @@ export class RowGestures {
     }
 
     private lift(event: PointerEvent): void {
-        const { phase, byHandle, onAmount, key, row, startX, velocity } = this.press!;
+        const { phase, byHandle, onAmount, key, row, wasChecked, startX, velocity } = this.press!;
         this.end();
         if (phase === "swiping") {
             const outcome = swipeOutcome((event.clientX - startX) * inlineSign(), velocity * inlineSign(), row.offsetWidth);
-            settle(row, outcome, (swipe) => this.handlers().onSwipe(key, swipe));
+            // If somebody else has just ticked the item, this swipe must not untick it.
+            const isObsolete = outcome === "check" && (!row.isConnected || isChecked(row) !== wasChecked);
+            settle(row, isObsolete ? null : outcome, (swipe) => this.handlers().onSwipe(key, swipe));
         } else if (phase === "dragging") this.handlers().onDragEnd(false);
         else if (phase === "held" && !byHandle) {
             this.swallowsClick = true;
@@ -172,6 +176,7 @@ export class RowGestures {
     }
 }
 
+const isChecked = (row: HTMLElement): boolean => row.hasAttribute("data-checked");
 const inlineSign = () => (document.dir === "rtl" ? -1 : 1);
 
 /**

@@ -18,6 +18,8 @@ export interface Look {
      * it was for a moment.
      */
     isPlacedCompleted(item: Item): boolean;
+    /** The time by which a completed item is sorted, if not that of its last change. */
+    completedAt?(item: Item): number | undefined;
     /** An item that is shown even if it is completed, because the person has looked for it. */
     wanted?: ID | null;
     /** The categories in the order of the shop. */
@@ -33,7 +35,8 @@ export function buildRows(items: readonly Item[], look: Look): Row[] {
     const rows = look.view === "category" ? grouped(open, look) : open.map((item) => itemRow(item, false));
     if (completed.length === 0) return rows;
     rows.push({ kind: "completed", key: "completed", count: completed.length });
-    completed.sort((a, b) => b.updatedMilliseconds - a.updatedMilliseconds);
+    const time = (item: Item): number => look.completedAt?.(item) ?? item.updatedMilliseconds;
+    completed.sort((a, b) => time(b) - time(a));
     for (const item of completed) if (look.expanded || words !== "" || item.id === look.wanted) rows.push(itemRow(item, true));
     return rows;
 }

@@ -7,6 +7,8 @@ const quietMilliseconds = 1000;
 const heldMillisecondsMax = 3000;
 /** If more items change at once, nobody tapped them one by one, so they move at once. */
 const heldMax = 30;
+/** For how many milliseconds after each of these events the person is probably aiming at a row. */
+const aiming = { touchstart: 2000, touchmove: 2000, pointerdown: quietMilliseconds, scroll: quietMilliseconds };
 
 export interface Placement {
     /**
@@ -14,12 +16,16 @@ export interface Placement {
      * items have moved.
      */
     isCompleted(item: Item): boolean;
+    /** When an item came among the completed ones. Unticking it does not change its place there. */
+    completedAt(item: Item): number | undefined;
     /** Moves these items to where they belong at once. */
     release(items: readonly ID[]): void;
 }
 
 export function usePlacement(items: readonly Item[]): Placement {
-    const placed = useRef(new Map<ID, boolean>());
+    /** Each item as it was when it got its place. */
+    const placed = useRef(new Map<ID, Item>());
+    const aimsUntil = useAiming();
     const heldSince = useRef<number | null>(null);
     const [moves, move] = useReducer((count: number) => count + 1, 0);
 
@@ -27,8 +33,8 @@ export function usePlacement(items: readonly Item[]): Placement {
         let held = 0;
         for (const item of items) {
             const known = placed.current.get(item.id);
-            if (known === undefined) placed.current.set(item.id, item.checked);
-            else if (known !== item.checked) held++;
+            if (known === undefined) placed.current.set(item.id, item);
+            else if (known.checked !== item.checked) held++;
         }
         if (held === 0) {
             heldSince.current = null;
@@ -37,12 +43,17 @@ export function usePlacement(items: readonly Item[]): Placement {
         const now = performance.now();
         heldSince.current ??= now;
         const settle = () => {
+            const rest = aimsUntil.current - performance.now();
+            if (rest > 0 && held <= heldMax) {
+                timer = setTimeout(settle, rest);
+                return;
+            }
             heldSince.current = null;
-            for (const item of items) placed.current.set(item.id, item.checked);
+            for (const item of items) placed.current.set(item.id, item);
             move();
         };
         const wait = held > heldMax ? 0 : Math.max(0, Math.min(quietMilliseconds, heldSince.current + heldMillisecondsMax - now));
-        const timer = setTimeout(settle, wait);
+        let timer = setTimeout(settle, wait);
         return () => clearTimeout(timer);
     }, [items]);
 
@@ -50,5 +61,22 @@ export function usePlacement(items: readonly Item[]): Placement {
         for (const id of ids) placed.current.delete(id);
         move();
     };
-    return { isCompleted: useCallback((item: Item) => placed.current.get(item.id) ?? item.checked, [moves]), release };
+    return {
+        isCompleted: useCallback((item: Item) => (placed.current.get(item.id) ?? item).checked, [moves]),
+        completedAt: (item) => placed.current.get(item.id)?.updatedMilliseconds,
+        release,
+    };
+}
+
+function useAiming(): { readonly current: number } {
+    const until = useRef(0);
+    useEffect(() => {
+        const stopped = new AbortController();
+        for (const [type, milliseconds] of Object.entries(aiming)) {
+            addEventListener(type, () => until.current = Math.max(until.current, performance.now() + milliseconds),
+                { signal: stopped.signal, capture: true, passive: true });
+        }
+        return () => stopped.abort();
+    }, []);
+    return until;
 }

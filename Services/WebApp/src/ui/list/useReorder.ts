@@ -3,8 +3,8 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import { moved, nearestPlace } from "./drop";
 import { reducesMotion } from "./motion";
 import type { Row } from "./rows";
+import { scrollParent } from "./scrollAnchor";
 import type { ListWindow } from "./useWindow";
-import { scrollParent } from "./useWindow";
 
 interface Drag {
     key: string;

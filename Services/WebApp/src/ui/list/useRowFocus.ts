@@ -1,8 +1,8 @@
 // Moves the focus between rows. The Tab key reaches one row, arrow keys go from there to the
-// others. If the focused row moves, the focus moves with it; if it disappears, the nearest
-// row gets the focus.
-import { useCallback, useLayoutEffect, useRef, useState } from "react";
+// others. When rows change, `focusAfter` says which has it. Only keys scroll to the focus.
+import { useLayoutEffect, useRef, useState } from "react";
 import type { FocusEvent, RefObject } from "react";
+import { focusAfter } from "./anchoring";
 import type { Row } from "./rows";
 
 /** The controls of a row that can have the focus, named by their `data-col`. */
@@ -18,38 +18,41 @@ export interface RowFocus {
     focus(index: number, column?: string): void;
 }
 
-export const canFocus = (row: Row | undefined) => row !== undefined && row.kind !== "group";
+const hasControls = (row: Row): boolean => row.kind !== "group";
 
-export function useRowFocus(container: RefObject<HTMLElement>, rows: readonly Row[]): RowFocus {
+export function useRowFocus(container: RefObject<HTMLElement>, rows: readonly Row[], canFocus = hasControls): RowFocus {
     const [current, setCurrent] = useState<string | null>(null);
-    const place = useRef<{ key: string; index: number; column: string } | null>(null);
+    const place = useRef<{ key: string; column: string } | null>(null);
     const wanted = useRef(false);
-    /** Whether the row that should get the focus is not in the page yet. */
-    const awaited = useRef(false);
+    /** How to focus the row that should get the focus, while it is not in the page yet. */
+    const awaited = useRef<FocusOptions | null>(null);
+    const drawn = useRef(rows);
 
     const shown = rows.some((row) => row.key === current && canFocus(row)) ? current : rows.find(canFocus)?.key ?? null;
-    const focus = useCallback((index: number, column = place.current?.column ?? "check") => {
-        const row = rows[index];
-        if (!row) return;
-        place.current = { key: row.key, index, column };
+    const give = (key: string, column: string, options: FocusOptions): void => {
+        place.current = { key, column };
         wanted.current = true;
-        setCurrent(row.key);
-        awaited.current = !focusIn(container.current, row.key, column);
-    }, [container, rows]);
+        setCurrent(key);
+        awaited.current = focusIn(container.current, key, column, options) ? null : options;
+    };
+    const focus = (index: number, column = place.current?.column ?? "check"): void => {
+        if (rows[index]) give(rows[index].key, column, {});
+    };
 
     useLayoutEffect(() => {
-        const list = container.current;
+        const [list, before] = [container.current, drawn.current];
+        drawn.current = rows;
         if (!place.current || !wanted.current || !list) return;
-        if (awaited.current) awaited.current = !focusIn(list, place.current.key, place.current.column);
-        if (list.contains(document.activeElement)) return;
-        if (document.activeElement !== document.body && document.activeElement !== null) {
+        const { key, column } = place.current;
+        if (awaited.current && focusIn(list, key, column, awaited.current)) awaited.current = null;
+        const isInside = list.contains(document.activeElement);
+        if (!isInside && document.activeElement !== document.body && document.activeElement !== null) {
             wanted.current = false;
             return;
         }
-        const { key, index, column } = place.current;
-        if (focusIn(list, key, column)) return;
-        const near = [...rows.keys()].filter((at) => canFocus(rows[at])).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))[0];
-        if (near !== undefined && !rows.some((row) => row.key === key)) focus(near, column);
+        const next = before === rows ? key : focusAfter(key, before.filter(canFocus), rows.filter(canFocus));
+        if (next !== undefined && next !== key) give(next, column, { preventScroll: true });
+        else if (!isInside) focusIn(list, key, column, { preventScroll: true });
     });
 
     return {
@@ -59,7 +62,7 @@ export function useRowFocus(container: RefObject<HTMLElement>, rows: readonly Ro
             const key = target.closest<HTMLElement>("[data-key]")?.dataset.key;
             if (!key) return;
             const column = target.closest<HTMLElement>("[data-col]")?.dataset.col ?? "name";
-            place.current = { key, index: rows.findIndex((row) => row.key === key), column };
+            place.current = { key, column };
             wanted.current = true;
             setCurrent(key);
         },
@@ -77,10 +80,10 @@ export function useRowFocus(container: RefObject<HTMLElement>, rows: readonly Ro
     };
 }
 
-function focusIn(list: HTMLElement | null, key: string, column: string): boolean {
+function focusIn(list: HTMLElement | null, key: string, column: string, options: FocusOptions): boolean {
     const row = list?.querySelector(`[data-key="${CSS.escape(key)}"]`);
     const control = row?.querySelector<HTMLElement>(`[data-col="${column}"]:not(:disabled)`)
         ?? row?.querySelector<HTMLElement>("[data-col]:not(:disabled), input");
-    control?.focus();
+    control?.focus(options);
     return control != null;
 }

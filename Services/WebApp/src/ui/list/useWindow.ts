@@ -1,40 +1,52 @@
 // Keeps only the rows near the visible area in the page, so that long lists stay fast. It works
 // with any element that scrolls around the list.
-import { useCallback, useLayoutEffect, useMemo, useReducer, useRef, useState } from "react";
-import type { RefObject } from "react";
+import { createElement, useCallback, useLayoutEffect, useMemo, useReducer, useRef, useState } from "react";
+import type { ReactNode, RefObject } from "react";
 import { flushSync } from "react-dom";
-import { reducesMotion } from "./motion";
 import type { Row } from "./rows";
+import { ScrollAnchor } from "./scrollAnchor";
+import type { Sight } from "./scrollAnchor";
+import { useResumed } from "./useResumed";
 import { Heights, rowAt, segments, tops } from "./windowing";
-import type { Segment } from "./windowing";
 
 const beyond = 900;
 const slack = 350;
 
 export interface ListWindow {
     container: RefObject<HTMLDivElement>;
-    segments: readonly Segment[];
-    /** The top of each row, and at the end the bottom of the last one. */
-    tops: Float64Array;
+    anchor: ScrollAnchor;
+    /** The children of the list. They are one flat array, so a row keeps its element while it is in the page. */
+    draw(drawRow: (row: Row, index: number) => ReactNode): ReactNode[];
     height(row: Row): number;
     /** Scrolls the row to about the middle of the screen, unless it is visible already. */
     reveal(index: number): void;
 }
 
-/** The height that the styles give a row, until its real height has been measured. */
-function estimate(row: Row): number {
-    if (row.kind !== "item") return row.kind === "group" ? 44 : 60;
-    return row.item.note === null ? 56 : 74;
+interface WindowOptions {
+    /** The keys of rows that stay in the page wherever it is scrolled. */
+    kept?: readonly (string | null)[];
+    /** The name under which the scroll position survives a reload. */
+    name?: string;
+    /** The usual height of an item without a note. */
+    itemHeight?: number;
 }
 
-/** `kept` are the keys of rows that stay in the page wherever it is scrolled. */
-export function useWindow(container: RefObject<HTMLDivElement>, rows: readonly Row[], kept: readonly (string | null)[]): ListWindow {
+/** The height that the styles give a row, until its real height has been measured. */
+function estimate(row: Row, itemHeight: number): number {
+    if (row.kind !== "item") return row.kind === "group" ? 44 : 60;
+    return row.item.note === null ? itemHeight : 74;
+}
+
+export function useWindow(container: RefObject<HTMLDivElement>, rows: readonly Row[], { kept = [], name, itemHeight = 56 }: WindowOptions = {}): ListWindow {
+    const resumed: Sight | undefined = useResumed(name, (): Sight => anchor.sight);
+    const [anchor] = useState(() => new ScrollAnchor(resumed));
+    useLayoutEffect(() => anchor.attach(container.current!), [anchor, container]);
     const [heights] = useState(() => new Heights());
     const [measured, remeasure] = useReducer((count: number) => count + 1, 0);
     const [band, setBand] = useState({ top: 0, bottom: 1200 });
     const latestBand = useRef(band);
 
-    const height = useCallback((row: Row) => heights.get(row.key) ?? estimate(row), [heights]);
+    const height = useCallback((row: Row) => heights.get(row.key) ?? estimate(row, itemHeight), [heights, itemHeight]);
     const rowTops = useMemo(() => tops(rows.map(height)), [rows, height, measured]);
 
     const follow = useCallback((synchronously: boolean) => {
@@ -62,28 +74,35 @@ export function useWindow(container: RefObject<HTMLDivElement>, rows: readonly R
         };
     }, [follow]);
 
-    useMeasuring(container, heights, remeasure, follow);
-
-    const reveal = useCallback((index: number) => {
-        const list = container.current;
-        if (!list || index < 0) return;
-        const y = list.getBoundingClientRect().top + rowTops[index];
-        const { top, bottom } = inSight();
-        if (y > top && y < bottom) return;
-        const scroller = scrollParent(list);
-        scroller.scrollBy({ top: y - (top + bottom) / 2, behavior: Math.abs(y) < 3000 && !reducesMotion() ? "smooth" : "auto" });
-    }, [container, rowTops]);
-
-    const keptIndexes = kept.map((key) => key === null ? -1 : rows.findIndex((row) => row.key === key));
+    // The rows in sight stay too, however far a change pushes them, because the view follows them.
+    const keptKeys = new Set([...kept, ...anchor.sight.seen.map(({ key }) => key)]);
+    const keptIndexes = [...rows.keys()].filter((index) => keptKeys.has(rows[index].key));
     const inPage = segments(rowTops, rowAt(rowTops, band.top), rowAt(rowTops, band.bottom), keptIndexes);
-    return { container, segments: inPage, tops: rowTops, height, reveal };
+
+    const drawn = useRef<readonly Row[]>([]);
+    useLayoutEffect(() => {
+        drawn.current = inPage.flatMap((segment) => segment.kind === "rows" ? rows.slice(segment.first, segment.last + 1) : []);
+        if (anchor.hold(drawn.current)) follow(false);
+    });
+    useMeasuring(container, heights, remeasure, useCallback(() => {
+        anchor.hold(drawn.current);
+        follow(false);
+    }, [anchor, follow]));
+
+    return {
+        container, anchor, height,
+        reveal: (index) => anchor.reveal(rowTops[index]),
+        draw: (drawRow) => inPage.flatMap((segment) => segment.kind === "spacer"
+            ? [createElement("div", { key: `spacer ${segment.first}`, style: { blockSize: segment.height }, "aria-hidden": true })]
+            : rows.slice(segment.first, segment.last + 1).map((row, index) => drawRow(row, segment.first + index))),
+    };
 }
 
 /**
  * Measures the rows that are in the page. If the width of the list changes, all known
  * heights are discarded.
  */
-function useMeasuring(container: RefObject<HTMLDivElement>, heights: Heights, remeasure: () => void, follow: (synchronously: boolean) => void) {
+function useMeasuring(container: RefObject<HTMLDivElement>, heights: Heights, remeasure: () => void, onResize: () => void) {
     const observer = useRef<ResizeObserver>();
     const observed = useRef(new WeakSet<Element>());
     const width = useRef(0);
@@ -93,6 +112,7 @@ function useMeasuring(container: RefObject<HTMLDivElement>, heights: Heights, re
         const watching = new ResizeObserver((entries) => {
             let isNews = false;
             for (const { target, borderBoxSize: [box] } of entries) {
+                if (target === document.body) continue;
                 if (target === list) {
                     if (width.current !== 0 && Math.abs(width.current - box.inlineSize) > 1) heights.clear();
                     width.current = box.inlineSize;
@@ -104,13 +124,14 @@ function useMeasuring(container: RefObject<HTMLDivElement>, heights: Heights, re
                 }
             }
             if (isNews) remeasure();
-            follow(false);
+            onResize();
         });
         observer.current = watching;
         observed.current = new WeakSet();
         watching.observe(list);
+        watching.observe(document.body); // it grows with a notice above the list
         return () => watching.disconnect();
-    }, [container, heights, remeasure, follow]);
+    }, [container, heights, remeasure, onResize]);
     useLayoutEffect(() => {
         for (const child of container.current?.children ?? []) {
             if (!(child as HTMLElement).dataset.key || observed.current.has(child)) continue;
@@ -119,18 +140,3 @@ function useMeasuring(container: RefObject<HTMLDivElement>, heights: Heights, re
         }
     });
 }
-
-/** Where a row can be seen: beside the grid of things to buy again, if that is open. */
-function inSight(): { top: number; bottom: number } {
-    const grid = document.querySelector(".again")?.getBoundingClientRect();
-    if (!grid) return { top: 140, bottom: innerHeight - 180 };
-    return grid.top < innerHeight / 4 ? { top: grid.bottom, bottom: innerHeight - 60 } : { top: 120, bottom: grid.top - 56 };
-}
-
-export function scrollParent(element: HTMLElement): Element {
-    for (let parent = element.parentElement; parent; parent = parent.parentElement) {
-        if (/auto|scroll/.test(getComputedStyle(parent).overflowY) && parent !== document.body) return parent;
-    }
-    return document.scrollingElement ?? document.documentElement;
-}
-
