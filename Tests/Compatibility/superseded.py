@@ -21,6 +21,11 @@ SUPERSEDED: list[tuple[str, str, str]] = [
         r"larder ring status --redis-url redis://\$absent: answer.status was 1, is 75",
         "An unreachable Redis is a temporary failure.",
     ),
+    (
+        "d2f27eb",
+        r"variable scripts LARDER_TEST_(BUDGET|PERCENT)",
+        "They made scripts/test leave out cases. It now runs all of them.",
+    ),
 ]
 
 
