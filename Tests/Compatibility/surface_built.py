@@ -67,7 +67,7 @@ def _script(file: Path, name: str) -> Iterator[str]:
     flag = r"(?<![\w-])--[a-z][a-z-]*"
     head = re.split(r"(?m)^[^#]", file.read_text(), maxsplit=1)[0]
     code = re.sub(r'die ".*', "", _code(file, "#"))
-    passes_on = re.search(r'(?m)^(.*\bexec |[^\s#].*larder).*"\$@"$', code)
+    passes_on = re.search(r'(?m)^(.*\bexec |[^\s#].*larder).*"\$@"( ;;)?$', code)
     for documented in re.findall(flag, head):
         if passes_on or documented in re.findall(flag, code):
             yield f"flag {name} {documented}"
