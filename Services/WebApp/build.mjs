@@ -1,6 +1,6 @@
 // Bundles the app and writes the folder that the gateway serves. Files get a hash of their content
 // in their names, except those that are found by a fixed name, and compressed copies beside them.
-// Fails if a first visit would download more than one of the budgets.
+// Tests/WebApp/budgets.test.mjs limits their sizes.
 //
 // Usage: node build.mjs folder-of-the-wasm-modules folder folder-of-the-studio
 import { execFileSync } from "node:child_process";
@@ -11,16 +11,6 @@ import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 import { readCatalogues } from "./catalogue/read.mjs";
 
-/**
- * The page shows the log-in form by itself. A server sends this much before it waits for an answer.
- */
-const pageBytesMax = 10 * 1460;
-/** What has to come before the log-in form can be used: 0.6 s with slow 4G (1.6 Mbit/s). */
-const logInBytesMax = 120 * 1024;
-/** All that the app starts with, which comes while somebody types: 1.8 s with slow 4G. */
-const gzippedBytesMax = 350 * 1024;
-/** Rare dialogs, file formats and QR codes. Only the service worker fetches these before they are needed. */
-const onDemandBytesMax = 200 * 1024;
 const [wasm, folder, studio] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
 
@@ -169,30 +159,12 @@ try {
     const version = hash(files(out).sort().map((path) => path + hash(readFileSync(join(out, path)))).join("\n"));
     bundle(["src/sw.ts"], "--entry-names=[name]", `--define:ASSETS=${JSON.stringify(kept)}`, `--define:VERSION=${JSON.stringify(version)}`);
 
-    // What a first visit downloads: everything but large icons, and one language. The longest
-    // counts.
-    const sizes = new Map();
     for (const path of files(out)) {
         const content = readFileSync(join(out, path));
         const smaller = gzipped(join(out, path));
-        const part = path.replace(/\w\w-\w+\.json$/, "*.json");
-        if (!path.endsWith(".png")) sizes.set(part, Math.max(sizes.get(part) ?? 0, Math.min(smaller.length, content.length)));
         if (smaller.length >= content.length * 0.95) continue; // already compressed, as images are
         writeFileSync(join(out, `${path}.gz`), smaller);
         writeFileSync(join(out, `${path}.br`), brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }));
-    }
-    for (const [part, size] of [...sizes].sort(([, a], [, b]) => b - a)) console.log(`  ${String(size).padStart(7)}  ${part}`);
-    const logIn = ["index.html", main.path, ...main.needs, styles.path, "assets/*.json"];
-    const onDemand = [...sizes.keys()].filter((part) => /^assets\/(files-\w+\.wasm|(qr|rare)-\w+\.js)$/.test(part));
-    const budgets = [
-        ["the page", ["index.html"], pageBytesMax], ["the log-in", logIn, logInBytesMax],
-        ["the app", [...sizes.keys()].filter((part) => !onDemand.includes(part)), gzippedBytesMax],
-        ["what comes on demand", onDemand, onDemandBytesMax],
-    ];
-    for (const [what, parts, most] of budgets) {
-        const total = parts.reduce((sum, part) => sum + sizes.get(part), 0);
-        console.log(`build-webapp: ${what} has ${total} bytes gzipped (at most ${most})`);
-        if (total > most) throw new Error(`${what} is too large: ${total} bytes gzipped, ${most} allowed`);
     }
     rmSync(folder, { recursive: true, force: true });
     renameSync(out, folder);

@@ -1,10 +1,9 @@
 // Checks the WebAssembly module through the list app's own wrapper, against the golden vectors that
 // the native tests also check.
-//
-// Usage, after bundling with esbuild: node run-vectors.mjs listcrdt-checked.wasm
 import assert from "node:assert/strict";
 import { webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { test } from "node:test";
 import { Writer } from "../../Services/WebApp/src/core/bytes";
 import { consequences, decodeIntent, encodeIntent, fields } from "../../Services/WebApp/src/core/forms";
 import { ListError, ListModule } from "../../Services/WebApp/src/core/listModule";
@@ -12,9 +11,9 @@ import vectors from "../ListCRDT/Vectors/vectors.json";
 
 globalThis.crypto ??= webcrypto; // Node 18
 
-const binary = await readFile(process.argv[2]);
+const built = `${process.env.LARDER_ROOT}/.build/wasm`;
+const binary = await readFile(`${built}/listcrdt-checked.wasm`);
 const module = await ListModule.load(binary);
-let checks = 0;
 
 // Functions that only the module built for these checks exports. The app does not need them.
 const decode = (bytes) => module.number("larder_document_decode", [], bytes);
@@ -24,10 +23,7 @@ const deltaSince = (handle, context) => module.bytes("larder_document_delta_sinc
 const fromHex = (hex) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 const toHex = (bytes) => Buffer.from(bytes).toString("hex");
 
-function equal(actual, expected, what) {
-    assert.deepEqual(actual, expected, what);
-    checks += 1;
-}
+const equal = assert.deepEqual;
 
 /**
  * Reads a value as the vectors write it: {null: true}, {bool}, {int}, {string} or {bytes}, the
@@ -225,7 +221,6 @@ async function checkHandles() {
 
 function checkRefusal({ bytes, code }) {
     assert.throws(() => decode(fromHex(bytes)), (error) => error.code === code, `${bytes} → ${code}`);
-    checks += 1;
 }
 
 function checkPosition({ left, right, replica, counter, key }) {
@@ -233,10 +228,10 @@ function checkPosition({ left, right, replica, counter, key }) {
     equal(toHex(made), key, "position");
 }
 
-vectors.histories.forEach(checkHistory);
-vectors.refusals.forEach(checkRefusal);
-vectors.positions.forEach(checkPosition);
-checkReplay();
-checkRestoredServer();
-await checkHandles();
-console.log(`ListCRDT in WebAssembly: ${checks} checks passed`);
+test("histories give the golden bytes", () => vectors.histories.forEach(checkHistory));
+test("damaged bytes are refused with the golden codes", () => vectors.refusals.forEach(checkRefusal));
+test("positions are the golden ones", () => vectors.positions.forEach(checkPosition));
+test("edits are replayed", checkReplay);
+test("a restored server gets back what it lost", checkRestoredServer);
+test("handles never run out, and a freed one is refused", checkHandles);
+test("the modules compile without warnings", async () => assert.doesNotMatch(await readFile(`${built}/compiler.log`, "utf8"), /warning:/));
