@@ -7,13 +7,13 @@ import Testing
 private let python = ProcessInfo.processInfo.environment["LARDER_TEST_PYTHON"]
 
 extension Integration.BadInputTests {
-    private static let requestSeed = 4_711
+    private static let requestSeed = SeededRandom.testSeed
     private static let examples = rounds(5, full: 15)
 
     @Test(
         "Whatever schemathesis makes of the OpenAPI document is answered as the document says",
         .enabled(if: python != nil, "LARDER_TEST_PYTHON names no Python"), .timeLimit(.minutes(6)),
-        arguments: rounds([true], full: [false, true]))
+        arguments: [false, true])
     func schemathesis(isKnown: Bool) async throws {
         let folder = try TemporaryDirectory("openapi")
         let configuration = folder.file("schemathesis.toml")
@@ -28,7 +28,7 @@ extension Integration.BadInputTests {
             [
                 "-m", "schemathesis.cli", "--config-file", configuration.path, "--no-color", "run",
                 "\(address)/v1/openapi.json", "--url", address, "--phases",
-                isKnown ? rounds("fuzzing", full: "coverage,fuzzing") : "fuzzing",
+                isKnown ? "coverage,fuzzing" : "fuzzing",
                 "--no-shrink",
                 "--seed", "\(Self.requestSeed)", "--max-examples", "\(Self.examples)",
                 "--suppress-health-check", "all",

@@ -121,7 +121,7 @@ extension Integration {
 
         @Test(
             "The bridge keeps within its memory with 5,000 clients by each transport",
-            arguments: rounds([false], full: [false, true]))
+            arguments: [false, true])
         func crowd(isPolling: Bool) async throws {
             try Crowd.raiseDescriptorLimit()
             try await Stack.run { stack in

@@ -9,7 +9,7 @@ struct JobFaultTests {
     @Test("Workers crash again and again under 2,000 jobs: none is lost, none is completed twice")
     func crashes() async throws {
         try await withQueue(time: JobQueue.systemTime) { queue in
-            let seed = UInt64.random(in: .min ... .max)
+            let seed = SeededRandom.testSeed
             let random = Mutex(SeededRandom(seed: seed))
             try await add(2_000, to: queue)
             while try await queue.counts().completed < 1_800 {

@@ -1,4 +1,3 @@
-import Foundation
 import TestSupport
 import Testing
 
@@ -28,21 +27,20 @@ func require(_ holds: @autoclosure () throws -> Bool, _ claim: @autoclosure () -
     let caseFactor = rounds(3, full: 10)
 #endif
 
-/// Tries a property on many random cases, which differ from run to run. Stops at the first that
+/// Tries a property on many random cases, with consecutive seeds. Stops at the first that
 /// violates it, and prints how to replay that one.
 func forAll(
     cases: Int, sourceLocation: SourceLocation = #_sourceLocation,
     _ property: (inout SeededRandom) throws -> Void
 ) {
-    let replayed = ProcessInfo.processInfo.environment["LARDER_TEST_SEED"].flatMap { UInt64($0) }
-    let first = replayed ?? UInt64.random(in: 0...UInt64(UInt32.max))
-    for seed in first..<(first + UInt64(replayed == nil ? cases : 1)) {
+    let first = SeededRandom.testSeed
+    for seed in first..<(first + UInt64(SeededRandom.givenSeed == nil ? cases : 1)) {
         var random = SeededRandom(seed: seed)
         do {
             try property(&random)
         } catch {
             Issue.record(
-                "seed \(seed): \(error); replay with LARDER_TEST_SEED=\(seed) swift test --filter ListCRDTTests",
+                "seed \(seed): \(error); replay with LARDER_TEST_SEED=\(seed) scripts/test ListCRDT",
                 sourceLocation: sourceLocation)
             return
         }

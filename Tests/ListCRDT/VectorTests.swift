@@ -16,7 +16,7 @@ struct VectorTests {
         for (made, stored) in zip(made.histories, stored.histories) { #expect(made == stored) }
         #expect(
             made == stored,
-            "if the form was changed on purpose: LARDER_WRITE_VECTORS=1 swift test --filter VectorTests"
+            "if the form was changed on purpose: LARDER_WRITE_VECTORS=1 scripts/test ListCRDT VectorTests"
         )
     }
 

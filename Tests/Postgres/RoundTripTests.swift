@@ -1,4 +1,5 @@
 import Postgres
+import TestSupport
 import Testing
 
 extension PostgresContract {
@@ -31,7 +32,7 @@ extension PostgresContract {
         func textAndBytes() async throws {
             let connection = try connection()
             let echo = Statement("echo", "SELECT $1, $2")
-            var generator = SystemRandomNumberGenerator()
+            var generator = SeededRandom(seed: SeededRandom.testSeed)
             let noise = (0..<100_000).map { _ in UInt8.random(in: 0...255, using: &generator) }
             for (text, bytes) in [
                 ("", []), ("a", [0]), ("żółw 🐢 '\"\\", [0, 255, 0]),

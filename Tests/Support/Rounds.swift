@@ -1,6 +1,6 @@
 import Foundation
 
-/// How many rounds a test makes, or which: `short`, or `full` if `LARDER_TEST_FULL` is `yes`.
-package func rounds<Rounds>(_ short: Rounds, full: Rounds) -> Rounds {
+/// How many rounds a random test makes: `short`, or `full` if `LARDER_TEST_FULL` is `yes`.
+package func rounds<Count: BinaryInteger>(_ short: Count, full: Count) -> Count {
     ProcessInfo.processInfo.environment["LARDER_TEST_FULL"] == "yes" ? full : short
 }

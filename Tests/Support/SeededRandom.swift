@@ -10,14 +10,22 @@ package struct SeededRandom: RandomNumberGenerator, Sendable, CustomStringConver
         state = seed
     }
 
+    /// The seed in `LARDER_TEST_SEED`.
+    package static let givenSeed = ProcessInfo.processInfo.environment["LARDER_TEST_SEED"]
+        .flatMap { UInt64($0) }
+
+    /// The seed of a test that needs only one. It is the same in every run unless one is given, and
+    /// is printed at its first use.
+    package static let testSeed: UInt64 = {
+        let seed = givenSeed ?? 4_711
+        print("seed: \(seed)")
+        return seed
+    }()
+
     /// Generators with `count` different seeds, as a test's arguments. If `LARDER_TEST_SEED` is
     /// set, only the one with that seed, which replays a failure.
     package static func some(_ count: Int) -> [SeededRandom] {
-        if let text = ProcessInfo.processInfo.environment["LARDER_TEST_SEED"],
-            let seed = UInt64(text)
-        {
-            return [SeededRandom(seed: seed)]
-        }
+        if let givenSeed { return [SeededRandom(seed: givenSeed)] }
         return (1...UInt64(count)).map { SeededRandom(seed: $0 &* 0x2545_F491_4F6C_DD1D) }
     }
 

@@ -1,5 +1,6 @@
 import ListCRDT
 import Ring
+import TestSupport
 import Testing
 
 @Suite("What services say about documents")
@@ -93,7 +94,7 @@ struct PayloadTests {
                 try WritePayload(decoding: Array(bytes[..<length]))
             }
         }
-        var random = SystemRandomNumberGenerator()
+        var random = SeededRandom(seed: SeededRandom.testSeed)
         for _ in 0..<20_000 {
             var changed = bytes
             changed[Int.random(in: changed.indices, using: &random)] = .random(
