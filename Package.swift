@@ -11,6 +11,9 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
+/// The compiler takes half the time for what it does not optimise.
+let unoptimised = settings + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
+
 /// The Swift runtime and Foundation within the program: a tenth less time for the same work,
 /// because calls into them need no detour by the dynamic linker. SwiftPM's option for it,
 /// `--static-swift-stdlib`, would make tests impossible to build. And mimalloc in the place of the
@@ -66,15 +69,14 @@ func program(_ name: String, in folder: String, _ parts: [Target.Dependency]) ->
         linkerSettings: selfContained)
 }
 
-/// The tests of one module, under `Tests/`. The compiler takes half the time for tests that it does
-/// not optimise; those that compute much are optimised.
+/// The tests of one module, under `Tests/`. Only those that compute much are optimised.
 func tests(
-    _ name: String, _ dependencies: [Target.Dependency], excluding excluded: [String] = [],
-    optimised: Bool = false
+    _ name: String, _ dependencies: [Target.Dependency], in folder: String? = nil,
+    excluding excluded: [String] = [], optimised: Bool = false
 ) -> Target {
     .testTarget(
-        name: "\(name)Tests", dependencies: dependencies, path: "Tests/\(name)", exclude: excluded,
-        swiftSettings: settings + (optimised ? [] : [.unsafeFlags(["-Onone"])]))
+        name: "\(name)Tests", dependencies: dependencies, path: "Tests/\(folder ?? name)",
+        exclude: excluded, swiftSettings: optimised ? settings : unoptimised)
 }
 
 let argumentParser = Target.Dependency.product(
@@ -325,8 +327,7 @@ let package = Package(
                 [
                     "ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "ReplicaStore",
                     "SyncProtocol", "TestSupport", grdb,
-                ],
-                optimised: true),
+                ]),
             .target(
                 name: "Abuse",
                 dependencies: [
@@ -342,9 +343,7 @@ let package = Package(
                 ], path: "Tests/Chaos",
                 exclude: ["README.md", "BrokenGateway", "BrokenRouter", "Checks", "Command"],
                 swiftSettings: settings),
-            .testTarget(
-                name: "ChaosTests", dependencies: ["Chaos", "ListCRDT"], path: "Tests/Chaos/Checks",
-                swiftSettings: settings),
+            tests("Chaos", ["Chaos", "ListCRDT"], in: "Chaos/Checks"),
             .target(
                 name: "Simulation",
                 dependencies: [
@@ -353,9 +352,8 @@ let package = Package(
                     logging,
                 ], path: "Tests/Simulation", exclude: ["README.md", "Checks", "Command"],
                 swiftSettings: settings),
-            .testTarget(
-                name: "SimulationTests", dependencies: ["Simulation", "TestStack", "TestSupport"],
-                path: "Tests/Simulation/Checks", swiftSettings: settings),
+            tests(
+                "Simulation", ["Simulation", "TestStack", "TestSupport"], in: "Simulation/Checks"),
             tests("Larder", ["Bus", "Larder", "ListCRDT", "Redis", "Ring", "TestSupport"]),
             tests(
                 "Integration",
@@ -365,9 +363,7 @@ let package = Package(
                 ],
                 excluding: ["OpenAPI"]),
             tests("Lint", [], excluding: ["exempt.txt"]),
-            .testTarget(
-                name: "SupportTests", dependencies: ["TestSupport"], path: "Tests/Support/Checks",
-                swiftSettings: settings),
+            tests("Support", ["TestSupport"], in: "Support/Checks"),
 
             // What measures and torments the services: scripts/bench, scripts/chaos,
             // scripts/simulate
@@ -377,7 +373,10 @@ let package = Package(
                     "Abuse", "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", "ZeroMQ",
                     argumentParser, logging, nioCore, nioHTTP1, nioPosix,
-                ], path: "Tests/Load", exclude: ["README.md", "peers"], swiftSettings: settings),
+                ], path: "Tests/Load", exclude: ["README.md", "peers"],
+                // scripts/test only checks that it compiles.
+                swiftSettings: Context.environment["LARDER_BUILD_BENCH"] == "unoptimised"
+                    ? unoptimised : settings),
             .executableTarget(
                 name: "larder-chaos",
                 dependencies: ["Chaos", "TestStack", "TestSupport", argumentParser],
@@ -401,3 +400,21 @@ let package = Package(
                 path: "Tests/Chaos/BrokenRouter", swiftSettings: settings),
         ]
 )
+
+// SwiftPM builds either one product or all, and always all tests. So the scripts name the products
+// and targets that they need in LARDER_BUILD_ONLY, and the package shrinks to these and what they use.
+if let asked = Context.environment["LARDER_BUILD_ONLY"]?.split(separator: " ").map(String.init) {
+    package.products.removeAll { !asked.contains($0.name) }
+    let programs = package.products.compactMap { $0 as? Product.Executable }
+    var needed = Set(asked + programs.flatMap(\.targets))
+    var count = 0
+    while needed.count > count {
+        count = needed.count
+        for target in package.targets where needed.contains(target.name) {
+            for case .byNameItem(let name, _) in target.dependencies { needed.insert(name) }
+            for case .targetItem(let name, _) in target.dependencies { needed.insert(name) }
+            for case .plugin(let name, _) in target.plugins ?? [] { needed.insert(name) }
+        }
+    }
+    package.targets.removeAll { !needed.contains($0.name) }
+}

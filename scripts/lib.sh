@@ -50,36 +50,36 @@ install_python() { # FOLDER REQUIREMENTS [OPTION-OF-PIP...]
   cmp --silent "$2" "$installed" && return
   say "installing the Python packages of ${2#"$ROOT/"}"
   [ -x "$1/bin/pip" ] || python3 -m venv "$1"
-  "$1/bin/pip" install --quiet --disable-pip-version-check "${@:3}" -r "$2"
+  "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile "${@:3}" -r "$2"
   cp "$2" "$installed"
 }
 
 need_test_tools() {
   install_packages "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
   install_python "$TEST_PYTHON" "$ROOT/Tests/requirements.txt"
-  install_python "$ROOT/.build/bull" "$ROOT/Tests/Scripts/bull-v6.txt" --no-compile
-  install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps --no-compile
+  install_python "$ROOT/.build/bull" "$ROOT/Tests/Scripts/bull-v6.txt"
+  install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps
 }
 
 need_swift() {
   command -v swift >/dev/null || die "Swift 6.2 or later is needed (https://www.swift.org/install/linux); it is not on the PATH"
 }
 
-# Builds products one after another, and shows how far it is. SwiftPM takes only the last of several
-# --product options. A later call compiles only what the earlier ones have not.
+# Builds products in one call, which keeps all cores busy, and shows how far it is.
 build() { # PRODUCT...
   local product
+  for product in "$@"; do grep -qF "\"$product\"" "$ROOT/Package.swift" || die "Package.swift has no product $product"; done
   say "building the programs"
-  for product in "$@"; do swift_build "$product" --product "$product"; done
+  LARDER_BUILD_ONLY="$*" swift_build programs
 }
 
-# Builds what a deployment needs: all programs, and the list app.
+# Builds what a deployment needs: all programs, and meanwhile the list app.
 build_everything() {
   need_swift
   install_packages "${BUILD_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
-  build "${PROGRAMS[@]}"
   say "building the list app for browsers"
-  "$ROOT/scripts/build-webapp"
+  # A pipeline, because Ctrl-C would not reach a background job.
+  { "$ROOT/scripts/build-webapp" >&2 || die "the list app could not be built"; } | build "${PROGRAMS[@]}"
 }
 
 # Ends the script unless these programs and the list app have been built.
@@ -98,8 +98,10 @@ need_built() { # PROGRAM...
 precompile_cxx_headers() {
   local resources CXX_HEADERS="$ROOT/.build/cxx-headers"
   CXX_OPTIONS=()
+  # A debug build optimises C++ too: otherwise each password would take seconds to hash.
+  [[ " ${SWIFT_OPTIONS[*]} " != *" debug "* ]] || CXX_OPTIONS=(-Xcxx -O2)
   [[ "$(swiftc --version 2>&1)" == *"Swift version 6.3"* ]] || return 0
-  CXX_OPTIONS=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
+  CXX_OPTIONS+=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
   resources="$(swiftc -print-target-info | grep -oP '"runtimeResourcePath": "\K[^"]+')"
   # A file with a new date would have all of them compiled again.
   [ -s "$CXX_HEADERS.h" ] ||
