@@ -17,6 +17,7 @@ from proxies import HOME_SERVER
 from push_service import PushService
 from stack import ROOT, Stack
 from waiting import eventually
+from warm_profiles import WarmProfiles
 
 # Chromium without its own windows, which cost more than half of the time of opening the app in a
 # new profile.
@@ -83,6 +84,11 @@ def browser(playwright: Playwright):
     running.close()
 
 
+@pytest.fixture(scope="session")
+def warm_profiles(browser: Browser) -> WarmProfiles:
+    return WarmProfiles(browser)
+
+
 # People and their devices
 
 OpenDevice = Callable[..., Device]
@@ -101,16 +107,24 @@ def register(stack: Stack) -> Callable[[str], Person]:
 
 
 @pytest.fixture
-def open_device(address: str, browser: Browser, devices: list[Device]) -> OpenDevice:
-    """Opens the app in a new browser profile, and logs the person in. Nothing moves by itself, which
-    costs a tenth less time; tests about motion ask for it.
+def open_device(request: pytest.FixtureRequest, address: str, shared_stack: Stack, browser: Browser, warm_profiles: WarmProfiles,
+                devices: list[Device]) -> OpenDevice:
+    """Opens the app in a browser profile without data, and logs the person in. Nothing moves by itself,
+    which costs a tenth less time; tests about motion ask for it. The app may be installed there already,
+    unless the test is marked `first_visit`.
 
     `init` is a script that runs in every page before the app. `profile` is data that the browser
     already has; nobody is logged in then. Other options are passed to the browser context.
     """
+    is_first_visit = address != shared_stack.url or request.node.get_closest_marker("first_visit") is not None
+    usual_browser = browser
+
     def open_one(person: Person | None, path: str = "/", *, init: str | None = None, profile: Profile | None = None,
                  log_in: bool = True, name: str | None = None, browser: Browser = browser, **options) -> Device:
-        context = browser.new_context(**{"viewport": DESKTOP, "locale": "en-GB", "reduced_motion": "reduce", **options})
+        options = {"viewport": DESKTOP, "locale": "en-GB", "reduced_motion": "reduce", **options}
+        logs_in = person and log_in and not profile
+        is_warm = logs_in and not init and browser is usual_browser and not is_first_visit
+        context = warm_profiles.take(address, options) if is_warm else browser.new_context(**options)
         if profile:
             profile.restore_into(context, address)
         if init:
@@ -120,13 +134,19 @@ def open_device(address: str, browser: Browser, devices: list[Device]) -> OpenDe
         if address.startswith(f"http://{HOME_SERVER}"):
             device.expects("Cross-Origin-Opener-Policy header has been ignored")
         device.open(path)
-        if person and log_in and not profile:
+        if is_warm:
+            device.log_in_by_script()
+        elif logs_in:
             device.log_in()
         return device
     yield open_one
     for device in devices:
-        with suppress(Error):  # the test has killed this browser
-            device.context.close()
+        if warm_profiles.is_reusable(device.context):
+            device.detach()
+            warm_profiles.give_back(device.context)
+        else:
+            with suppress(Error):  # the test has killed this browser
+                device.context.close()
 
 
 @pytest.fixture

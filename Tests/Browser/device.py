@@ -30,6 +30,27 @@ GO = """path => {
 IS_TAKEN_OVER = """[...document.querySelectorAll("#app .login")].every((screen) =>
     Object.keys(screen).some((key) => key.startsWith("__reactFiber")))"""
 
+# Fills in and sends the form of a browser that has no account yet, without waiting for any frame.
+LOG_IN = """async (fields) => {
+    const form = () => document.querySelector(".login form");
+    const until = (holds) => new Promise((resolve, reject) => {
+        const end = (how) => { observer.disconnect(); how(); };
+        const observer = new MutationObserver(() => holds() && end(resolve));
+        observer.observe(document, { childList: true, subtree: true });
+        AbortSignal.timeout(15_000).onabort = () => end(() => reject(new Error(`not logged in: ${document.body.innerText}`)));
+        if (holds()) end(resolve);
+    });
+    await until(form);
+    document.querySelector(".login-other button").click();
+    await until(() => form().password.autocomplete === "current-password");
+    for (const [name, value] of Object.entries(fields)) {
+        Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value").set.call(form()[name], value);
+        await form()[name].dispatchEvent(new Event("input", { bubbles: true }));
+    }
+    form().requestSubmit();
+    await until(() => document.querySelector(".shell"));
+}"""
+
 ISOLATES = "[\u2066-\u2069]"
 
 
@@ -46,10 +67,20 @@ class Device:
         self.context, self.url, self.person, self.name = context, url, person, name
         self.problems: list[str] = []
         self._expected: list[re.Pattern] = []
-        context.add_init_script(REPORT_VIOLATIONS)
-        context.on("console", lambda message: self._note(message.type, message.text) if message.type in ("error", "warning") else None)
-        context.on("weberror", lambda error: self._note("uncaught", str(error.error)))
+        self._reporter = context.add_init_script(REPORT_VIOLATIONS)
+        self._listeners = {
+            "console": lambda message: self._note(message.type, message.text) if message.type in ("error", "warning") else None,
+            "weberror": lambda error: self._note("uncaught", str(error.error)),
+        }
+        for event, listener in self._listeners.items():
+            context.on(event, listener)
         self.page = context.new_page()
+
+    def detach(self) -> None:
+        """Stops watching the profile, so that another device can have it."""
+        self._reporter.close()
+        for event, listener in self._listeners.items():
+            self.context.remove_listener(event, listener)
 
     # Errors in the console
 
@@ -97,6 +128,10 @@ class Device:
         page.locator("form").get_by_role("button", name=re.compile("^Log in")).click()
         expect(page.locator(".shell")).to_be_visible()
         return self
+
+    def log_in_by_script(self) -> None:
+        """For tests that are not about the log-in. It fails if the profile has an account already."""
+        self.page.evaluate(LOG_IN, {"username": self.person.username, "password": self.person.password})
 
     def open_list(self, list_id: str, page: Page | None = None) -> "Device":
         """Opens a list, and waits until it is shown. An app that is open is not loaded again."""

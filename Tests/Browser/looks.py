@@ -32,8 +32,8 @@ class Look:
 
 
 LOOKS = {
-    "phone": Look("de", PHONE, ("light", "dark") if IS_FULL else ("dark",), is_audited=True),
-    "desktop": Look("en", DESKTOP, ("light", "dark") if IS_FULL else ("light",), is_audited=True),
+    "phone": Look("de", PHONE, ("light", "dark"), is_audited=True),
+    "desktop": Look("en", DESKTOP, ("light", "dark"), is_audited=True),
     "Arabic": Look("ar", PHONE, ("dark",)),
     "large text": Look("pt", PHONE, ("light",), has_large_text=True),
 }

@@ -122,6 +122,7 @@ def test_items_get_their_aisle_and_a_persons_own_words_win(device, person):
     assert set(categories(person, packing).values()) == {None}
 
 
+@pytest.mark.first_visit
 def test_groceries_are_known_without_a_network(device, person, groceries):
     """The service worker keeps the catalogue of the person's language."""
     device.open_list(groceries)

@@ -12,6 +12,8 @@ from rounds import IS_FULL
 from stack import WEB_ROOT
 from waiting import eventually
 
+pytestmark = pytest.mark.first_visit
+
 LOG_IN_BYTES_MAX = 120 * 1024
 PHONE = {"width": 360, "height": 640}
 RUNS = 5 if IS_FULL else 1

@@ -1,8 +1,11 @@
 """Files as other programs save them, through the import dialog."""
 
+import pytest
 from device import Device
 from playwright.sync_api import Locator, expect
 from stack import ROOT
+
+pytestmark = pytest.mark.first_visit
 
 SAMPLES = ROOT / "Tests" / "Imports"
 

@@ -3,8 +3,11 @@ import json
 import time
 
 import profile_copy as profile
+import pytest
 from playwright.sync_api import expect
 from waiting import equals, eventually
+
+pytestmark = pytest.mark.first_visit
 
 
 def test_edits_without_a_network_survive_a_reload_and_all_arrive(device, second_device, person, groceries):

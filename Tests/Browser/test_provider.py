@@ -124,9 +124,8 @@ def test_somebody_whose_name_is_taken_chooses_another(provider, place, open_here
     expect(laptop.page).to_have_url(f"{place[0]}/")
 
 
+@pytest.mark.parametrize("place", [False], ids=["beside passwords"], indirect=True)
 def test_an_account_with_a_password_is_linked_by_its_owner(provider, place, open_here, register):
-    if place[1]:
-        pytest.skip("nobody logs in with a password there")
     name = new_name("frida")
     provider.add_person(name)
     person = register("anna")

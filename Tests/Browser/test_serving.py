@@ -10,6 +10,8 @@ import pytest
 from api import ask
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.first_visit
+
 TYPES = {
     ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8", ".wasm": "application/wasm", ".json": "application/json",
     ".webmanifest": "application/manifest+json", ".svg": "image/svg+xml", ".png": "image/png",

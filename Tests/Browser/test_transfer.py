@@ -50,6 +50,7 @@ def laptop(
     return device
 
 
+@pytest.mark.first_visit
 def test_a_selection_moves_offline_with_its_details_and_outlives_the_tab(
     laptop: Device,
     person: Person,

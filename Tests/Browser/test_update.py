@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from proxies import FRONTS
 from stack import WEB_ROOT
 
+pytestmark = pytest.mark.first_visit
+
 # Keeps several requests to the API under way for as long as the page lives. Resolves at the first
 # answer.
 KEEP_ASKING = """() => new Promise((resolve) => {
