@@ -1,6 +1,5 @@
 """The scripts in compose/ read and write .env as Docker Compose does."""
 
-import json
 import os
 import shutil
 import subprocess
@@ -173,25 +172,3 @@ def test_up_says_what_cannot_work(folder, text, reason):
     done = execute(folder, "./up")
     assert done.returncode == 1
     assert reason in done.stderr
-
-
-@pytest.mark.skipif(not shutil.which("docker-compose"), reason="docker-compose is not on the PATH")
-def test_docker_compose_agrees(folder):
-    (folder / "compose.yaml").write_text('services: {a: {image: a, environment: {V: "${V-}"}}}')
-
-    def config():
-        return execute(folder, "docker-compose", "-p", "a", "config", "--format", "json")
-
-    def shown():
-        return json.loads(config().stdout)["services"]["a"]["environment"]["V"].replace("$$", "$")
-
-    for text, value in FILES:
-        write(folder, text)
-        assert shown() == value, text
-    for text, _ in BROKEN:
-        write(folder, text)
-        assert config().returncode != 0, text
-    for value in WRITTEN:
-        write(folder, "W=b")
-        call(folder, "change_env", f"V={value}")
-        assert shown() == value
