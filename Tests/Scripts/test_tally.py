@@ -1,0 +1,35 @@
+"""A run is green only if every test has run and passed."""
+
+import sys
+
+import pytest
+from programs import TODAY, run
+
+GOOD = '<testcase classname="RingTests.Quorum" name="reads()"/>'
+
+
+@pytest.mark.parametrize(
+    ("cases", "failed", "listed", "counts"),
+    [
+        (GOOD, "", "RingTests.Quorum/reads()", (1, 0, 0)),
+        (GOOD, "", "RingTests.Quorum/reads() RingTests.Quorum/writes()", (1, 0, 1)),
+        (GOOD + "<testcase><skipped/></testcase>", "", "", (1, 0, 1)),
+        (GOOD + "<testcase><failure/></testcase>", "Ring", "", (1, 1, 0)),
+        (GOOD + "<testcase><error/></testcase>", "", "", (1, 1, 0)),
+        (GOOD, "Ring", "", (1, 1, 0)),
+        (GOOD, "compiler", "", (1, 1, 0)),
+        ("", "", "", (0, 1, 0)),
+        ("<testcase", "", "", (0, 1, 0)),
+        (None, "", "", (0, 1, 0)),
+    ],
+)
+def test_the_last_line_and_the_status_tell_what_ran(tmp_path, cases, failed, listed, counts):
+    if cases is not None:
+        (tmp_path / "Ring.xml").write_text(f"<testsuite>{cases}</testsuite>")
+    if failed:
+        (tmp_path / f"{failed}.failed").touch()
+    (tmp_path / "listed").write_text(listed)
+    tally = TODAY.root / "Tests" / "tally.py"
+    done = run(sys.executable, tally, tmp_path, "Ring", "--listed", tmp_path / "listed")
+    assert done.stdout.splitlines()[-1] == "{} passed, {} failed, {} skipped".format(*counts)
+    assert (done.returncode == 0) == (counts == (1, 0, 0))
