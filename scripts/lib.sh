@@ -54,8 +54,12 @@ install_python() { # FOLDER REQUIREMENTS [OPTION-OF-PIP...]
   cp "$2" "$installed"
 }
 
-need_test_tools() {
+need_test_packages() {
   install_packages "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
+}
+
+need_test_tools() {
+  need_test_packages
   install_python "$TEST_PYTHON" "$ROOT/Tests/requirements.txt"
   install_python "$ROOT/.build/bull" "$ROOT/Tests/Scripts/bull-v6.txt"
   install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps
