@@ -10,7 +10,8 @@ extension RouterCore {
         let ask = asks.values[index]
         guard operations[ask.operation]?.part.document == part.document else { return }
         asks.remove(at: index)
-        noteAnswer(of: ask.shard, now)
+        // It may be an owner's last answer, so the request at hand does not count on more.
+        defer { noteAnswer(of: ask.shard, now) }
         switch kind {
         case .applied:
             let result = (try? WriteResult(decoding: part.payload)) ?? WriteResult(.refused)
