@@ -71,8 +71,10 @@ extension Integration {
         func broken(variant: Broken) async throws {
             let trial = try await variant.trial(seed: SeededRandom.testSeed)
             print(Report.line(trial))
-            #expect(trial.acknowledged > 0 && trial.lost > 0)
-            #expect(trial.violations.contains { $0.hasSuffix("are on fewer than two homes") })
+            // Each of the 20 devices loses an edit, but for the last writer among each five.
+            let least = variant == .oneCommit ? 20 : 16
+            #expect(trial.acknowledged > 0 && trial.lost >= least)
+            #expect(trial.violations.contains { $0.hasPrefix("behind: list 0 on home") })
         }
     }
 }
