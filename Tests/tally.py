@@ -4,6 +4,7 @@ tally.py FOLDER SUITE... [--listed FILE]
 """
 
 import argparse
+import re
 import sys
 from collections import Counter
 from pathlib import Path
@@ -17,18 +18,42 @@ def outcome(case: ElementTree.Element) -> str:
     return "skipped" if "skipped" in tags else "passed"
 
 
+def cases_in(report: Path) -> list[ElementTree.Element] | None:
+    try:
+        return list(ElementTree.parse(report).iter("testcase"))
+    except (OSError, ElementTree.ParseError):
+        return None
+
+
+def name_of(case: ElementTree.Element) -> str:
+    return f"{case.get('classname')}.{case.get('name')}"
+
+
 def results(report: Path, has_failed: bool) -> list[tuple[str, str]]:
     """The name and outcome of each test. A suite that breaks outside them counts as one failure."""
-    try:
-        cases = ElementTree.parse(report).iter("testcase")
-    except (OSError, ElementTree.ParseError):
+    cases = cases_in(report)
+    if cases is None:
         return [(f"{report.stem} has left no complete report", "failed")]
-    found = [(f"{case.get('classname')}.{case.get('name')}", outcome(case)) for case in cases]
+    found = [(name_of(case), outcome(case)) for case in cases]
     if not found:
         return [(f"{report.stem} has run no test", "failed")]
     if has_failed and all(result != "failed" for _, result in found):
         found.append((f"{report.stem} has ended with an error", "failed"))
     return found
+
+
+def reasons(report: Path) -> dict[str, str]:
+    """The first message of each test that has one, for a log of which only the end is kept."""
+    return {
+        name_of(case): " ".join(case[0].get("message", "").split())[:600]
+        for case in cases_in(report) or []
+        if len(case)
+    }
+
+
+def listed_names(listing: str) -> list[str]:
+    """As in the reports. The list adds the source line to a name that two modules share."""
+    return re.sub(r"/[^/\s]+\.swift:\d+:\d+", "", listing).replace("/", ".").split()
 
 
 def main() -> int:
@@ -40,14 +65,16 @@ def main() -> int:
 
     failed = sorted(path.stem for path in given.folder.glob("*.failed"))
     found = [(step, "failed") for step in failed if step not in given.suites]
+    why: dict[str, str] = {}
     for suite in given.suites:
+        why |= reasons(given.folder / f"{suite}.xml")
         found += results(given.folder / f"{suite}.xml", suite in failed)
-    listed = given.listed.read_text().replace("/", ".").split() if given.listed else []
+    listed = listed_names(given.listed.read_text()) if given.listed else []
     found += [(name, "skipped") for name in sorted(set(listed) - dict(found).keys())]
 
     for name, result in found:
         if result != "passed":
-            print(f"{result}: {name}")
+            print(": ".join(filter(None, (result, name, why.get(name)))))
     counts = Counter(result for _, result in found)
     print(", ".join(f"{counts[result]} {result}" for result in ("passed", "failed", "skipped")))
     return 0 if set(counts) == {"passed"} else 1

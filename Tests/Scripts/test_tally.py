@@ -13,8 +13,9 @@ GOOD = '<testcase classname="RingTests.Quorum" name="reads()"/>'
     [
         (GOOD, "", "RingTests.Quorum/reads()", (1, 0, 0)),
         (GOOD, "", "RingTests.Quorum/reads() RingTests.Quorum/writes()", (1, 0, 1)),
+        (GOOD, "", "RingTests.Quorum/reads()/Quorum.swift:135:6", (1, 0, 0)),
         (GOOD + "<testcase><skipped/></testcase>", "", "", (1, 0, 1)),
-        (GOOD + "<testcase><failure/></testcase>", "Ring", "", (1, 1, 0)),
+        (GOOD + "<testcase><failure message='2 is not 3'/></testcase>", "Ring", "", (1, 1, 0)),
         (GOOD + "<testcase><error/></testcase>", "", "", (1, 1, 0)),
         (GOOD, "Ring", "", (1, 1, 0)),
         (GOOD, "compiler", "", (1, 1, 0)),
@@ -32,4 +33,5 @@ def test_the_last_line_and_the_status_tell_what_ran(tmp_path, cases, failed, lis
     tally = TODAY.root / "Tests" / "tally.py"
     done = run(sys.executable, tally, tmp_path, "Ring", "--listed", tmp_path / "listed")
     assert done.stdout.splitlines()[-1] == "{} passed, {} failed, {} skipped".format(*counts)
+    assert ("2 is not 3" in done.stdout) == ("<failure" in (cases or ""))
     assert (done.returncode == 0) == (counts == (1, 0, 0))
