@@ -15,7 +15,7 @@ struct LintTests {
     func readmes() throws {
         for parent in ["Services", "Shared"] {
             for folder in try FileManager.default.contentsOfDirectory(
-                atPath: Self.root.appending(path: parent).path)
+                atPath: Self.root.appending(path: parent).path) where folder != "README.md"
             {
                 let readme = Self.root.appending(path: "\(parent)/\(folder)/README.md").path
                 #expect(
