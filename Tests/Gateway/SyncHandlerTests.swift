@@ -201,6 +201,21 @@ struct SyncHandlerTests {
         #expect(ring.document(list)?.item(item.id)?.checked == true)
     }
 
+    @Test("A return is to be tried again while the shards are silent, and refused only by them")
+    func silentAboutReturn() async {
+        let handler = handler()
+        var device = await founded(handler)
+        device.edit(list, item, [.set(.name, .string("Milk"))], now: now)
+        var request = device.request([list])
+        request.documents[0].isReturn = true
+        for status in [SyncStatus.notConfirmed, .invalid, .ok] {
+            ring.isWritable(list, status != .notConfirmed)
+            ring.takesReturns(status != .invalid)
+            let response = await handler.answer(request, of: device.caller)
+            #expect(response.documents.map(\.status) == [status])
+        }
+    }
+
     @Test("One document that is not confirmed does not fail the others")
     func ownTrouble() async {
         let handler = handler()

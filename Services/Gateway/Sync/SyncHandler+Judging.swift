@@ -104,8 +104,11 @@ extension SyncHandler {
     ) async -> Step {
         switch rules(sender).judgeReturn(state, to: part.id, against: access) {
         case .allowed:
-            await isTaken(part, sender)
-                ? admit(state, part, access, sender) : Self.notTaken(part)
+            switch await isTaken(part, sender) {
+            case true?: await admit(state, part, access, sender)
+            case false?: Self.notTaken(part)
+            case nil: .settled(.init(id: part.id, status: .notConfirmed))
+            }
         case .refused where part.kind == .shelf && sender.caller.isReadOnly: Self.notTaken(part)
         case .refused(let status, let reason):
             access.document.role(of: sender.caller.user) == nil
@@ -114,9 +117,10 @@ extension SyncHandler {
         }
     }
 
-    private func isTaken(_ part: SyncRequest.Part, _ sender: Sender) async -> Bool {
+    /// Nil if too few shards have answered.
+    private func isTaken(_ part: SyncRequest.Part, _ sender: Sender) async -> Bool? {
         if part.delta?.isEmpty != false { return true }  // the write itself will tell
-        return await ring.takesReturns(of: part.id, part.kind, from: sender.caller) == true
+        return await ring.takesReturns(of: part.id, part.kind, from: sender.caller)
     }
 
     /// Answers a question all the same if the device may not return anything.
