@@ -88,11 +88,14 @@ package enum SyncConsequence: Hashable, Sendable {
     package static func read(_ answer: SyncResponse.Part, of sent: SentPart) -> [SyncConsequence] {
         let unknown =
             answer.knownCounter > sent.acknowledgedCounter || answer.status == .staleReplica
+        let showsAll = sent.acknowledged.isSubset(of: answer.context)
         if unknown, sent.replay == nil {
             let isTold = answer.status == .staleReplica && answer.delta != nil
-            return isTold ? [.findOut, .replay, .acknowledge] : [.findOut]
+            let steps: [SyncConsequence] = isTold ? [.findOut, .replay, .acknowledge] : [.findOut]
+            // The return was taken before, with the edits that waited, but its answer was lost.
+            if case .made = sent.returned, showsAll { return [.tellReturned] + steps }
+            return steps
         }
-        let showsAll = sent.acknowledged.isSubset(of: answer.context)
         if let returned = sent.returned {
             return read(answer, to: returned, of: sent, showsAll: showsAll)
         }

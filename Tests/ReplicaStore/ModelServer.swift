@@ -133,6 +133,8 @@ final class ModelTransport: SyncTransport {
         var lostRequests: UInt64 = 0
         var lostAnswers: UInt64 = 0
         var repeated: UInt64 = 0
+        /// The answer to this request gets lost, counting all of this connection from 1.
+        var lostAnswer: Int?
         var unreachable = false
         /// What happens after the next answer.
         var then: (@Sendable () -> Void)?
@@ -160,7 +162,8 @@ final class ModelTransport: SyncTransport {
             let faults = state.faults
             return (
                 faults.unreachable || state.random.next() % 100 < faults.lostRequests,
-                state.random.next() % 100 < faults.lostAnswers,
+                state.random.next() % 100 < faults.lostAnswers
+                    || state.requests.count == faults.lostAnswer,
                 state.random.next() % 100 < faults.repeated
             )
         }

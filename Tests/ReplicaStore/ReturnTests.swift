@@ -68,6 +68,22 @@ struct ReturnTests {
         #expect(server.document(list)?.list.items.map(\.checked) == [true, false])
     }
 
+    @Test("A return is told once, whichever answer is lost", arguments: 1...6, [true, false])
+    func toldOnce(lost: Int, hasWaitingEdit: Bool) async throws {
+        let device = try await Device(server)
+        try await device.sync()
+        let old = server.backup
+        let list = try await device.newList("Party")
+        try await device.add("milk", to: list)
+        try await device.sync()
+        server.restore(old)
+        if hasWaitingEdit { try await device.add("bread", to: list) }
+        device.transport.set(.init(lostAnswer: device.transport.requests.count + lost))
+        #expect(try await device.sync().returned + device.sync().returned == 2)
+        device.transport.set(.init())
+        try await expectWhole(list, on: [device])
+    }
+
     @Test("A list comes back also if it was lost while the device found out about a clone")
     func lostWhileFindingOut() async throws {
         let device = try await Device(server)
