@@ -1,5 +1,6 @@
 internal import ItemRules
 package import ListCRDT
+internal import PlainText
 
 /// One difference between two states of a list.
 package struct ListChange: Hashable, Sendable {
@@ -26,9 +27,15 @@ package struct ListChange: Hashable, Sendable {
             }
         }
         let kept = Set(new.items.map(\.id))
-        let gone = old.items.filter { !kept.contains($0.id) }
+        // Adding a ticked item again replaces its entry, but the item is not removed.
+        let added = Set(new.items.filter { before[$0.id] == nil }.map(thing))
+        let gone = old.items.filter {
+            !kept.contains($0.id) && !($0.checked && added.contains(thing($0)))
+        }
         return changes + gone.map { ListChange(id: $0.id, item: $0.name, what: "removed") }
     }
+
+    private static func thing(_ item: ItemView) -> Text { Sameness.thing(Text(item.name)) }
 
     private static func head(_ old: ListView, _ new: ListView) -> [ListChange] {
         var changes: [ListChange] = []

@@ -152,6 +152,23 @@ struct WordsTests {
         #expect(ListChange.between(Self.view(), Self.view()).isEmpty)
     }
 
+    @Test("A ticked item that is added again is not told as removed", arguments: [true, false])
+    func addedAgain(wasTicked: Bool) {
+        func list(_ number: UInt64, ticked: Bool) -> ListView {
+            let dot = Dot(ReplicaID(rawValue: 5), number)
+            var document = Document(kind: .list)
+            _ = document.edit(
+                EntryKey(.items, EntryID(dot: dot)),
+                [.set(.name, .string("jam")), .set(.checked, .bool(ticked))],
+                dot: dot, stamp: Stamp(time: number << 16, replica: dot.replica))
+            return document.list
+        }
+        let (old, new) = (list(1, ticked: wasTicked), list(2, ticked: false))
+        #expect(
+            ListChange.between(old, new).map(\.what)
+                == (wasTicked ? ["added"] : ["added", "removed"]))
+    }
+
     @Test("A new target is told under its name")
     func target() {
         let replica = ReplicaID(rawValue: 5)
