@@ -251,8 +251,8 @@ class Device:
 
     def expand_completed(self, page: Page | None = None) -> None:
         closed = (page or self.page).get_by_role("button", name=re.compile(r"^\d[\d.,]* completed$"), expanded=False)
-        if closed.count() > 0:
-            closed.click()
+        # Found and pressed in one step: a sync may remove the button.
+        closed.evaluate_all("buttons => buttons.forEach((button) => button.click())")
 
     @contextmanager
     def editor(self, name: str, page: Page | None = None):

@@ -41,8 +41,7 @@ def in_command_line(larder: CommandLine, list_id: str) -> list[str]:
 
 
 def in_app(device: Device) -> list[str]:
-    """Of the open list. The button is found and pressed in one step: a sync may remove it."""
-    closed = device.page.get_by_role("button", name=re.compile(r"^\d+ completed$"), expanded=False)
-    closed.evaluate_all("buttons => buttons.forEach((button) => button.click())")
+    """Of the open list."""
+    device.expand_completed()
     shown = device.rows().evaluate_all(SHOWN)
     return sorted(re.sub(ISOLATES, "", _line(*row)) for row in shown)
