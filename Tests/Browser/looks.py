@@ -74,6 +74,7 @@ CUT = """() => {
 # Measures from the middle of each control how far it, or its label, can be hit. It has to be at
 # least as wide and high as a fingertip. Links within sentences are excepted.
 TARGETS = """() => {
+    for (const list of document.querySelectorAll("[data-changing]")) delete list.dataset.changing; // it covers the rows for a moment
     const offers = document.querySelector(".combobox-options:not([hidden]), .again")?.closest("form");
     const top = document.querySelector(".menu") ?? [...document.querySelectorAll("dialog[open]")].at(-1) ?? offers ?? document;
     const scrolled = [...document.querySelectorAll("*")].filter(({ scrollTop, scrollLeft }) => scrollTop || scrollLeft)

@@ -172,12 +172,56 @@ def test_in_a_short_list_a_press_stays_with_its_row_and_no_tick_moves_the_view(
     trip.ticked.add(row.name)
     trip.wait_agreed()
 
+    thumb.look()
     page.mouse.move(CHECKBOX_X, rows[1].y)
     page.mouse.down()
     trip.partner_ticks(rows[1].name)
     trip.wait_agreed()
     page.mouse.up()
 
+    thumb.look()
     page.locator(thumb.list).evaluate(PUSH_ON_TOUCH)
     trip.tap(rows[0])
+    trip.wait_agreed()
+
+
+def test_a_tap_just_after_a_change_goes_to_the_row_that_was_there(
+    start: Callable[[int], Trip],
+) -> None:
+    trip = start(40)
+    thumb, partner = trip.thumb, trip.partner
+    thumb.scroll(700)
+
+    def removes(row: Seen) -> None:
+        partner.remove(trip.id, partner.item(trip.id, row.name)["id"])
+
+    def adds_after(row: Seen) -> None:
+        partner.add(trip.id, "candles", category=partner.item(trip.id, row.name)["category"])
+
+    def ticks(row: Seen) -> None:
+        trip.partner_ticks(row.name)
+
+    for change, changed, meant in (
+        (removes, 1, 3),
+        (adds_after, 0, 4),
+        (removes, 2, 2),
+        (ticks, 2, 2),
+    ):
+        rows = thumb.look()
+        with thumb.on_its_way(rows[meant]):
+            change(rows[changed])
+            trip.wait_agreed()
+        if meant != changed:
+            trip.ticked.add(rows[meant].name)
+        trip.wait_agreed()
+        thumb.wait_gone(rows[meant])
+
+    # An undone tick is back although the finger never rests.
+    row = thumb.look()[2]
+    trip.tap(row)
+    thumb.wait_gone(row)
+    trip.page.evaluate("setInterval(() => dispatchEvent(new Event('touchmove')), 100)")
+    trip.page.get_by_role("button", name="Undo", exact=True).last.tap()
+    trip.ticked.remove(row.name)
+    eventually(lambda: row.name in [seen.name for seen in thumb.look()], "the row is back")
     trip.wait_agreed()

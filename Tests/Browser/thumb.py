@@ -57,6 +57,15 @@ WATCH = """([list, name]) => {
     return { end: () => (cancelAnimationFrame(frame), strayed) };
 }"""
 
+# Until `end`, no timer of about a person's reaction time fires, however slow the machine is.
+INSTANT = """() => {
+    const { promise, resolve } = Promise.withResolvers();
+    const usual = setTimeout;
+    window.setTimeout = (call, delay, ...rest) => delay >= 300 && delay <= 400
+        ? usual(() => promise.then(call), delay) : usual(call, delay, ...rest);
+    return { end: () => (window.setTimeout = usual, resolve()) };
+}"""
+
 
 class Seen(NamedTuple):
     name: str
@@ -98,6 +107,15 @@ class Thumb:
     def wait_gone(self, *rows: Seen) -> None:
         names = {row.name for row in rows}
         equals(lambda: names & {row.name for row in self.look()}, set(), "rows have left")
+
+    @contextmanager
+    def on_its_way(self, row: Seen, x: float = CHECKBOX_X) -> Iterator[None]:
+        """Taps where the row was, too soon after this block for a person to have reacted."""
+        instant = self.page.evaluate_handle(INSTANT)
+        yield
+        self.page.evaluate("document.getAnimations().forEach((each) => each.cancel())")
+        self.tap(row, x)
+        instant.evaluate("instant => instant.end()")
 
     @contextmanager
     def steady(self, row: Seen) -> Iterator[None]:

@@ -1,7 +1,7 @@
 // What stays put when rows come, go or move.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { focusAfter, shift } from "../../Services/WebApp/src/ui/list/anchoring";
+import { focusAfter, misleads, shift } from "../../Services/WebApp/src/ui/list/anchoring";
 import { buildRows } from "../../Services/WebApp/src/ui/list/rows";
 
 /** A row for each letter. Capitals are completed, and "-" is their heading. */
@@ -21,6 +21,20 @@ for (const [what, now, distance] of [
 ]) {
     test(`the view scrolls by ${distance} when ${what}`, () => {
         assert.equal(shift(places("abcdef").slice(2, 5), new Map(places(now).map((place) => [place.key, place]))), distance);
+    });
+}
+
+for (const [what, now, scrolledBy, expected] of [
+    ["a row is added above, and the view follows", "xabcdef", 50, false],
+    ["a row is added below", "abcdexf", 0, false],
+    ["it has ticked a row itself", "abCdef", 0, false],
+    ["somebody else ticks a row", "abcDef", 0, true],
+    ["a row is added in sight", "abcxdef", 0, true],
+    ["the last row in sight is removed", "abcdf", 0, true],
+]) {
+    test(`a finger is ${expected ? "" : "not "}misled when ${what}`, () => {
+        const ticked = (letters) => places(letters).map((place) => ({ ...place, checked: place.completed }));
+        assert.equal(misleads(ticked("abcdef").slice(2, 5), new Map(ticked(now).map((place) => [place.key, place])), scrolledBy, "c"), expected);
     });
 }
 

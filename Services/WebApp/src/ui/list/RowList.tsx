@@ -44,7 +44,7 @@ export function RowList(props: RowListProps) {
     const container = useRef<HTMLDivElement>(null);
     const focus = useRowFocus(container, rows);
     const shown = useWindow(container, rows, { kept: [focus.current, dragged], name: `sight.${content.id}` });
-    useTapTarget(container);
+    useTapTarget(shown);
     reorder.attach(shown);
     useGlide(shown, rows, dragged);
     useGestures(container, {

@@ -49,7 +49,7 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
     const container = useRef<HTMLDivElement>(null);
     const focus = useRowFocus(container, rows, isItem);
     const shown = useWindow(container, rows, { kept: [focus.current], name: `shoppingSight.${content.id}`, itemHeight: 73 });
-    useTapTarget(container);
+    useTapTarget(shown);
     useGlide(shown, rows, null);
     const revealed = useRef(added);
     useEffect(() => {

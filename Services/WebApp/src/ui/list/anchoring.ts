@@ -1,10 +1,11 @@
-// Decides what stays put when rows come, go or move: the view and the focus. Pure.
+// Decides what stays put when rows come, go or move: the view, the focus and a tap's target. Pure.
 import type { Row } from "./rows";
 
 /** Where a row would be on the screen if nothing were scrolled. */
 export interface Place {
     key: string;
     completed: boolean;
+    checked: boolean;
     top: number;
     bottom: number;
 }
@@ -21,6 +22,17 @@ export function shift(seen: readonly Place[], now: ReadonlyMap<string, Place>): 
         return place?.completed === completed ? [place.top - top] : [];
     });
     return distances.sort((a, b) => Math.abs(a) - Math.abs(b))[0] ?? 0;
+}
+
+/**
+ * Whether a finger on its way to one of the rows that were `seen` would find something else there.
+ * The tick of the row that it has `pressed` last is its own.
+ */
+export function misleads(seen: readonly Place[], now: ReadonlyMap<string, Place>, scrolledBy: number, pressed?: string): boolean {
+    return seen.some(({ key, checked, top }) => {
+        const place = now.get(key);
+        return !place || Math.abs(place.top - scrolledBy - top) > 2 || place.checked !== checked && key !== pressed;
+    });
 }
 
 /**

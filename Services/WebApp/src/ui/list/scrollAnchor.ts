@@ -17,6 +17,8 @@ export class ScrollAnchor {
     sight: Sight;
     /** By key, how far the last change has moved each row up on the screen. */
     moves: ReadonlyMap<string, number> = new Map();
+    /** Called after each change of the layout. */
+    onChange?: (before: Sight, now: ReadonlyMap<string, Place>, scrolledBy: number) => void;
     private places = new Map<string, Place>();
     private elements: { list: HTMLElement; scroller: HTMLElement } | null = null;
     /** Where a smooth scroll is heading. Any other scroll cancels it, so `hold` then jumps there. */
@@ -66,6 +68,7 @@ export class ScrollAnchor {
             const old = before.get(key);
             return [key, old ? old.top - scrolled - (top - now) : 0];
         }));
+        this.onChange?.({ scrolled, seen: between(before, scrolled, scrolled + innerHeight) }, this.places, now - scrolled);
         return scrolls;
     }
 
@@ -95,9 +98,12 @@ export class ScrollAnchor {
 
     private sightAt(scrolled: number, scroller: HTMLElement): Sight {
         const from = scrolled + Math.max(inSight().top, layoutTop(scroller));
-        const to = scrolled + innerHeight;
-        return { scrolled, seen: [...this.places.values()].filter(({ top, bottom }) => bottom > from && top < to) };
+        return { scrolled, seen: between(this.places, from, scrolled + innerHeight) };
     }
+}
+
+function between(places: ReadonlyMap<string, Place>, from: number, to: number): Place[] {
+    return [...places.values()].filter(({ top, bottom }) => bottom > from && top < to);
 }
 
 function measure(list: HTMLElement, rows: readonly Row[]): Map<string, Place> {
@@ -105,7 +111,7 @@ function measure(list: HTMLElement, rows: readonly Row[]): Map<string, Place> {
     const start = layoutTop(list);
     return new Map([...list.querySelectorAll<HTMLElement>(":scope > [data-key]")].map((row) => {
         const [key, top] = [row.dataset.key!, start + row.offsetTop];
-        return [key, { key, completed: completed.has(key), top, bottom: top + row.offsetHeight }];
+        return [key, { key, completed: completed.has(key), checked: row.hasAttribute("data-checked"), top, bottom: top + row.offsetHeight }];
     }));
 }
 

@@ -25,7 +25,7 @@ export interface Placement {
 export function usePlacement(items: readonly Item[]): Placement {
     /** Each item as it was when it got its place. */
     const placed = useRef(new Map<ID, Item>());
-    const aimsUntil = useAiming();
+    const finger = useFinger();
     const heldSince = useRef<number | null>(null);
     const [moves, move] = useReducer((count: number) => count + 1, 0);
 
@@ -43,12 +43,17 @@ export function usePlacement(items: readonly Item[]): Placement {
         const now = performance.now();
         heldSince.current ??= now;
         const settle = () => {
-            const rest = aimsUntil.current - performance.now();
+            const rest = finger.aimsUntil - performance.now();
             if (rest > 0 && held <= heldMax) {
+                // What an undo or somebody else has made wanted again must not stay out of sight.
+                const back = items.filter(({ id, checked }) => !checked && placed.current.get(id)?.checked && !finger.pressed.has(id));
+                for (const item of back) placed.current.set(item.id, item);
+                if (back.length > 0) move();
                 timer = setTimeout(settle, rest);
                 return;
             }
             heldSince.current = null;
+            finger.pressed.clear();
             for (const item of items) placed.current.set(item.id, item);
             move();
         };
@@ -68,15 +73,24 @@ export function usePlacement(items: readonly Item[]): Placement {
     };
 }
 
-function useAiming(): { readonly current: number } {
-    const until = useRef(0);
+interface Finger {
+    aimsUntil: number;
+    /** The rows that it has pressed since they last moved. */
+    pressed: Set<string | undefined>;
+}
+
+function useFinger(): Finger {
+    const finger = useRef<Finger>({ aimsUntil: 0, pressed: new Set() }).current;
     useEffect(() => {
         const stopped = new AbortController();
+        const options = { signal: stopped.signal, capture: true, passive: true };
         for (const [type, milliseconds] of Object.entries(aiming)) {
-            addEventListener(type, () => until.current = Math.max(until.current, performance.now() + milliseconds),
-                { signal: stopped.signal, capture: true, passive: true });
+            addEventListener(type, () => finger.aimsUntil = Math.max(finger.aimsUntil, performance.now() + milliseconds), options);
         }
+        addEventListener("pointerdown", ({ target }) => {
+            if (target instanceof Element) finger.pressed.add(target.closest<HTMLElement>("[data-key]")?.dataset.key);
+        }, options);
         return () => stopped.abort();
-    }, []);
-    return until;
+    }, [finger]);
+    return finger;
 }

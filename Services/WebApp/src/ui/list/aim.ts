@@ -1,0 +1,50 @@
+// Finds the control that a finger was aiming at. People need a moment to notice that rows have
+// changed, so until then a touch means the row that was there before.
+import { misleads } from "./anchoring";
+import type { Place } from "./anchoring";
+import type { Sight } from "./scrollAnchor";
+
+const reactionMilliseconds = 350;
+/** While the list has this attribute, touches reach the list itself instead of its rows. */
+const shield = "data-changing";
+
+export class Aim {
+    /** The screen before each change that cannot have been noticed yet, the oldest first. */
+    private readonly unnoticed: Sight[] = [];
+    private pressed?: string;
+
+    constructor(private readonly list: HTMLElement) {}
+
+    noteChange(before: Sight, now: ReadonlyMap<string, Place>, scrolledBy: number): void {
+        if (!misleads(before.seen, now, scrolledBy, this.pressed)) return;
+        this.unnoticed.push(before);
+        this.list.toggleAttribute(shield, true);
+        setTimeout(() => {
+            this.unnoticed.shift();
+            this.list.toggleAttribute(shield, this.unnoticed.length > 0);
+        }, reactionMilliseconds);
+    }
+
+    /** What a press on `target` means. Null if that row is gone, or somebody else has just ticked it. */
+    press(target: Element, x: number, y: number): Element | null {
+        const meant = target === this.list && this.unnoticed.length > 0 ? this.earlier(x, y) : target;
+        this.pressed = meant?.closest<HTMLElement>("[data-key]")?.dataset.key;
+        return meant?.closest("button") ?? meant;
+    }
+
+    private earlier(x: number, y: number): Element | null {
+        const [{ scrolled, seen }] = this.unnoticed;
+        const place = seen.find(({ top, bottom }) => top <= y + scrolled && y + scrolled < bottom);
+        const row = place && this.list.querySelector(`[data-key="${CSS.escape(place.key)}"]`);
+        if (!place || !row || row.hasAttribute("data-checked") !== place.checked && place.key !== this.pressed) return null;
+        const yNow = row.getBoundingClientRect().top + y + scrolled - place.top;
+        this.list.toggleAttribute(shield, false);
+        const hit = document.elementsFromPoint(x, yNow).find((element) => row.contains(element));
+        this.list.toggleAttribute(shield, true);
+        // That finds nothing in a row that was pushed off the screen.
+        return hit ?? [...row.querySelectorAll("button")].find((button) => {
+            const { left, right, top, bottom } = button.getBoundingClientRect();
+            return left <= x && x <= right && top <= yNow && yNow <= bottom;
+        }) ?? null;
+    }
+}
