@@ -1,6 +1,7 @@
 """A shopping trip on a phone, in the ordinary list and in shopping mode. Each tap takes effect, on
 the row that was under the finger, and the view stays where it is."""
 
+import time
 from collections.abc import Callable
 
 import pytest
@@ -14,6 +15,7 @@ from waiting import equals, eventually
 PUSH_ON_TOUCH = """list => addEventListener("touchstart", () => {
     list.style.marginTop = "80px";
 }, { once: true })"""
+RESTLESS = "setInterval(() => dispatchEvent(new Event('touchmove')), 100)"
 
 
 class Trip:
@@ -220,8 +222,62 @@ def test_a_tap_just_after_a_change_goes_to_the_row_that_was_there(
     row = thumb.look()[2]
     trip.tap(row)
     thumb.wait_gone(row)
-    trip.page.evaluate("setInterval(() => dispatchEvent(new Event('touchmove')), 100)")
+    trip.page.evaluate(RESTLESS)
     trip.page.get_by_role("button", name="Undo", exact=True).last.tap()
     trip.ticked.remove(row.name)
     eventually(lambda: row.name in [seen.name for seen in thumb.look()], "the row is back")
     trip.wait_agreed()
+
+
+@pytest.mark.parametrize("start", ["list"], indirect=True)
+def test_counting_swiping_and_ticking_amounts_stay_with_their_rows(
+    start: Callable[[int], Trip],
+) -> None:
+    trip = start(20)
+    thumb, partner = trip.thumb, trip.partner
+    row, began = thumb.look()[2], time.time()
+    thumb.tap_at(row, PLUS_X, began - 0.5)
+    trip.partner_adds("candles")
+    trip.wait_agreed()
+    assert row not in thumb.look()
+    thumb.tap_at(row, PLUS_X, began)
+    expect(trip.device.amount(row.name)).to_have_text("4")
+
+    row = thumb.look()[3]
+    with thumb.on_its_way(row, swipes=True):
+        trip.partner_adds("matches")
+        trip.wait_agreed()
+    eventually(lambda: row.name not in partner.names(trip.id), "the row is removed")
+    assert len(partner.names(trip.id)) == 21
+
+    # A long amount has a line of its own. The finger never rests, so the row keeps its place.
+    partner.edit(trip.id, partner.item(trip.id, thing(0))["id"], unit="large bottles")
+    expect(trip.device.amount(thing(0))).to_contain_text("bottles")
+    trip.page.evaluate(RESTLESS)
+    rows = thumb.look()
+    with thumb.steady(rows[1]):
+        trip.tap(rows[0])
+
+
+def test_under_today_a_tap_just_after_a_change_goes_to_the_row_that_was_there(
+    open_device: Callable[..., Device], person: Person
+) -> None:
+    chores = person.create_list("Chores")
+    for number in range(5):
+        person.add(chores, thing(number), due="2020-01-01")
+    device = open_device(person, **PHONE)
+    device.open("/?show=today")
+    lines = device.page.locator(".lines [data-item]")
+    expect(lines).to_have_count(5)
+    device.wait_live()
+    thumb = Thumb(device, is_shopping=False)
+    thumb.list = ".lines"
+    rows = thumb.look()
+    with thumb.on_its_way(rows[2]):
+        person.remove(chores, person.item(chores, rows[0].name)["id"])
+        expect(lines).to_have_count(4)
+    equals(
+        lambda: [item["name"] for item in person.items(chores) if item["checked"]],
+        [rows[2].name],
+        "it is ticked",
+    )

@@ -20,7 +20,7 @@ PLUS_X = 320
 
 # The rows that nothing covers, once they have stood still for some frames.
 LOOK = """async (list) => {
-    const look = () => [...document.querySelectorAll(`${list} > [data-item]`)].flatMap((row) => {
+    const look = () => [...document.querySelectorAll(`${list} [data-item]`)].flatMap((row) => {
         const { top, bottom } = row.getBoundingClientRect();
         const isAt = (y) => row.contains(document.elementFromPoint(innerWidth / 2, y));
         if (!isAt(top + 2) || !isAt(bottom - 2)) return [];
@@ -104,17 +104,36 @@ class Thumb:
     def tap(self, row: Seen, x: float = CHECKBOX_X) -> None:
         self.page.touchscreen.tap(x, row.y)
 
+    def tap_at(self, row: Seen, x: float, seconds: float) -> None:
+        """A tap whose events carry this time."""
+        for step, kind in enumerate(["touchStart", "touchEnd"]):
+            touch = {"type": kind, "touchPoints": [{"x": x, "y": row.y}]}
+            self._session.send(
+                "Input.dispatchTouchEvent", {**touch, "timestamp": seconds + step / 20}
+            )
+
+    def swipe(self, row: Seen) -> None:
+        """From the plus button to the left, which removes the row."""
+        for kind, part in (
+            ("touchStart", 1),
+            ("touchMove", 0.8),
+            ("touchMove", 0.2),
+            ("touchEnd", 0.2),
+        ):
+            touch = {"type": kind, "touchPoints": [{"x": PLUS_X * part, "y": row.y}]}
+            self._session.send("Input.dispatchTouchEvent", touch)
+
     def wait_gone(self, *rows: Seen) -> None:
         names = {row.name for row in rows}
         equals(lambda: names & {row.name for row in self.look()}, set(), "rows have left")
 
     @contextmanager
-    def on_its_way(self, row: Seen, x: float = CHECKBOX_X) -> Iterator[None]:
-        """Taps where the row was, too soon after this block for a person to have reacted."""
+    def on_its_way(self, row: Seen, swipes: bool = False) -> Iterator[None]:
+        """Touches where the row was, too soon after this block for a person to have reacted."""
         instant = self.page.evaluate_handle(INSTANT)
         yield
         self.page.evaluate("document.getAnimations().forEach((each) => each.cancel())")
-        self.tap(row, x)
+        (self.swipe if swipes else self.tap)(row)
         instant.evaluate("instant => instant.end()")
 
     @contextmanager

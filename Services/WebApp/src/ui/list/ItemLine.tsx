@@ -19,11 +19,15 @@ interface ItemLineProps {
     onOpen?: () => void;
 }
 
+/** Items of different lists may have the same id. */
+export const lineKey = (list: ListSummary, item: Item): string => `${list.id}.${item.id}`;
+
 export function ItemLine({ model, list, item, first, last, details, onOpen }: ItemLineProps) {
     const readOnly = !list.role || list.role === "viewer" || list.trouble === "forbidden";
     const quantity = formatQuantity(item);
     return (
-        <li className={["item", first && "item-first", last && "item-last"].filter(Boolean).join(" ")} data-item="" data-checked={item.checked || undefined}>
+        <li className={["item", first && "item-first", last && "item-last"].filter(Boolean).join(" ")}
+            data-key={lineKey(list, item)} data-item="" data-checked={item.checked || undefined}>
             <div className="item-face">
                 <button type="button" role="checkbox" className="item-check" aria-checked={item.checked} aria-label={item.name} disabled={readOnly}
                     onClick={() => void run(model.setChecked(list.id, [item.id], !item.checked))}>

@@ -37,6 +37,8 @@ export interface ItemRowProps {
     /** Whether the row is the first or the last of a block of items, which has rounded corners. */
     first: boolean;
     last: boolean;
+    /** Whether it stands among the completed rows, which follows a tick after a while. */
+    completed?: boolean;
     showsCategory: boolean;
     /** Those of the list, if the row may have to name any. */
     shops?: readonly Shop[];
@@ -105,7 +107,7 @@ function Face(props: ItemRowProps) {
                     <Details item={item} showsCategory={props.showsCategory} shops={shopNames(item.shops, props.shops)} />
                 </div>
                 {shared && <By item={item} live={live} />}
-                {quantity && (item.quantity && !readOnly && !item.checked && !selecting
+                {quantity && (item.quantity && !readOnly && !props.completed && !selecting
                     ? <Stepper item={item} text={quantity} tabIndex={tabIndex} actions={actions} />
                     : item.wishes.length > 1 && !selecting
                     ? <Sum item={item} text={quantity} tabIndex={tabIndex} actions={actions} />

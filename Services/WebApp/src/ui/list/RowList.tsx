@@ -86,7 +86,7 @@ export function RowList(props: RowListProps) {
         }
         return (
             <ItemRow key={row.key} first={rows[index - 1]?.kind !== "item"} last={rows[index + 1]?.kind !== "item"} {...place}
-                item={row.item} readOnly={readOnly} actions={actions} shared={content.members.length > 1}
+                item={row.item} completed={row.completed} readOnly={readOnly} actions={actions} shared={content.members.length > 1}
                 showsCategory={props.view === "hand" || row.completed} live={props.live.get(row.key) ?? null}
                 added={row.key === added?.id} current={focus.current === row.key}
                 shops={row.item.shops || row.item.conflicts.length > 0 ? content.shops : undefined}

@@ -5,8 +5,19 @@ import type { Place } from "./anchoring";
 import type { Sight } from "./scrollAnchor";
 
 const reactionMilliseconds = 350;
+/** Who presses plus or minus again this soon, on the same spot, has not looked in between. */
+const repeatMilliseconds = 700;
+/** A pointer that has moved further was moved on purpose. */
+const slipMax = 24;
 /** While the list has this attribute, touches reach the list itself instead of its rows. */
 const shield = "data-changing";
+
+const targets = new WeakMap<Event, Element | null>();
+
+/** What a press in a list has meant. Null if that row is gone, or somebody else has just ticked it. */
+export const aimedAt = (press: PointerEvent): Element | null => targets.has(press) ? targets.get(press)! : press.target as Element;
+
+export const isSameSpot = (a: MouseEvent, b: MouseEvent): boolean => Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) <= slipMax;
 
 export class Aim {
     /** The screen before each change that cannot have been noticed yet, the oldest first. */
@@ -25,11 +36,14 @@ export class Aim {
         }, reactionMilliseconds);
     }
 
-    /** What a press on `target` means. Null if that row is gone, or somebody else has just ticked it. */
-    press(target: Element, x: number, y: number): Element | null {
-        const meant = target === this.list && this.unnoticed.length > 0 ? this.earlier(x, y) : target;
+    /** Decides `aimedAt`. `last` is the press before, if that ended as a tap. */
+    press(event: PointerEvent, last?: PointerEvent): void {
+        const repeats = last && event.timeStamp - last.timeStamp < repeatMilliseconds && isSameSpot(event, last);
+        const stepper = repeats && aimedAt(last)?.closest("[data-col=plus], [data-col=minus]");
+        const isShielded = event.target === this.list && this.unnoticed.length > 0;
+        const meant = stepper || (isShielded ? this.earlier(event.clientX, event.clientY) : event.target as Element);
         this.pressed = meant?.closest<HTMLElement>("[data-key]")?.dataset.key;
-        return meant?.closest("button") ?? meant;
+        targets.set(event, meant?.closest("button") ?? meant);
     }
 
     private earlier(x: number, y: number): Element | null {

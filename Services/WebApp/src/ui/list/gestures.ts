@@ -1,5 +1,6 @@
 // Recognises gestures on rows from the browser's pointer events: swipe, long press and drag. It
 // follows one press at a time.
+import { aimedAt } from "./aim";
 import { reducesMotion } from "./motion";
 import { isSideways, swipeOutcome } from "./swipe";
 import type { Swipe } from "./swipe";
@@ -73,7 +74,8 @@ export class RowGestures {
 
     private begin(event: PointerEvent): void {
         this.swallowsClick = false;
-        const target = event.target as HTMLElement;
+        const target = aimedAt(event);
+        if (!target) return;
         const row = target.closest<HTMLElement>("[data-item]");
         if (this.press || !row || !this.handlers().enabled || event.button !== 0 || target.closest("form, .conflict")) return;
         const byHandle = target.closest("[data-handle]") !== null;

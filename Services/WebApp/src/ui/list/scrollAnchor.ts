@@ -109,7 +109,7 @@ function between(places: ReadonlyMap<string, Place>, from: number, to: number): 
 function measure(list: HTMLElement, rows: readonly Row[]): Map<string, Place> {
     const completed = new Set(rows.filter(isCompleted).map(({ key }) => key));
     const start = layoutTop(list);
-    return new Map([...list.querySelectorAll<HTMLElement>(":scope > [data-key]")].map((row) => {
+    return new Map([...list.querySelectorAll<HTMLElement>("[data-key]")].map((row) => {
         const [key, top] = [row.dataset.key!, start + row.offsetTop];
         return [key, { key, completed: completed.has(key), checked: row.hasAttribute("data-checked"), top, bottom: top + row.offsetHeight }];
     }));

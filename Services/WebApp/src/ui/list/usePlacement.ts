@@ -30,6 +30,9 @@ export function usePlacement(items: readonly Item[]): Placement {
     const [moves, move] = useReducer((count: number) => count + 1, 0);
 
     useEffect(() => {
+        // What an undo or somebody else has made wanted again must not stay out of sight.
+        const back = items.filter(({ id, checked }) => !checked && placed.current.get(id)?.checked && !finger.pressed.has(id));
+        if (back.length > 0) release(back.map(({ id }) => id));
         let held = 0;
         for (const item of items) {
             const known = placed.current.get(item.id);
@@ -45,10 +48,6 @@ export function usePlacement(items: readonly Item[]): Placement {
         const settle = () => {
             const rest = finger.aimsUntil - performance.now();
             if (rest > 0 && held <= heldMax) {
-                // What an undo or somebody else has made wanted again must not stay out of sight.
-                const back = items.filter(({ id, checked }) => !checked && placed.current.get(id)?.checked && !finger.pressed.has(id));
-                for (const item of back) placed.current.set(item.id, item);
-                if (back.length > 0) move();
                 timer = setTimeout(settle, rest);
                 return;
             }
@@ -87,9 +86,11 @@ function useFinger(): Finger {
         for (const [type, milliseconds] of Object.entries(aiming)) {
             addEventListener(type, () => finger.aimsUntil = Math.max(finger.aimsUntil, performance.now() + milliseconds), options);
         }
-        addEventListener("pointerdown", ({ target }) => {
-            if (target instanceof Element) finger.pressed.add(target.closest<HTMLElement>("[data-key]")?.dataset.key);
-        }, options);
+        for (const type of ["pointerdown", "click", "keydown"]) {
+            addEventListener(type, ({ target }) => {
+                if (target instanceof Element) finger.pressed.add(target.closest<HTMLElement>("[data-key]")?.dataset.key);
+            }, options);
+        }
         return () => stopped.abort();
     }, [finger]);
     return finger;

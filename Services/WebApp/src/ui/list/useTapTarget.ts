@@ -1,39 +1,39 @@
 // Gives a tap or click to the control at which it was aimed. The browser gives it to whatever is there
 // when it ends, which is another row if the list has changed in between.
 import { useEffect } from "react";
-import { Aim } from "./aim";
+import { Aim, aimedAt, isSameSpot } from "./aim";
 import type { ListWindow } from "./useWindow";
 
 interface Press {
-    control: Element | null;
+    down: PointerEvent;
     /** Where the control was, if the press began on it. */
     top?: number;
     checked?: string | null;
-    x: number;
-    y: number;
 }
 
-/** A mouse that has moved further was taken off the control on purpose. */
-const slipMax = 24;
-
-export function useTapTarget({ container, anchor }: ListWindow): void {
+export function useTapTarget({ container, anchor }: Pick<ListWindow, "container" | "anchor">): void {
     useEffect(() => {
         const list = container.current!;
         const aim = new Aim(list);
         anchor.onChange = aim.noteChange.bind(aim);
         let press: Press | null = null;
-        const begin = ({ target, clientX: x, clientY: y }: PointerEvent): void => {
-            press = null;
+        let tapped: PointerEvent | undefined;
+        const begin = (down: PointerEvent): void => {
+            const [target, last] = [down.target, tapped];
+            [press, tapped] = [null, undefined];
             if (!(target instanceof Element) || !list.contains(target)) return;
-            const control = aim.press(target, x, y);
+            aim.press(down, last);
+            const control = aimedAt(down);
             const top = control?.contains(target) ? control.getBoundingClientRect().top : undefined;
-            press = { control, top, checked: control?.getAttribute("aria-checked"), x, y };
+            press = { down, top, checked: control?.getAttribute("aria-checked") };
         };
         const click = (event: MouseEvent): void => {
             if (!press || event.detail === 0) return;
-            const { control, top, checked, x, y } = press;
+            const { down, top, checked } = press;
             press = null;
-            if (Math.hypot(event.clientX - x, event.clientY - y) > slipMax) return;
+            if (!isSameSpot(event, down)) return;
+            tapped = down;
+            const control = aimedAt(down);
             // If somebody else has just ticked the item, this tap must not untick it.
             const stands = control?.isConnected && control.getAttribute("aria-checked") === checked;
             const isUnmoved = event.target !== list && control?.getBoundingClientRect().top === top;

@@ -1,12 +1,14 @@
 // What is due in all lists in use: late, today, and after that.
-import { useMemo } from "react";
+import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import { addDays, today } from "../../core/dates";
 import { t } from "../../i18n/i18n";
 import type { Item, ListSummary, Model } from "../../model/types";
 import { Empty, Segmented, useMinute, useStore } from "../kit";
-import { ItemLine } from "../list/ItemLine";
+import { ItemLine, lineKey } from "../list/ItemLine";
+import { ScrollAnchor } from "../list/scrollAnchor";
 import { usePlacement } from "../list/usePlacement";
 import { usePreference } from "../list/usePreference";
+import { useTapTarget } from "../list/useTapTarget";
 import { PlanNote } from "./PlanNote";
 import { comesBack } from "./words";
 
@@ -18,17 +20,24 @@ interface Due {
 
 const soonDays = 7;
 
+const keyed = ({ item, list }: Due): Item => ({ ...item, id: lineKey(list, item) });
+
 export function DueItems({ model }: { model: Model }) {
     useMinute();
     const lists = useStore(model.lists);
     const [whose, setWhose] = usePreference("due", ["me", "all"]);
     const due = useMemo(() => dueIn(model, lists), [model, lists]);
-    const { isCompleted } = usePlacement(useMemo(() => due.map(({ item }) => item), [due]));
-    const open = due.filter(({ item }) => comesBack(item) || !isCompleted(item));
+    const { isCompleted } = usePlacement(useMemo(() => due.map(keyed), [due]));
+    const open = due.filter((each) => comesBack(each.item) || !isCompleted(keyed(each)));
     const shown = whose === "me" ? open.filter(({ isForMe }) => isForMe) : open;
     const groups = groupsOf(shown, today());
+    const container = useRef<HTMLDivElement>(null);
+    const [anchor] = useState(() => new ScrollAnchor());
+    useLayoutEffect(() => anchor.attach(container.current!), [anchor]);
+    useLayoutEffect(() => void anchor.hold([]));
+    useTapTarget({ container, anchor });
     return (
-        <div className="lines">
+        <div ref={container} className="lines">
             {open.some(({ isForMe }) => !isForMe) && (
                 <Segmented label={t("list.field.assignee")} value={whose} onChange={setWhose}
                     options={(["me", "all"] as const).map((value) => ({ value, label: t(`due.${value}`) }))} />
@@ -39,7 +48,7 @@ export function DueItems({ model }: { model: Model }) {
                     <h2>{t(`due.${name}`)}</h2>
                     <ul>
                         {items.map(({ item, list }, index) => (
-                            <ItemLine key={item.id} model={model} list={list} item={item} first={index === 0} last={index === items.length - 1}
+                            <ItemLine key={lineKey(list, item)} model={model} list={list} item={item} first={index === 0} last={index === items.length - 1}
                                 details={<><PlanNote item={item} hidesDue={name === "today"} /><bdi>{list.name}</bdi></>} />
                         ))}
                     </ul>
