@@ -16,6 +16,16 @@ enum Loss: Error {
     }
 }
 
+/// OpenSSL frees its state when a program exits, which crashes the thread of a connection that is
+/// still closing. This turns that off, if it comes before any other use. libpq may have no OpenSSL.
+private func keepOpenSSLAtExit() {
+    typealias Initialise = @convention(c) (UInt64, UnsafeRawPointer?) -> Int32
+    guard let symbol = dlsym(dlopen(nil, RTLD_LAZY), "OPENSSL_init_crypto") else { return }
+    let noAtExit: UInt64 = 0x80000  // OPENSSL_INIT_NO_ATEXIT
+    // If it fails, libpq reports that when it needs OpenSSL.
+    _ = unsafeBitCast(symbol, to: Initialise.self)(noAtExit, nil)
+}
+
 /// Owns one `PGconn`. It blocks only in `poll`, and never past the deadline it is given.
 ///
 /// After it has thrown a `Loss` it must not be used again.
@@ -26,6 +36,7 @@ struct ConnectionHandle: ~Copyable {
     /// Begins to connect. Call `finishConnecting` next.
     init(_ configuration: PostgresConfiguration, firstHost: Int, interrupt: Interrupt) throws(Loss)
     {
+        keepOpenSSLAtExit()
         let parameters = configuration.connectionParameters(firstHost: firstHost)
         let keywords = parameters.map { strdup($0.keyword) }
         let values = parameters.map { strdup($0.value) }
