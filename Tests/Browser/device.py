@@ -179,6 +179,14 @@ class Device:
             return True
         eventually(matches, f"{self.name} says how syncing goes", within)
 
+    def hold_highlights(self) -> None:
+        """A highlight lasts two seconds. From now on it lasts until the test calls its function in `heldTimers`."""
+        self.page.evaluate("""() => {
+            const set = setTimeout;
+            window.heldTimers = [];
+            window.setTimeout = (fire, delay, ...rest) => set(delay === 2000 ? (heldTimers.push(fire), () => {}) : fire, delay, ...rest);
+        }""")
+
     def wait_saved(self, page: Page | None = None, within: float = 20) -> None:
         """Waits until the server has all changes and the app says so."""
         equals(lambda: profile_copy.waiting(page or self.page), 0, f"nothing of {self.name} waits", within)

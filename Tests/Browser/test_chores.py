@@ -50,6 +50,7 @@ def test_people_share_a_chore_that_repeats(shared, person, other):
     theirs.page.get_by_role("button", name="Undo", exact=True).click()
     expect(due(mine, "take out the bins")).to_have_text("today")
 
+    theirs.hold_highlights()
     theirs.page.locator("[data-due=today]").get_by_role("link", name="take out the bins").click()
     expect(theirs.row("take out the bins")).to_have_class(re.compile("item-added"))
     for device in shared:

@@ -199,6 +199,7 @@ def test_adding_a_ticked_item_opens_it_again(device, person, groceries):
     for name in "milk", "bread":
         device.check(name)
     device.wait_saved()
+    device.hold_highlights()
     add(device, "2 l Milk")
     expect(device.row("milk")).to_contain_class("item-added")
     add(device, "bread")
@@ -207,6 +208,20 @@ def test_adding_a_ticked_item_opens_it_again(device, person, groceries):
     assert person.names(groceries) == ["milk", "bread", "apples"]
     assert not any(item["checked"] for item in person.items(groceries))
     assert amount(person, groceries, "milk") == (2, "l")
+
+
+def test_the_end_of_one_highlight_does_not_end_the_next(device, groceries):
+    device.open_list(groceries)
+    device.hold_highlights()
+    add(device, "tea")
+    equals(lambda: device.page.evaluate("heldTimers.length"), 1, "tea is highlighted")
+    add(device, "rice")
+    equals(lambda: device.page.evaluate("heldTimers.length"), 2, "rice is highlighted")
+    device.page.evaluate("heldTimers[0]()")
+    device.check("milk")
+    expect(device.row("rice")).to_contain_class("item-added")
+    device.page.evaluate("heldTimers[1]()")
+    expect(device.row("rice")).not_to_contain_class("item-added")
 
 
 def test_adding_an_open_item_points_to_it(device, person):
@@ -219,6 +234,7 @@ def test_adding_an_open_item_points_to_it(device, person):
     expect(device.row("tent")).to_have_attribute("aria-setsize", "27")
     device.page.mouse.wheel(0, 4_000)
     expect(device.row("tent")).not_to_be_in_viewport()
+    device.hold_highlights()
     add(device, "Tent")
     expect(device.row("tent")).to_be_in_viewport()
     assert "item-added" in device.row("tent").get_attribute("class")

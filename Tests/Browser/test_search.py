@@ -32,6 +32,7 @@ def test_lists_and_items_are_found_as_one_types(device, person, groceries):
     expect(page.get_by_role("heading", name="Nothing found")).to_be_visible()
 
     search.fill("jar 39")
+    device.hold_highlights()
     found.get_by_role("link", name="jar 39").click()
     expect(device.row("jar 39")).to_have_class(re.compile("item-added"))
     expect(device.row("jar 39")).to_be_in_viewport()

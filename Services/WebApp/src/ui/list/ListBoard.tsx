@@ -101,7 +101,9 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
         setAdded({ id });
     };
     useEffect(() => {
-        const timer = setTimeout(() => setAdded(null), shownMilliseconds);
+        if (added === null) return;
+        // It may fire after the next item was added, and before React has cleared it.
+        const timer = setTimeout(() => setAdded((now) => (now === added ? null : now)), shownMilliseconds);
         return () => clearTimeout(timer);
     }, [added]);
     const shop = () => {
