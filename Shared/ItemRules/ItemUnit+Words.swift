@@ -16,9 +16,9 @@ extension ItemUnit {
         كغ=1000000*mg كغم كجم كج كيلو كيلوغرام كيلوجرام كيلو_غرام كيلو_جرام
         غ=1000*mg غم جم غرام جرام غراما جراما غرامات جرامات
         لتر=1000*ml ليتر لترات; مل=ml مليلتر ملليلتر مللي ملل
-        tbsp tbsps tbs tbl tbls tblsp tablespoon tablespoons tablespoonful tablespoonfuls
+        tbsp=3*tsp tbsps tbs tbl tbls tblsp tablespoon tablespoons tablespoonful tablespoonfuls
         tsp tsps teaspoon teaspoons teaspoonful teaspoonfuls
-        EL=tbsp esslöffel essl; TL=tsp teelöffel teel
+        EL=3*tsp esslöffel essl; TL=tsp teelöffel teel
         """
 
     static let measures: Text = """
@@ -29,16 +29,19 @@ extension ItemUnit {
         Msp messerspitze messerspitzen; Handvoll=handful; Schuss; Spritzer; Tropfen; Pfund pfd
         xícara|xícaras=cup xíc xícara_de_chá xícaras_de_chá xícara_chá xícaras_chá
         chávena|chávenas=cup cháv chávena_de_chá chávenas_de_chá; copo|copos
-        colher_de_sopa|colheres_de_sopa=tbsp colher_sopa colheres_sopa c_sopa c_de_sopa
+        colher_de_sopa|colheres_de_sopa=3*tsp colher_sopa colheres_sopa c_sopa c_de_sopa
         colher_de_chá|colheres_de_chá=tsp colher_chá colheres_chá c_chá c_de_chá
         colher_de_café|colheres_de_café colher_café colheres_café c_café c_de_café
         colher_de_sobremesa|colheres_de_sobremesa colher_sobremesa colheres_sobremesa c_sobremesa
         colher|colheres; pitada|pitadas=pinch; dente|dentes=clove; punhado|punhados=handful
         ramo|ramos=sprig
         كوب=cup; أكواب=cup; كأس; كؤوس=كأس; فنجان; فناجين=فنجان; رشة=pinch; فص=clove; فصوص=clove
-        ملعقة_كبيرة=tbsp ملعقة_طعام; ملاعق_كبيرة=tbsp ملاعق_طعام
+        ملعقة_كبيرة=3*tsp ملعقة_طعام; ملاعق_كبيرة=3*tsp ملاعق_طعام
         ملعقة_صغيرة=tsp ملعقة_شاي; ملاعق_صغيرة=tsp; ملعقة; ملاعق=ملعقة
         """
+
+    /// The dimensions of those measures by which shops sell.
+    static let sold: Vocabulary = "pcs pint quart gallon Pfund"
 
     static let packages: Text = """
         pack|packs pk; package|packages=pack pkg pkgs; packet|packets=pack pkt; sachet|sachets

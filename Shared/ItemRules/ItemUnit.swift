@@ -1,7 +1,7 @@
-internal import PlainText
+package import PlainText
 
 /// A unit of measure or a package, in the languages of the app.
-struct ItemUnit: Sendable {
+package struct ItemUnit: Sendable {
     enum Kind {
         /// It may touch its number: “500g”.
         case symbol
@@ -22,11 +22,16 @@ struct ItemUnit: Sendable {
 
     func spelled(for parts: Int64) -> Text { parts > Amount.parts ? many : one }
 
+    /// Whether cooks measure in it, and no shop sells by it.
+    package var isKitchenMeasure: Bool {
+        dimension == "tsp" || dimension == "drop" || kind == .measure && !Self.sold.has(dimension)
+    }
+
     /// Any text is a unit. One that is not known adds up with itself alone.
-    init(stored text: Text) {
+    package init(stored text: Text) {
         self =
             Self.named(text)
-            ?? ItemUnit(.package, text, text, text.isEmpty ? "pcs" : Sameness.thing(text), 1)
+            ?? ItemUnit(.package, text, text, text.isEmpty ? "pcs" : Stem.of(text), 1)
     }
 
     private init(_ kind: Kind, _ one: Text, _ many: Text, _ dimension: Text, _ size: Int64) {

@@ -75,9 +75,9 @@ enum ItemWords {
             !name.contains(where: { $0.digit != nil })
         else { return false }
         let isLinked = words.count == 3 && words[1] == "de"
-        return lastCounted.contains(Sameness.thing(last))
+        return lastCounted.contains(Stem.of(last))
             && !words.contains(where: beforeNoAmount.has)
-            || firstCounted.contains(Sameness.thing(first))
+            || firstCounted.contains(Stem.of(first))
                 && (isLinked || !words.contains(where: beforeNoAmount.has))
     }
 
@@ -112,5 +112,5 @@ enum ItemWords {
         زبدة جبن جبنة دجاج دجاجة تونة ماء عصير صابون بطارية شمع
         """)
 
-    private static func things(_ words: Text) -> Set<Text> { Set(words.words.map(Sameness.thing)) }
+    private static func things(_ words: Text) -> Set<Text> { Set(words.words.map(Stem.of)) }
 }

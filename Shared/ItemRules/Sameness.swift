@@ -1,53 +1,33 @@
 package import PlainText
 
-/// When two names mean the same thing: whatever their case, and in singular or plural.
+/// When two names mean the same thing: whatever their case and preparation, and for the goods of
+/// the catalogue in singular or plural.
 package enum Sameness {
-    /// Equal for names of the same thing, and not meant to be shown. The language of a name is not
-    /// known, so only endings count that are rarely anything but a plural. Accents count: “avô” is
-    /// not “avó”.
+    /// Equal for names of the same thing, and not meant to be shown. Accents count: “avô” is not
+    /// “avó”.
     package static func thing(_ name: Text) -> Text {
-        name.caseless.words.map(singular).joined(" ")
+        Plurals.singular(bare(name).caseless)
     }
 
-    private static func singular(_ word: Text) -> Text {
-        if let known = irregular[word] { return known }
-        guard word.count > 3, !word.contains(where: { $0.digit != nil }) else { return word }
-        var stem = word
-        for (plural, one) in endings {
-            guard let before = stem.before(plural), before.count + one.count >= 3 else { continue }
-            stem = before + one
-            break
+    /// The name as written, without how it is prepared: “onions” for “onions, finely chopped”.
+    package static func bare(_ name: Text) -> Text {
+        // The last of these bytes ends an Arabic comma.
+        guard name.bytes.contains(where: { $0 == 0x2C || $0 == 0x29 || $0 == 0x8C }) else {
+            return name
         }
-        // “Tomaten”, and so “chickens” as “chicken”.
-        let isGerman = stem.count >= 6 && (stem.hasSuffix("en") || stem.hasSuffix("eln"))
-        if isGerman { stem = stem.dropLast() }
-        // “cookie” and “quiche”, whose plurals have lost more than their s.
-        if stem.count >= 5, let before = stem.before("ie") { return before + "y" }
-        return stem.hasSuffix("che") && stem.count >= 6 ? stem.dropLast() : stem
+        var rest = name
+        for _ in 0..<remarksMax {
+            let parts =
+                rest.trimmed.before(")")?.cut(atLast: "(") ?? rest.cut(atLast: ",")
+                ?? rest.cut(atLast: "،")
+            guard let (head, remark) = parts, Preparation.isOne(remark, of: head),
+                let shorter = head.trimming({ $0.isSpace || $0 == "," }).nonEmpty,
+                !shorter.contains("(") || shorter.contains(")")
+            else { break }
+            rest = shorter
+        }
+        return rest
     }
 
-    /// The first that fits applies.
-    private static let endings: [(Text, Text)] = pairs(
-        """
-        ss/ss us/us ões/ão ães/ão éis/el óis/ol is/is gens/gem ies/y oes/o ches/ch shes/sh sses/ss
-        xes/x ores/or zes/z s/ ات/ة äpfel/apfel würste/wurst nüsse/nuss säfte/saft tücher/tuch brote/brot
-        """)
-
-    /// Also words that are another thing without their ending.
-    private static let irregular: [Text: Text] = pairs(
-        """
-        loaves/loaf leaves/leaf knives/knife halves/half shelves/shelf scarves/scarf kiwis/kiwi
-        chillies/chili chilies/chili chilis/chili chilli/chili shoes/shoe sloes/sloe pies/pie
-        ties/tie glasses/glasses shorts/shorts greens/greens news/news
-        äpfel/apfel eier/ei brote/brot würste/wurst nüsse/nuss säfte/saft biere/bier weine/wein
-        pilze/pilz salate/salat pfirsiche/pfirsich bücher/buch tücher/tuch tüten/tüte dosen/dose
-        rosen/rose pizzen/pizza batterien/battery batterie/battery kuchen/kuchen
-        pudins/pudim atuns/atum abacaxis/abacaxi colheres/colher ananases/ananá
-        بيض/بيضة تفاح/تفاحة موز/موزة ليمون/ليمونة برتقال/برتقالة بصل/بصلة خيار/خيارة
-        """
-    ).reduce(into: [:]) { $0[$1.0] = $1.1 }
-
-    private static func pairs(_ table: Text) -> [(Text, Text)] {
-        table.caseless.words.compactMap { $0.cut(at: "/").map { ($0.head, $0.tail) } }
-    }
+    private static let remarksMax = 8
 }
