@@ -9,7 +9,6 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, 
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
-import { readCatalogues } from "./catalogue/read.mjs";
 
 const [wasm, folder, studio] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
@@ -103,10 +102,6 @@ function prepare() {
         const messages = JSON.parse(readFileSync(join(app, "messages", name), "utf8"));
         if (dirname(name) in bundled) bundled[dirname(name)][basename(name, ".json")] = messages;
         else writeFileSync(join(work, "src/i18n/words", name), JSON.stringify([Object.keys(messages), Object.values(messages)]));
-    }
-    mkdirSync(join(work, "src/groceries/files"));
-    for (const [language, catalogue] of Object.entries(readCatalogues(join(app, "catalogue/groceries.txt")))) {
-        writeFileSync(join(work, `src/groceries/files/groceries-${language}.json`), JSON.stringify(catalogue));
     }
     for (const [part, words] of Object.entries(bundled)) {
         writeFileSync(join(work, `src/i18n/${part}Words.js`), `export default ${JSON.stringify(words)};`);

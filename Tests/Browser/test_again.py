@@ -124,7 +124,7 @@ def test_items_get_their_aisle_and_a_persons_own_words_win(device, person):
 
 @pytest.mark.first_visit
 def test_groceries_are_known_without_a_network(device, person, groceries):
-    """The service worker keeps the catalogue of the person's language."""
+    """The service worker keeps the rules, which hold the catalogue."""
     device.open_list(groceries)
     expect(device.row("milk").locator(".picture")).to_have_text("🥛")
     device.page.reload()

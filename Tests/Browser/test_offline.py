@@ -44,17 +44,17 @@ def test_edits_without_a_network_survive_a_reload_and_all_arrive(device, second_
 
 
 def test_the_first_visit_keeps_the_catalogue_of_groceries(open_device, person):
-    """The service worker is installed only after the catalogue has come."""
+    """The service worker is installed only after the rules have come, which hold the catalogue."""
     device = open_device(person, init="""
         const { serviceWorker = {} } = navigator;
         const register = serviceWorker.register?.bind(serviceWorker);
         serviceWorker.register = (...given) => new Promise((resolve) => { globalThis.install = () => resolve(register(...given)); });
     """)
     page = device.page
-    eventually(lambda: page.evaluate("performance.getEntriesByType('resource').some(({ name }) => name.includes('groceries-en'))"), "it has come")
+    eventually(lambda: page.evaluate("performance.getEntriesByType('resource').some(({ name }) => name.includes('assets/rules-'))"), "it has come")
     page.evaluate("install()")
     kept = "async () => (await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()))).flat().map(({ url }) => url)"
-    eventually(lambda: any("groceries-en" in url for url in page.evaluate(kept)), "it is kept")
+    eventually(lambda: any("assets/rules-" in url for url in page.evaluate(kept)), "it is kept")
 
 
 def test_the_app_never_says_saved_while_an_edit_waits(device, person, groceries):

@@ -83,11 +83,11 @@ def test_every_asset_comes_compressed_and_unpacks_to_the_same_bytes(assets, fetc
 
 def test_a_first_visit_downloads_at_most_350_kilobytes_and_the_file_formats(assets, fetched, measured):
     """Counts the gzipped answers for the page, the styles, all scripts, the WebAssembly modules, one
-    language with its groceries, the service worker and everything that it keeps. Nothing waits for
+    language, the service worker and everything that it keeps. Nothing waits for
     the module for files, rare dialogs and the QR encoder, which have a budget of their own."""
     sizes = {path: len(fetched(path, "gzip")[2]) for path in assets}
     languages = [path for path in assets if path.endswith(".json")]
-    assert len(languages) == 2 and all(re.match("/assets/(groceries-)?en-", path) for path in languages), languages
+    assert len(languages) == 1 and languages[0].startswith("/assets/en-"), languages
     assert any(path.endswith(".wasm") for path in assets)
     total = sum(sizes.values())
     measured(f"first visit: {total} bytes gzipped in {len(sizes)} answers")

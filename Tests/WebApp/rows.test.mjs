@@ -1,9 +1,11 @@
 // The order of the rows of a list, the places that a dragged row can go to, and swipes.
 import assert from "node:assert/strict";
 import test from "node:test";
+import { fold } from "../../Services/WebApp/src/core/fold";
 import { categoryAt, dropAt, moved, nearestPlace, places } from "../../Services/WebApp/src/ui/list/drop";
-import { buildRows, changedRows, fold, rowsWithout } from "../../Services/WebApp/src/ui/list/rows";
+import { buildRows, changedRows, rowsWithout } from "../../Services/WebApp/src/ui/list/rows";
 import { swipeOutcome } from "../../Services/WebApp/src/ui/list/swipe";
+import "./withRules.mjs";
 
 const item = (id, category = null, more = {}) => ({
     id, name: id, note: null, category, checked: false, quantity: null, unit: null, updatedMilliseconds: 0, conflicts: [], ...more,

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { search } from "../../Services/WebApp/src/ui/search/search";
+import "./withRules.mjs";
 
 const item = (id, name, more = {}) => ({ id, name, note: null, category: null, checked: false, ...more });
 const list = (id, name, more = {}) => ({ id, name, trashed: false, archived: false, template: false, ...more });

@@ -16,7 +16,9 @@ func result() -> UnsafeMutableRawPointer? { answered.baseAddress }
 /// two functions in each module.
 @_cdecl("larder_rules")
 public func callRules(_ start: UnsafeRawPointer, _ jsonCount: Int32, _ bytesCount: Int32) -> Int32 {
-    call(start, jsonCount, bytesCount) { request, _ in ruleAnswer(to: request) }
+    call(start, jsonCount, bytesCount) { request, _ in
+        catalogueAnswer(to: request) ?? ruleAnswer(to: request)
+    }
 }
 
 @_cdecl("larder_files")

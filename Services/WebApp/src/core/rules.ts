@@ -78,7 +78,7 @@ export async function loadRules(source: BufferSource | Response): Promise<void> 
     module = await JSONModule.load(source);
 }
 
-function call<Answer>(name: string, request: object): Answer {
+export function call<Answer>(name: string, request: object): Answer {
     if (!module) throw new Error("the rules are not loaded");
     return module.call(name, request);
 }

@@ -1,6 +1,6 @@
 // All screens and dialogs that nobody needs before the log-in. later.ts fetches them, and with them
 // the texts that nothing else uses.
-import { followLanguage } from "../groceries/fetch";
+import { followLanguage } from "../groceries/language";
 import { addWords } from "../i18n/i18n";
 import words from "../i18n/laterWords";
 import { keepFilesWithoutWorker } from "../io/fetch";

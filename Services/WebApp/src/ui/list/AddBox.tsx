@@ -5,7 +5,7 @@ import { useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
 import type { ClipboardEvent, FormEvent, KeyboardEvent, MouseEvent, Ref } from "react";
 import { today } from "../../core/dates";
 import { rules } from "../../core/rules";
-import { groceries } from "../../groceries/categories";
+import { groceries } from "../../groceries/catalogue";
 import { plural, t } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, Model } from "../../model/types";
 import { announce, confirmDialog, Icon, IconButton, useStore } from "../kit";

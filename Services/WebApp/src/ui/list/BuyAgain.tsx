@@ -4,7 +4,7 @@
 import { useEffect, useId, useMemo, useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { thingOf } from "../../core/things";
-import { groceries } from "../../groceries/categories";
+import { groceries } from "../../groceries/catalogue";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, Model, Suggestion } from "../../model/types";
 import { Icon, IconButton, useStore } from "../kit";

@@ -1,10 +1,10 @@
 // The name of a category. Those that the catalogue of groceries knows are shown in the person's own
 // language, whoever has put them on the list.
-import { groceries } from "../../groceries/categories";
+import { groceries } from "../../groceries/catalogue";
 import { useStore } from "../kit";
 
 export function Category({ name }: { name: string }) {
     const catalogue = useStore(groceries);
-    const aisle = catalogue?.isHeading(name) ? catalogue.aisleNamed(name) : null;
-    return <bdi>{aisle === null ? name : catalogue!.aisles[aisle]}</bdi>;
+    const aisle = catalogue.isHeading(name) ? catalogue.aisleNamed(name) : null;
+    return <bdi>{aisle === null ? name : catalogue.aisles[aisle]}</bdi>;
 }

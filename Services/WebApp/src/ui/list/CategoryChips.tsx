@@ -1,8 +1,8 @@
 // Chooses the category of an item: those in use are a press away, and a new one can be typed.
 import { useState } from "react";
+import { fold } from "../../core/fold";
 import { t } from "../../i18n/i18n";
 import { Category } from "./Category";
-import { fold } from "./rows";
 
 const shownMax = 8;
 

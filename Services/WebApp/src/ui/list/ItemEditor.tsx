@@ -2,6 +2,7 @@
 // typed is also saved when the sheet is closed in any other way.
 import { useEffect, useId, useRef, useState } from "react";
 import type { KeyboardEvent } from "react";
+import { fold } from "../../core/fold";
 import { formatNumber, t } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, Member, RowPatch, Shop } from "../../model/types";
 import { Button, Dialog, Field, IconButton, toast, useMedia } from "../kit";
@@ -11,7 +12,6 @@ import { Combobox } from "./Combobox";
 import { draftsOf, isUnderstood, patchOf, shownValue, typedStep, typedWhole } from "./itemDraft";
 import type { Typed, TypedField } from "./itemDraft";
 import { ShopChips } from "./ItemShops";
-import { fold } from "./rows";
 import { Wishes } from "./Wishes";
 import { cut } from "./words";
 

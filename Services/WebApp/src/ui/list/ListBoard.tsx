@@ -4,10 +4,9 @@ import { useDeferredValue, useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { today } from "../../core/dates";
 import { rules } from "../../core/rules";
-import { places as usualPlaces } from "../../groceries/order";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, ListContent, Model } from "../../model/types";
-import { announce, Button, Empty, useHotkey, useMinute, useStore } from "../kit";
+import { announce, Button, Empty, useHotkey, useMinute } from "../kit";
 import { useLayer } from "../kit/layers";
 import { HistoryDialog } from "./HistoryDialog";
 import { ItemEditor } from "./ItemEditor";
@@ -68,13 +67,12 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const editing = useEditing(content.items);
     const { isCompleted, completedAt, release } = usePlacement(content.items);
     const sought = useDeferredValue(filter ?? "");
-    const usual = useStore(usualPlaces);
-    const pictures = usePictures(id, content.items);
+    const pictures = usePictures(content.items);
     const expanded = completed === "expanded" || isShopping;
     const base = useRows(content.items, () => ({
         view, filter: sought, expanded, wanted, completedAt, aisles: aislesOf(content, content.shop, usualOrder),
         isPlacedCompleted: (item) => isCompleted(item) && (isShopping || !comesBack(item)),
-    }), [content.shop.aisles.join("\n"), usual, view, sought, expanded, isCompleted, isShopping, wanted]);
+    }), [content.shop.aisles.join("\n"), view, sought, expanded, isCompleted, isShopping, wanted]);
     const selection = useSelection(base);
     useLayer(selection.end, Boolean(selection.ids));
     const live = useLiveMarks(model, content);

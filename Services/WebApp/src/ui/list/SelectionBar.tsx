@@ -1,12 +1,12 @@
 // The commands for the selected items.
 import { useState } from "react";
+import { fold } from "../../core/fold";
 import { formatNumber, plural, t } from "../../i18n/i18n";
 import type { ID, ListContent, Model } from "../../model/types";
 import { Button, Dialog, IconButton, useMedia } from "../kit";
 import { showOverlay } from "../overlay";
 import { run } from "../run";
 import { Combobox } from "./Combobox";
-import { fold } from "./rows";
 import type { Selection } from "./useSelection";
 
 interface SelectionBarProps {

@@ -1,4 +1,5 @@
 // Makes the rows of a list from its items, its view and its filter. Pure.
+import { fold, folding } from "../../core/fold";
 import type { ID, Item } from "../../model/types";
 
 export type View = "category" | "hand";
@@ -104,23 +105,5 @@ function itemRow(item: Item, completed: boolean): Row {
     return { kind: "item", key: item.id, item, category: item.category, completed };
 }
 
-const folded = new WeakMap<Item, string>();
-
 /** The words of an item by which it is found. */
-export function foldedText(item: Item): string {
-    let text = folded.get(item);
-    if (text === undefined) {
-        text = fold([item.name, item.note, item.category].join("\n"));
-        folded.set(item, text);
-    }
-    return text;
-}
-
-/** Text without accents. Most is, and then folding takes a fraction of the time. */
-const isPlain = /^[\n -~]*$/;
-
-/** Removes case and accents, so that "acucar" finds "Açúcar". */
-export function fold(text: string): string {
-    if (isPlain.test(text)) return text.toLowerCase().trim();
-    return text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().trim();
-}
+export const foldedText = folding((item: Item) => [item.name, item.note, item.category].join("\n"));
