@@ -62,7 +62,7 @@ def test_an_amount_that_was_understood_is_kept_in_the_name_when_its_mark_is_pres
     assert (item["name"], "quantity" in item, item["unit"]) == ("2 kg apples", False, None)
 
 
-def test_pasted_lines_are_items_each_and_many_of_them_are_asked_about(device, person):
+def test_pasted_lines_are_items_each_after_a_preview(device, person):
     """Amounts and checkboxes in the lines are recognised, and the order is kept. One undo
     removes them all."""
     list_id = person.create_list("Groceries")
@@ -73,6 +73,7 @@ def test_pasted_lines_are_items_each_and_many_of_them_are_asked_about(device, pe
         input.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
     }"""
     device.add_box().evaluate(paste, "- 2 kg apples\n[x] bread\n\n3. milk")
+    device.page.get_by_role("dialog", name=words("Add 3 items?")).get_by_role("button", name="Add", exact=True).click()
     device.wait_names("apples", "bread", "milk")
     device.wait_saved()
     assert [(item["name"], item["checked"], item["unit"]) for item in person.items(list_id)] == [

@@ -84,10 +84,44 @@ def test_what_two_people_add_offline_is_one_row_and_no_tick_takes_it(shared, per
     expect_rows(mine, "apples, 3", "bread", "eggs, 12", "milk, 3", done=("milk",))
 
 
+def test_what_is_at_home_is_left_out_of_pasted_lines(device, person):
+    device.open_list(person.create_list("Soup"))
+    page, box = device.page, device.add_box()
+    preview = page.get_by_role("dialog")
+    box.fill("2 ")
+    box.evaluate(PASTE, "leeks\nsalt\n1 tbsp oil\n1 tsp oil")
+    expect(preview.get_by_role("checkbox", checked=True)).to_have_count(4)
+    page.keyboard.press("Escape")
+    expect(preview).to_be_hidden()
+    expect(box).to_have_value("2 ")
+    expect(box).to_be_focused()
+
+    box.evaluate(PASTE, "leeks\nsalt\n1 tbsp oil\n1 tsp oil")
+    preview.get_by_role("checkbox", name="salt").uncheck()
+    expect(preview.get_by_role("heading")).to_contain_text(words("Add 3 items?"))
+    preview.get_by_role("checkbox", name="salt").press("Enter")
+    expect(preview).to_be_hidden()
+    expect_rows(device, "leeks, 2", "oil, 4 tsp")
+    expect(box).to_have_value("")
+
+
+def test_thousands_of_pasted_lines_are_shown_in_pages_on_a_phone(device, person):
+    device.open_list(person.create_list("Parts"))
+    device.page.set_viewport_size({"width": 390, "height": 844})
+    device.add_box().evaluate(PASTE, "\n".join(f"part A{number}" for number in range(3000)))
+    preview = device.page.get_by_role("dialog")
+    expect(preview.get_by_role("checkbox")).to_have_count(100)
+    preview.get_by_role("combobox").select_option("2900")
+    preview.get_by_role("checkbox", name="part A2999").uncheck()
+    expect(preview.get_by_role("heading")).to_contain_text(re.compile("2,?999"))
+    expect(preview.get_by_role("button", name="Add", exact=True)).to_be_in_viewport()
+
+
 def test_a_recipe_adds_up_and_its_rows_are_edited_as_one(device, person):
     list_id = person.create_list("Baking")
     device.open_list(list_id)
     device.add_box().evaluate(PASTE, RECIPE)
+    device.page.get_by_role("dialog").get_by_role("button", name="Add", exact=True).click()
     expect_rows(device, "flour, 1 kg + 2 tbsp", "eggs, 3", "milk, 1½ cups", "salt")
     expect(device.page.locator(".list-progress")).to_contain_text(words("0 of 4"))
 

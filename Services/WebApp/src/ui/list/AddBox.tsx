@@ -1,14 +1,14 @@
 // The box that adds items. Enter adds the item and keeps the focus, amounts are recognised while
-// typing, and several pasted lines become several items. While it is empty, a tap on it or the arrow
-// down opens what people buy again.
+// typing, and several pasted lines become items after a preview. While it is empty, a tap on it or the
+// arrow down opens what people buy again.
 import { useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
 import type { ClipboardEvent, FormEvent, KeyboardEvent, MouseEvent, Ref } from "react";
 import { today } from "../../core/dates";
 import { rules } from "../../core/rules";
 import { groceries } from "../../groceries/catalogue";
-import { plural, t } from "../../i18n/i18n";
+import { t } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, Model } from "../../model/types";
-import { announce, confirmDialog, Icon, IconButton, useStore } from "../kit";
+import { announce, Icon, IconButton, useStore } from "../kit";
 import { done, run } from "../run";
 import { BuyAgain } from "./BuyAgain";
 import { Category } from "./Category";
@@ -16,9 +16,9 @@ import { Combobox } from "./Combobox";
 import { formatTyped } from "./format";
 import { planWords } from "../plan/words";
 import { withName } from "./itemDraft";
+import { PasteDialog } from "./PasteDialog";
 
 const suggestionsMax = 6;
-const pastedWithoutAsking = 20;
 
 /** A press that took the focus from the box would put a phone's keyboard away. */
 const keepFocus = (event: MouseEvent): void => event.preventDefault();
@@ -40,6 +40,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);
     /** They stay in sight until the text changes, so that a slip can be taken back. */
     const [forgotten, setForgotten] = useState<readonly string[]>([]);
+    const [previewed, setPreviewed] = useState<readonly ItemDraft[] | null>(null);
     const catalogue = useStore(groceries);
     const form = useRef<HTMLFormElement>(null);
     const draft: ItemDraft = useMemo(() => (literal || text.trim() === "" ? { name: text.trim() } : rules.line(text, today())), [text, literal]);
@@ -71,7 +72,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
         focus();
         if (draft.name !== "") void add([draft]);
     };
-    const paste = async (event: ClipboardEvent<HTMLInputElement>) => {
+    const paste = (event: ClipboardEvent<HTMLInputElement>) => {
         const pasted = event.clipboardData.getData("text");
         if (!/\S[^\S\r\n]*[\r\n]\s*\S/u.test(pasted)) return;
         event.preventDefault();
@@ -79,8 +80,11 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
         const whole = text.slice(0, selectionStart ?? 0) + pasted + text.slice(selectionEnd ?? text.length);
         const drafts = rules.lines(whole, today());
         if (drafts.length === 0) return change(whole.replace(/\s+/gu, " ").trim());
-        const question = { title: plural("list.pasteTitle", drafts.length), text: t("list.pasteText"), confirm: t("list.add") };
-        if (drafts.length <= pastedWithoutAsking || await confirmDialog(question)) await add(drafts);
+        setPreviewed(drafts);
+    };
+    const addPreviewed = (chosen: readonly ItemDraft[]) => {
+        setPreviewed(null);
+        void add(chosen);
     };
     useEffect(() => {
         if (!again) return;
@@ -110,7 +114,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
                 : <Icon name="plus" size={20} />}
             <Combobox label={t("list.addLabel")} placeholder={t("list.addPlaceholder")} inputRef={inputRef} className="add-input" maxLength={2000}
                 enterKeyHint="enter" autoCapitalize="sentences" data-add
-                value={text} onChange={change} onPaste={(event) => void paste(event)}
+                value={text} onChange={change} onPaste={paste}
                 onClick={() => shops && text === "" && setAgain("pointer")}
                 onKeyDown={(event) => {
                     if (event.key !== "ArrowDown" || !shops || text !== "") return;
@@ -118,7 +122,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
                     setAgain("keyboard");
                 }}
                 options={suggestions.map(({ name, category, isForgettable }) => ({
-                    key: name, text: name, hint: category, picture: shops ? catalogue?.find(name)?.picture ?? "" : undefined,
+                    key: name, text: name, hint: category, picture: shops ? catalogue.find(name)?.picture ?? "" : undefined,
                     isRemoved: isForgettable ? forgotten.includes(name) : undefined,
                 }))}
                 onRemove={(option) => void forget(option.text)}
@@ -133,6 +137,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
             )}
             {category && <span className="chip add-category"><Category name={category} /></span>}
             <IconButton icon="check" label={t("list.add")} type="submit" className="add-button" disabled={draft.name === ""} onMouseDown={keepFocus} />
+            {previewed && <PasteDialog drafts={previewed} onAdd={addPreviewed} onClose={() => setPreviewed(null)} />}
         </form>
     );
 }
