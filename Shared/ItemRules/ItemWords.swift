@@ -68,6 +68,48 @@ enum ItemWords {
     /// Behind a name they say which one, or a price: “cable 2 m”, “ibuprofen 400 mg”.
     static let unitsOfKinds: Vocabulary = "mg m cm pound pounds c t pt"
 
+    /// Whether an amount in this unit says how large the thing is: “bin bags 30 l”. In front, only the
+    /// last word tells, since “300 ml pot cream” is cream.
+    static func isSize(_ unit: Text, of name: Text, isBehind: Bool) -> Bool {
+        let dimension = ItemUnit.named(unit)?.dimension ?? ""
+        let isVolume = ["ml", "gallon", "quart"].contains(dimension)
+        guard isVolume || dimension == "mg" || dimension == "oz" else { return false }
+        let words = name.split(",")[0].folded.words.prefix {
+            !beforeNoAmount.has($0) && $0.first != "("
+        }
+        return words.suffix(isBehind ? words.count : 1).contains { word in
+            isVolume
+                ? vessels.has(word) || vessels.has(word.before("s") ?? "")
+                    || vesselEndings.contains(where: word.hasSuffix)
+                : weighted.has(word)
+        }
+    }
+
+    private static let vessels: Vocabulary = """
+        bag liner bin bucket box boxes pot pan saucepan backpack daypack duffel flask thermos kettle
+        cooler container tank topf kochtopf saco balde panela mochila vaso كيس أكياس دلو حقيبة
+        """
+    private static let vesselEndings = Text("sack sacks sacke beutel tuten eimer kanister").words
+    private static let weighted: Vocabulary =
+        "dumbbell dumbbells kettlebell nappies diapers hantel hanteln windeln halteres fraldas حفاضات"
+
+    /// What is left of “juice 4 x 1 l” without its last amount.
+    static func endsInFactor(_ name: Text) -> Bool {
+        ["x", "X", "×"].firstResult(name.before)?.trimmed.last?.digit != nil
+    }
+
+    /// Whether the words after the number may be a unit or a name: “1 box grater”, “3 St. Paprika”.
+    static func mayBeName(_ line: Text) -> Bool {
+        let words = TypedNumber(line)?.rest.words ?? []
+        return (1...3).contains { unitsOrNames.has(Array(words.prefix($0)).phrase) }
+    }
+
+    private static let unitsOrNames: Vocabulary = """
+        st st. und und. box_grater box_fan sheet_pan head_lamp molho_de_soja
+        molho_de_tomate molhos_de_tomate molho_inglês saco_de_lixo sacos_de_lixo saco_do_lixo sacos_do_lixo
+        saco_de_dormir saco_cama caixa_de_som كيلو_و كيلو_ونص كيلو_إلا
+        """
+
     /// Whether a plain number beside this name can only say how many.
     static func isCounted(_ name: Text) -> Bool {
         let words = name.replacing("-", with: " ").words

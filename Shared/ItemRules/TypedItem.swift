@@ -1,4 +1,4 @@
-internal import PlainText
+package import PlainText
 
 /// A line that has an amount: “2 kg apples” are 2 kg of “apples”. In doubt it has none.
 struct TypedItem {
@@ -12,7 +12,12 @@ struct TypedItem {
 
     /// - Parameter line: with single spaces between its words.
     init?(_ line: Text) {
-        guard let found = Self.front(line) ?? Self.behind(line) else { return nil }
+        let words = line.hasPrefix("كيلو ") ? "1 " + line : line
+        let front = Self.front(words)
+        guard let found = front ?? Self.behind(line),
+            !ItemWords.isSize(found.amount.unit, of: found.name, isBehind: front == nil),
+            front == nil ? !ItemWords.endsInFactor(found.name) : !ItemWords.mayBeName(words)
+        else { return nil }
         self = found
     }
 
@@ -25,7 +30,7 @@ struct TypedItem {
 
     // MARK: Before the name
 
-    private static func front(_ line: Text) -> TypedItem? {
+    fileprivate static func front(_ line: Text) -> TypedItem? {
         let bare = line.after(any: ItemWords.roughly) ?? line
         if let number = TypedNumber(bare) {
             if number.isCount,
@@ -182,6 +187,19 @@ struct TypedItem {
             unit.kind != .package || !unit.isSingular || number.high <= Amount.parts
         else { return nil }
         return TypedItem(name, Amount(number, unit))
+    }
+}
+
+extension ItemDraft {
+    /// Reads a line of an export. There an amount in our own spelling is one even where a typed
+    /// one is in doubt, and a unit without a number is part of the name.
+    package init(exported line: Text) {
+        self.init(line: line)
+        if let found = TypedItem.front(line) {
+            if line == [found.amount.words, found.name].phrase { say(found.name, found.amount) }
+        } else if line.hasSuffix(Text(name)) {
+            self.init(name: line.squeezed.string)
+        }
     }
 }
 

@@ -68,6 +68,16 @@ enum CellNumber {
         return Text(number: count) + (part == 0 ? "" : "." + short)
     }
 
+    /// “$80”, “1,20 €”
+    static func isPrice(_ cell: Text) -> Bool {
+        let sign = cell.mapped {
+            $0.digit != nil || $0.isSpace || [".", ",", "-", "~"].contains($0) ? nil : $0
+        }
+        return sign != cell && currencies.has(sign)
+    }
+
+    private static let currencies: Vocabulary = "$ € £ ¥ ₹ r$ eur usd chf"
+
     static func isAmount(_ cell: Text) -> Bool {
         Amount(field: normal(cell, .point)).map { $0.unit.isEmpty || Amount.isUnit($0.unit) }
             ?? false

@@ -26,7 +26,8 @@ package enum FileColumn: String, CaseIterable, Sendable {
             chore what thing artikel artikelname produkt produktname zutat zutaten aufgabe titel
             betreff bezeichnung ware lebensmittel was nome produto artigo ingrediente tarefa título
             assunto itens produtos artigos ingredientes tarefas designação الاسم اسم المنتج منتج الصنف
-            صنف العنصر المادة السلعة المهمة المكون المكونات العنوان اسمالمنتج اسمالصنف content text
+            صنف العنصر المادة السلعة المهمة المكون المكونات العنوان اسمالمنتج اسمالصنف
+            groceryitem fooditem partname component content text
             description beschreibung descrição الوصف
             """
         ),

@@ -15,10 +15,12 @@ extension FileReader {
             table[line, column].nonEmpty.flatMap { Self.nothing.has($0) ? nil : $0 }
         }
         // With a column for amounts, none is looked for in the name.
-        let name = table[line, .name].lines.phrase
+        let written = TextLine(name: table[line, .name].lines.phrase, isHandMade: table.isHandMade)
+        let name = written.text
         var draft =
             table.columns.contains(.target) ? ItemDraft(name: name.string) : ItemDraft(line: name)
         draft.note = table[line, .note].nonEmpty?.string
+        for note in written.notes { draft.add(note: note) }
         draft.category = table[line, .category].nonEmpty?.string
         var unknown: [FileColumn] = []
         // “Amount (g)”
@@ -47,7 +49,7 @@ extension FileReader {
             unknown.append(.acquired)
         }
         if let truth = CellTruth.value(cell(.checked) ?? "") {
-            draft.checked = truth
+            draft.checked = truth || written.isChecked
         } else {
             unknown.append(.checked)
         }

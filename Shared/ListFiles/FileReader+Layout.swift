@@ -26,7 +26,9 @@ extension FileReader {
         let isMarked = Self.isMarked(text, isTable: isTable)
         var separator = declared ?? divided?.separator
         var found: FileOptions.Layout = .lines
-        if let (best, known) = headed, known > 0,
+        if let across = samples.first(where: { $0.grid.categoriesAcross != nil }), !isMarked {
+            (found, separator) = (.table, across.separator)
+        } else if let (best, known) = headed, known > 0,
             known > 1 || isTable || divided != nil || samples[0].grid.hasNameFirst,
             !isMarked || known > 1 && best != 0x7C
         {
@@ -35,7 +37,9 @@ extension FileReader {
             (found, separator) = (.table, width == 1 ? nil : best)
         } else if let divided, !isMarked {
             found = Self.hasListsInLines(divided.grid, divided.separator) ? .lists : .table
-        } else if isTable, !isMarked {
+        } else if isTable, !isMarked,
+            text.contains("\"") || text.contains("\t") || text.contains(";")
+        {
             found = .table
         }
         layout =
@@ -60,8 +64,12 @@ extension FileReader {
     /// Whether it has the bullets, boxes or tables of Markdown.
     private static func isMarked(_ text: Text, isTable: Bool) -> Bool {
         let lines = Text(bytes: text.bytes.prefix(1 << 14)).lines.filter { !$0.trimmed.isEmpty }
-        let marks = lines.map(MarkedLine.init)
-        let marked = marks.count { $0.isBoxed || $0.mark == .bullet }
+        let marks = lines.map { words in
+            var line = TextLine(words, row: 0)
+            if !isTable, !words.contains("\t") { line.readMarks() }
+            return line
+        }
+        let marked = marks.count { $0.isMarked || $0.run != nil }
         guard !isTable else { return 2 * marked > lines.count }
         return marks.contains(where: { $0.isBoxed }) || 3 * marked > lines.count
             || lines.contains(where: MarkdownTable.isRule) || lines.first?.hasPrefix("# ") == true
@@ -85,7 +93,9 @@ extension FileReader {
 
     /// Names alone. With another separator than commas, columns of equal length are a table.
     private static func hasListsInLines(_ grid: Grid, _ separator: UInt8) -> Bool {
-        guard !Headings.hasValues(grid.lines) else { return false }
+        guard !Headings.hasValues(grid.lines), !ColumnGuess.hasGroupsFirst(grid.lines) else {
+            return false
+        }
         let counts = grid.lines.map({ $0.filled.count })
         return counts.contains { $0 > 1 }
             && (separator == 0x2C || (counts.max() ?? 0) > (counts.min() ?? 0) + 1)
@@ -111,6 +121,9 @@ extension FileReader {
 extension Grid {
     /// Whether it begins with a heading such as “Item”, and nothing else.
     fileprivate var hasNameFirst: Bool {
-        lines.first.map { $0.cells.count == 1 && Headings.columns($0.cells) == [.name] } ?? false
+        guard let cells = lines.first?.cells, Headings.columns(cells) == [.name] else {
+            return false
+        }
+        return !ListWords.isTitle(cells[0]) && !ListWords.isGroup(cells[0]) && cells[0].last != ":"
     }
 }

@@ -2,30 +2,14 @@ internal import ItemRules
 internal import ListCRDT
 internal import PlainText
 
-/// A table between bars, whose second line is a rule.
-enum MarkdownTable {
-    static func isRule(_ line: Text) -> Bool {
-        line.contains("|") && line.contains("-")
-            && !line.contains { !["|", "-", ":", " "].contains($0) }
-    }
-
-    static func cells(_ line: Text) -> [Text] {
-        let inner = (line.trimmed.after("|") ?? line.trimmed).replacing("\\|", with: "\u{1}")
-        return (inner.before("|") ?? inner).split("|").map { cell in
-            let plain = cell.replacing("\u{1}", with: "|").trimmed
-            return plain.after("**")?.before("**") ?? plain
-        }
-    }
-}
-
 /// The lists of a text, as far as it has been read.
-private struct Outline {
+private struct TextLists {
     var lists: [(name: Text?, items: [(draft: ItemDraft, row: Int)])] = [(nil, [])]
-    var category: String?
-    /// Of the item in the line before, to which an indented line is a note.
-    var margin: Int?
-
-    var hasNote: Bool { lists[lists.count - 1].items.last?.draft.note != nil }
+    var category: Text?
+    /// The lines below which the present one is indented.
+    var parents: [(name: Text, margin: Int)] = []
+    /// How many more rows of tables may be left out before most are.
+    var spareRows = 0
 
     mutating func add(note: Text) {
         let list = lists.count - 1
@@ -35,7 +19,7 @@ private struct Outline {
 
     mutating func add(_ item: ItemDraft, row: Int) {
         var draft = item
-        draft.category = draft.category ?? category
+        draft.category = draft.category ?? (parents.last?.name ?? category)?.string
         lists[lists.count - 1].items.append((draft, row))
     }
 }
@@ -44,75 +28,24 @@ private struct Outline {
 extension FileReader {
     mutating func read(lines text: Text, named name: Text) throws(Unreadable) {
         let lines = text.replacing("\u{2028}", with: "\n").replacing("\u{B}", with: "\n").lines
-        let isTodo = TodoText.fits(lines, named: name)
-        var (outline, index) = (Outline(), frontMatter(lines))
-        let isTitled = Self.isTitled(lines[index...])
-        // Mealie's Markdown has its labels as headings of the first level, with the items right below.
-        let isMealie =
-            lines.count > 1 && lines[0].hasPrefix("# ") && lines[1].hasPrefix("- [ ] ")
-            && lines.count { $0.hasPrefix("# ") } > 1 && !lines.contains { $0.hasPrefix("## ") }
-        while index < lines.count {
-            let (raw, row) = (lines[index], index + 1)
-            index += 1
-            if index < lines.count, MarkdownTable.isRule(lines[index]), raw.contains("|") {
-                try readTable(lines, from: &index, into: &outline)
-            } else if raw.trimmed.isEmpty || raw.hasPrefix("```") {
-                continue
-            } else if raw.hasPrefix("<!--") {
-                notice(.rowLeftOut, row: row, raw)
-            } else if isTodo {
-                outline.add(TodoText.draft(raw), row: row)
-            } else if isTitled && outline.lists.count == 1
-                || index < lines.count && Self.underlines(lines[index])
-            {
-                outline.lists.append((raw.trimmed, []))
-                (outline.category, outline.margin) = (nil, nil)
-            } else if !isTitled,
-                let category = Self.category(
-                    raw, above: index < lines.count ? lines[index] : "", isMealie)
-            {
-                (outline.category, outline.margin) = (
-                    category == "No Label" ? nil : category.string, nil
-                )
-            } else {
-                read(raw, row: row, isTitled: isTitled, into: &outline)
+        var found = TextLists()
+        let body = lines[frontMatter(lines)...]
+        if TodoText.fits(lines, named: name) {
+            for index in body.indices where !body[index].trimmed.isEmpty {
+                found.add(TodoText.draft(body[index]), row: index + 1)
             }
+        } else {
+            let outline = Outline(body, guesses: options.layout != .lines)
+            // Within an archive no layout can be chosen.
+            if outline.isMostlyText, !isArchive, layout != nil { throw Remark(.mostlyText) }
+            try read(outline, into: &found)
         }
-        let hasItems = outline.lists.contains { !$0.items.isEmpty }
-        for (name, items) in outline.lists where !items.isEmpty || name != nil && hasItems {
+        let hasItems = found.lists.contains { !$0.items.isEmpty }
+        for (name, items) in found.lists where !items.isEmpty || name != nil && hasItems {
             var list = FileList(name: name?.string)
             for (draft, row) in items { list.wishes.append(try wish(draft, row: row)) }
             lists.append(list)
         }
-    }
-
-    /// The command line's text has the list's name, and right below it only items with boxes and
-    /// the further lines of their notes.
-    private static func isTitled(_ lines: ArraySlice<Text>) -> Bool {
-        let filled = lines.drop { $0.trimmed.isEmpty }.prefix(200).filter { !$0.trimmed.isEmpty }
-        guard filled.count > 1, FileWriter.canBeTitle(filled[0]), MarkedLine(filled[1]).isBoxed
-        else { return false }
-        var hasNote = false
-        return filled.dropFirst().allSatisfy { line in
-            guard MarkedLine(line).isBoxed else { return hasNote || line.first?.isSpace == true }
-            hasNote = line.contains(" – ")
-            return true
-        }
-    }
-
-    /// A plain line is a category if indented lines follow it. Notes stand below bullets and boxes.
-    private static func category(_ line: Text, above next: Text, _ isMealie: Bool) -> Text? {
-        if isMealie { return line.after("# ")?.trimmed }
-        if line == "[No Label]" { return "No Label" }
-        let isAbove = next.after(any: ["  ", "\t"])?.trimmed.isEmpty == false
-        guard isAbove, line.first?.isSpace == false, MarkedLine(line).mark == .none,
-            !line.contains(where: { $0.digit != nil })
-        else { return nil }
-        return line.trimmed
-    }
-
-    private static func underlines(_ line: Text) -> Bool {
-        line.hasPrefix("===") && !line.trimmed.contains { $0 != "=" }
     }
 
     /// Returns the index of the first line after the properties of a Markdown file.
@@ -124,50 +57,81 @@ extension FileReader {
         return end + 1
     }
 
-    private mutating func read(_ raw: Text, row: Int, isTitled: Bool, into outline: inout Outline) {
-        let line = MarkedLine(raw)
-        let margin = raw.bytes.prefix { $0 == 32 || $0 == 9 }.reduce(0) { $0 + ($1 == 9 ? 4 : 1) }
-        let isIndented = outline.margin.map { margin >= $0 + 2 } ?? false
-        let goesOn = isTitled && outline.margin != nil && outline.hasNote
-        if !line.isBoxed, line.mark != .bullet && isIndented || line.mark == .none && goesOn {
-            let words = raw.trimmed
-            outline.add(note: words.after("\\") ?? words)
-        } else if case .heading(let level) = line.mark {
-            if level == 1 { outline.lists.append((line.text, [])) }
-            (outline.category, outline.margin) = (
-                level == 1 ? nil : line.text.nonEmpty?.string, nil
-            )
-        } else if !line.text.isEmpty {
-            var (draft, assignee) =
-                line.isBoxed
-                ? ItemLine.read(line.text, isOurs: isTitled) : (ItemDraft(line: line.text), nil)
-            draft.checked = line.isChecked
-            if let assignee { notice(.assigneeLeftOut, row: row, assignee) }
-            outline.add(draft, row: row)
-            outline.margin = margin
+    private mutating func read(_ outline: Outline, into found: inout TextLists) throws(Unreadable) {
+        var (grid, followsItem) = (Grid(), false)
+        found.spareRows = outline.lines.count { $0.role == .item || $0.role == .table } / 2
+        for (index, line) in outline.lines.enumerated() {
+            while let parent = found.parents.last, line.margin <= parent.margin {
+                found.parents.removeLast()
+            }
+            let role = line.role == .note && !followsItem ? .leftOut : line.role
+            followsItem = role == .item || role == .note
+            if let code = role == .leftOut ? .rowLeftOut : line.notice {
+                notice(code, row: line.row, line.raw)
+            }
+            let name = outline.isExport ? line.text : (line.text.before(":") ?? line.text).trimmed
+            if line.isHeading, let aside = line.notes.first {
+                notice(.rowLeftOut, row: line.row, aside)
+            }
+            switch role {
+            case .rule, .leftOut: break
+            case .title:
+                found.lists.append((name, []))
+                found.category = nil
+            case .heading: (found.category, found.parents) = (name.nonEmpty, [])
+            case .parent: found.parents.append((name, line.margin))
+            case .note:
+                found.add(
+                    note: line.isMarked
+                        ? line.text : line.raw.trimmed.after("\\") ?? line.raw.trimmed)
+            case .item: read(line, of: outline, into: &found)
+            case .table:
+                if !MarkdownTable.isRule(line.raw) {
+                    grid.add(Grid.Line(number: line.row, cells: MarkdownTable.cells(line.raw)))
+                }
+                guard outline.beginsBlock(index + 1) || outline[index + 1]?.role != .table else {
+                    break
+                }
+                try read(grid, into: &found)
+                grid = Grid()
+            }
         }
     }
 
-    /// - Parameter index: that of the rule, and afterwards that of the line after the table.
-    private mutating func readTable(
-        _ lines: [Text], from index: inout Int, into outline: inout Outline
-    )
-        throws(Unreadable)
-    {
-        var grid = Grid()
-        let (start, first) = (index, lists.count)
-        grid.add(Grid.Line(number: start, cells: MarkdownTable.cells(lines[start - 1])))
-        index += 1
-        while index < lines.count, lines[index].contains("|") {
-            grid.add(Grid.Line(number: index + 1, cells: MarkdownTable.cells(lines[index])))
-            index += 1
+    private mutating func read(_ line: TextLine, of outline: Outline, into found: inout TextLists) {
+        let run = options.layout == .lines ? nil : line.run
+        if let run { notice(.headingGuessed, row: line.row, run.category) }
+        for words in run?.names ?? [line.text] {
+            var (draft, assignee) =
+                line.isBoxed
+                ? ItemLine.read(words, isOurs: outline.isTitled, mayBeOurs: outline.isExport)
+                : (ItemDraft(line: words), nil)
+            (draft.checked, draft.category) = (
+                line.isChecked, run?.category.string ?? draft.category
+            )
+            for note in line.notes { draft.add(note: note) }
+            if let assignee { notice(.assigneeLeftOut, row: line.row, assignee) }
+            found.add(draft, row: line.row)
         }
-        try read(grid)
+    }
+
+    private mutating func read(_ grid: Grid, into found: inout TextLists) throws(Unreadable) {
+        let first = lists.count
+        do throws(Unreadable) {
+            try read(grid)
+        } catch {
+            // Beside the items a text may have a table about something else.
+            guard error.code == .noNameColumn, grid.lines.count <= found.spareRows else {
+                throw error
+            }
+            found.spareRows -= grid.lines.count
+            table = nil
+            for line in grid.lines { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+        }
         for list in lists[first...] {
-            if let name = list.name { outline.lists.append((Text(name), [])) }
-            for draft in list.drafts { outline.add(draft, row: start) }
+            if let name = list.name { found.lists.append((Text(name), [])) }
+            for draft in list.drafts { found.add(draft, row: grid.lines[0].number) }
         }
         lists.removeSubrange(first...)
-        outline.margin = nil
     }
 }

@@ -7,24 +7,40 @@ struct ItemTable {
     var headings: Grid.Line?
     var lines: [Grid.Line]
     var columns: [FileColumn?]
+    /// False for our exports and for JSON, whose rows are taken as they are.
+    var isHandMade = false
     var dates: FileOptions.DateOrder?
     var decimal: FileOptions.DecimalMark?
 
     subscript(line: Grid.Line, column: FileColumn) -> Text { line[columns.firstIndex(of: column)] }
 
     func heading(_ column: FileColumn) -> Text { headings?[columns.firstIndex(of: column)] ?? "" }
+
+    /// Whether most rows have their words elsewhere than in the column of names.
+    var lacksNames: Bool {
+        let nameless = lines.count { line in
+            self[line, .name].isEmpty
+                && line.filled.contains {
+                    $0 != self[line, .category] && Headings.Cell(of: $0) == .words
+                        && !ListWords.isTotal($0)
+                }
+        }
+        return 2 * nameless > lines.count
+    }
 }
 
 /// Reads tables, whatever file they come from.
 extension FileReader {
-    private static let totals: Vocabulary =
-        "total totals sum summe gesamt gesamtsumme soma المجموع الإجمالي"
     /// Where these are headings, people write the month first or may.
     private static let english: Vocabulary = "due duedate dueon deadline date when"
 
     /// - Parameter name: for the items that are on no other list.
     mutating func read(_ grid: Grid, named name: Text? = nil) throws(Unreadable) {
         guard !grid.lines.isEmpty else { return }
+        if options.columns == nil, options.headings != false, let top = grid.categoriesAcross {
+            return try read(
+                unstacked(grid, below: top), named: title(Array(grid.lines[..<top]), or: name))
+        }
         var (table, above) = arranged(grid)
         if options.columns == nil, let tasks = Todoist(table) {
             return try read(tasks, named: name)
@@ -33,7 +49,9 @@ extension FileReader {
             .map { $0.cells.prefix(100).map({ $0.string }) }
         while table.columns.count < shown.map({ $0.count }).max() ?? 0 { table.columns.append(nil) }
         self.table = (shown, table.columns, table.headings != nil)
-        guard table.columns.contains(.name) else { throw Remark(.noNameColumn) }
+        guard table.columns.contains(.name), options.columns != nil || !table.lacksNames else {
+            throw Remark(.noNameColumn)
+        }
         if grid.isSeparated, options.columns == nil, let width = table.headings?.cells.count,
             let long = table.lines.first(where: {
                 $0.cells.dropFirst(width).contains { !$0.isEmpty }
@@ -41,30 +59,54 @@ extension FileReader {
         {
             throw Remark(.extraCells, row: long.number)
         }
-        let title =
-            name == nil && above.count == 1 && above[0].filled.count == 1 ? above.popLast() : nil
-        for line in above { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
-        try read(table, named: name ?? title?.filled[0])
+        for cell in table.headings?.cells.prefix(100) ?? [] where Headings.isValue(cell) {
+            notice(.rowLeftOut, row: table.headings?.number, cell)
+        }
+        try read(table, named: title(above, or: name))
     }
 
-    /// Returns the table, and the rows above its headings.
-    private mutating func arranged(_ grid: Grid) -> (ItemTable, above: [Grid.Line]) {
+    /// A single cell above a table names its list. Other rows there are left out.
+    private mutating func title(_ above: [Grid.Line], or name: Text?) -> Text? {
+        if name == nil, above.count == 1, above[0].filled.count == 1 { return above[0].filled[0] }
+        for line in above { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+        return name
+    }
+
+    private mutating func rowOfHeadings(_ grid: Grid) -> Int? {
         var index = options.headings == false ? nil : Headings.find(in: grid)?.index
         if index == nil, options.headings != false {
             // Unknown headings are words above a column of amounts or dates.
             let first = grid.lines.prefix(12).firstIndex { $0.filled.count > 1 } ?? 0
             let below = Array(grid.lines.dropFirst(first + 1))
-            let isWords = grid.lines[first].filled.allSatisfy {
-                ![.number, .date].contains(Headings.Cell(of: $0))
-            }
+            let isWords = !grid.lines[first].filled.contains(where: Headings.isValue)
             let isAbove = Headings.kinds(below).enumerated().contains { column, kind in
-                (kind == .number || kind == .date) && !grid.lines[first][column].isEmpty
+                (kind == .number || kind == .date || kind == .price)
+                    && !grid.lines[first][column].isEmpty
             }
-            if options.headings == true || isWords && isAbove { index = first }
+            let line = grid.lines[first]
+            let recurs =
+                !line[0].isEmpty
+                && below.prefix(200).contains { $0[0] == line[0] && $0.cells != line.cells }
+            if options.headings == true || isWords && isAbove && !recurs { index = first }
+            // It may be an item whose amount is a word.
+            if index != nil, options.headings == nil {
+                notice(.rowLeftOut, row: line.number, line.filled.phrase)
+            }
         }
-        let (headings, lines) = (
-            index.map { grid.lines[$0] }, Array(grid.lines[((index ?? -1) + 1)...])
-        )
+        return index
+    }
+
+    /// Returns the table, and the rows above its headings.
+    private mutating func arranged(_ grid: Grid) -> (ItemTable, above: [Grid.Line]) {
+        let index = rowOfHeadings(grid)
+        let first = grid.lines[0].filled
+        let hasTitle =
+            index == nil && options.headings == nil && grid.lines.count > 1 && first.count == 1
+            && ListWords.isTitle(first[0])
+        if hasTitle { notice(.headingGuessed, row: grid.lines[0].number, first[0]) }
+        let top = index ?? (hasTitle ? 1 : 0)
+        let headings = index.map { grid.lines[$0] }
+        let lines = Array(grid.lines[(index == nil ? top : top + 1)...])
         var columns = options.columns ?? Headings.columns(headings?.cells ?? [])
         let kinds = Headings.kinds(lines)
         // A column of checkboxes often has no heading.
@@ -75,23 +117,20 @@ extension FileReader {
         {
             columns[boxes] = .checked
         }
-        if options.columns == nil, !columns.contains(.name) {
-            let isOneColumn = kinds.count { $0 != nil } == 1
-            while columns.count < kinds.count { columns.append(nil) }
-            if columns.contains(where: { $0 != nil }) {
-                let free = kinds.indices.first { columns[$0] == nil && kinds[$0] == .words }
-                if let free { columns[free] = .name }
-            } else if isOneColumn {
-                columns = kinds.map { $0 == nil ? nil : .name }
-            } else if Headings.hasValues(lines) {
-                columns = Headings.guess(lines)
+        var table = ItemTable(headings: headings, lines: lines, columns: columns)
+        table.isHandMade = headings?.cells.contains("acquired") != true
+        if options.columns == nil, table.isHandMade {
+            if kinds.count(where: { $0 != nil }) == 1, columns.allSatisfy({ $0 == nil }) {
+                table.columns = kinds.map { $0 == nil ? nil : .name }
+            } else if Todoist(table) == nil {
+                table.columns = ColumnGuess(table).columns
+                let isNew =
+                    table.columns.compactMap { $0 } != columns.compactMap { $0 }
+                    || !table.columns.starts(with: columns)
+                if isNew, table.columns.contains(.name) { notice(.columnsGuessed) }
             }
-            if !isOneColumn, columns.contains(.name) { notice(.columnsGuessed) }
         }
-        return (
-            ItemTable(headings: headings, lines: lines, columns: columns),
-            Array(grid.lines[..<(index ?? 0)])
-        )
+        return (table, Array(grid.lines[..<top]))
     }
 
     mutating func read(_ given: ItemTable, named name: Text?) throws(Unreadable) {
@@ -99,11 +138,17 @@ extension FileReader {
         try settle(&table)
         var places: [Text: Int] = [:]
         var unused: Set<Int> = []
-        for line in table.lines where line.filled != table.headings?.filled {
+        var category: Text?
+        for (index, line) in table.lines.enumerated() where line.filled != table.headings?.filled {
+            if let section = section(at: index, of: table) {
+                category = section
+                if line.filled.count == 1 { continue }
+            }
             let words = table[line, .name]
             let isTotal =
-                line.number == table.lines.last?.number
-                && Self.totals.has(words.before(":") ?? words)
+                table.isHandMade
+                && (ListWords.isTotal(words)
+                    || Headings.isValue(words) && ListWords.isTotal(line[0]))
             guard !words.isEmpty, !isTotal else {
                 let isEmptyBox =
                     line.filled.count == 1
@@ -120,7 +165,9 @@ extension FileReader {
             let place = places[list] ?? lists.count
             if place == lists.count { lists.append(FileList(name: list.nonEmpty?.string)) }
             places[list] = place
-            let item = try wish(draft(line, of: table), row: line.number)
+            var draft = draft(line, of: table)
+            draft.category = draft.category ?? category?.string
+            let item = try wish(draft, row: line.number)
             lists[place].wishes.append(item)
         }
         for index in unused.sorted()

@@ -40,6 +40,7 @@ package struct FileReader: Sendable {
     package internal(set) var table: (rows: [[String]], columns: [FileColumn?], headings: Bool)?
 
     let options: FileOptions
+    private(set) var isArchive = false
 
     /// - Parameter inflated: the parts that `Archive.packed` has named, in its order.
     package init(
@@ -50,6 +51,7 @@ package struct FileReader: Sendable {
             guard bytes.count <= Self.bytesMax else { throw Self.tooLarge }
             let content = Bytes(bytes)
             if let archive = try Archive(content) {
+                isArchive = true
                 try read(archive.files(inflated), others: archive.others)
                 layout = nil
             } else {

@@ -128,7 +128,8 @@ package struct FileWriter: Sendable {
     /// Whether a name needs no “#” to be told from an item, or from the beginning of another format.
     static func canBeTitle(_ name: Text) -> Bool {
         let line = MarkedLine(name)
-        return line.mark == .none && !line.text.isEmpty && ItemDraft(line: name).said.amount == nil
+        return line.mark == .none && !line.text.isEmpty
+            && ItemDraft(exported: name).said.amount == nil
             && name.folded.after(any: ["{", "[", "<", "sep=", "\"sep=", "begin:", "```"]) == nil
     }
 

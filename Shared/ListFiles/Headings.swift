@@ -1,7 +1,7 @@
 internal import ItemRules
 internal import PlainText
 
-/// Finds out what the columns of a table hold: by their headings, or else by their cells.
+/// Finds out what the columns of a table hold by their headings, and what their cells are.
 enum Headings {
     private static let rowsAboveMax = 12
 
@@ -21,9 +21,14 @@ enum Headings {
     /// The row of headings, and how many of them are known.
     static func find(in grid: Grid) -> (index: Int, known: Int)? {
         let top = grid.lines.prefix(rowsAboveMax)
-        let known = top.map { line in
-            line.filled.prefix(100).contains { [.number, .date].contains(Cell(of: $0)) }
-                ? [] : columns(line.cells).compactMap { $0 }
+        let known = top.map { line -> [FileColumn] in
+            let found = columns(line.cells)
+            // A sum or a date may stand to the right of the headings.
+            if let value = line.cells.prefix(100).firstIndex(where: isValue) {
+                let left = found[..<value].compactMap { $0 }
+                guard left.count > 1, left.contains(.name) else { return [] }
+            }
+            return found.compactMap { $0 }
         }
         if let index = known.firstIndex(where: { $0.count > 1 }) {
             return (index, known[index].count)
@@ -45,12 +50,16 @@ enum Headings {
         return nil
     }
 
+    static func isValue(_ cell: Text) -> Bool { [.number, .date, .price].contains(Cell(of: cell)) }
+
     enum Cell {
-        case number, date, truth, unit, words
+        case number, date, truth, unit, price, words
 
         init(of text: Text) {
             if text.count > 40 {
                 self = .words
+            } else if CellNumber.isPrice(text) {
+                self = .price
             } else if CellNumber.isAmount(text) {
                 self = .number
             } else if CellDate(text) != nil {
@@ -66,7 +75,7 @@ enum Headings {
         let sample = lines.prefix(200)
         return (0..<min(100, sample.reduce(0) { max($0, $1.cells.count) })).map { column in
             let cells = sample.map { $0[column] }.filter { !$0.isEmpty }.map(Cell.init)
-            let kind = [Cell.number, .date, .truth, .unit].first { kind in
+            let kind = [Cell.number, .date, .truth, .unit, .price].first { kind in
                 2 * cells.count { $0 == kind } >= cells.count
             }
             return cells.isEmpty ? nil : kind ?? .words
@@ -79,29 +88,6 @@ enum Headings {
         return kinds(lines).enumerated().contains { column, kind in
             kind != nil && kind != .words && kind != .unit
                 && 4 * sample.count { !$0[column].isEmpty } >= sample.count
-        }
-    }
-
-    /// Without headings, a kind is taken only if one column alone has it.
-    static func guess(_ lines: [Grid.Line]) -> [FileColumn?] {
-        var kinds = kinds(lines)
-        if let first = kinds.firstIndex(of: .number), lines.count > 2,
-            lines.indices.allSatisfy({ lines[$0][first].integer == Int64($0 + 1) }),
-            first == 0
-        {
-            kinds[first] = nil  // it numbers the rows
-        }
-        let name = kinds.firstIndex(of: .words)
-        return kinds.indices.map { index in
-            guard index != name else { return .name }
-            guard kinds.count(where: { $0 == kinds[index] }) == 1 else { return nil }
-            return switch kinds[index] {
-            case .number: .target
-            case .date: .due
-            case .truth: .checked
-            case .unit: .unit
-            default: nil
-            }
         }
     }
 }

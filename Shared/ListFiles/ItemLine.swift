@@ -47,8 +47,8 @@ package enum ItemLine {
             words(meant, assignee: assignee),
         ]
         let plain = lines.dropFirst(asTyped ? 0 : 1).first { line in
-            line.lines.count == 1 && line == line.trimmed
-                && isSame(read(line, isOurs: true).draft, draft)
+            line.lines.count == 1 && line == line.trimmed && !hasMarkdown(line)
+                && isSame(read(line, isOurs: true, mayBeOurs: true).draft, draft)
         }
         return plain ?? "\\" + words(meant, assignee: assignee, escaped)
     }
@@ -73,8 +73,23 @@ package enum ItemLine {
         return result.replacing(", ", with: ",\\ ")
     }
 
-    /// - Parameter isOurs: whether the file is known to be an export. In another, “call @mum” is a name.
-    static func read(_ line: Text, isOurs: Bool) -> (draft: ItemDraft, assignee: Text?) {
+    /// Whether it has links or emphasis before its note.
+    static func hasMarkdown(_ line: Text) -> Bool {
+        InlineMarkdown.hasSigns(line.cut(at: " – ")?.head ?? line)
+            && InlineMarkdown(line).text != line
+    }
+
+    /// Whether nobody would write it by hand.
+    static func isSurelyOurs(_ line: Text) -> Bool {
+        line.first == "\\" || line.contains(" (0 of ")
+    }
+
+    /// - Parameters:
+    ///   - isOurs: whether the file is known to be an export. In another, “call @mum” is a name.
+    ///   - mayBeOurs: whether it has the form of one.
+    static func read(_ line: Text, isOurs: Bool, mayBeOurs: Bool) -> (
+        draft: ItemDraft, assignee: Text?
+    ) {
         let literal = line.after("\\")
         let plain = { (text: Text) in
             literal == nil
@@ -112,7 +127,10 @@ package enum ItemLine {
         {
             (rest, details.category) = (head, plain(category).string)
         }
-        var draft = literal == nil ? ItemDraft(line: rest) : ItemDraft(name: plain(rest).string)
+        var draft =
+            literal != nil
+            ? ItemDraft(name: plain(rest).string)
+            : mayBeOurs ? ItemDraft(exported: rest) : ItemDraft(line: rest)
         if let (name, acquired, target, unit) = counted(rest) {
             draft = ItemDraft(
                 name: plain(name).string, target: target > 0 ? target : nil,

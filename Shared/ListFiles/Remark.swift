@@ -39,6 +39,7 @@ package enum FileProblem: String, Sendable {
     case noNameColumn = "no_name_column"
     case ambiguousDate = "ambiguous_date"
     case ambiguousNumber = "ambiguous_number"
+    case mostlyText = "mostly_text"
 }
 
 /// What was guessed or left out.
@@ -52,6 +53,9 @@ package enum FileNotice: String, Sendable {
     case keptInNote = "kept_in_note"
     case partLeftOut = "part_left_out"
     case assigneeLeftOut = "assignee_left_out"
+    case headingGuessed = "heading_guessed"
+    case markGuessed = "mark_guessed"
+    case itemInDoubt = "item_in_doubt"
 }
 
 extension Remark: Error where Code == FileProblem {}

@@ -15,7 +15,7 @@ enum TodoText {
         return sample.contains { line in
             let words = line.words
             return words[0] == "x" && (isNamed || words.count > 2 && isDate(words[1]))
-                || priority(words[0]) != nil || isNamed && isDate(words[0])
+                || priority(words[0]) ?? "X" != "X" || isNamed && isDate(words[0])
                 || words.contains { $0.after("due:").map(isDate) ?? false }
         }
     }

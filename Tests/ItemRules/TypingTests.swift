@@ -28,14 +28,20 @@ struct TypingTests {
         }
     }
 
-    @Test("The lines of Tests/Imports have their names and amounts")
-    func samples() throws {
+    @Test(
+        "The lines of Tests/Imports have their names and amounts",
+        arguments: [("", 61), ("handmade/", 8)])
+    func samples(folder: String, count: Int) throws {
         let text = try String(
-            contentsOf: Self.folder.appending(path: "../Imports/typed.tsv"), encoding: .utf8)
+            contentsOf: Self.folder.appending(path: "../Imports/\(folder)typed.tsv"),
+            encoding: .utf8)
         let rows = Text(text).lines.dropFirst().map { $0.split("\t") }
-        #expect(rows.count == 61)
+        #expect(rows.count == count)
         for row in rows {
             let draft = ItemDraft(typed: row[0], today: monday)
+            if !folder.isEmpty, row[4] == "may stay", draft == ItemDraft(name: row[0].string) {
+                continue
+            }
             #expect(draft.said.name == (row[1] == "*" ? row[0] : row[1]), "\(row[0].string)")
             // The sum of two equal amounts is twice one of them, whatever their units.
             var expected = ItemDraft(name: "")
@@ -66,6 +72,9 @@ struct TypingTests {
             ("٢ ملعقة كبيرة سكر", "2 ملعقة كبيرة | سكر"),
             ("1 can opener", "1 | can opener"), ("2 cup holders", "2 | cup holders"),
             ("flour 1½ cups", "1½ cups | flour"), ("0.3 cups rice", "0.3 cup | rice"),
+            ("300 ml pot cream", "300 ml | pot cream"), ("tea bags 250 g", "250 g | tea bags"),
+            ("50 ml oil for the pan", "50 ml | oil for the pan"),
+            ("2 bin bags 30 l", "2 | bin bags 30 l"), ("bin bags 30 l x2", "2 | bin bags 30 l"),
         ])
     func recipes(line: String, wanted: String) { #expect(said(line) == wanted) }
 
@@ -79,6 +88,8 @@ struct TypingTests {
             "pay Tom 20 pounds", "Three Musketeers", "a lamp", "1/2 inch screws", "5/12 dentist",
             "1,000 g rice",
             "99999999999999999999 eggs", "1/0 cake", "10 Downing Street", "6 pack beer",
+            "bin bags 30 l", "60 l bin liners", "Müllbeutel 35l", "sacos do lixo 50 l",
+            "backpack (40 l)", "kettlebell 12 kg", "cola 6x 330 ml",
         ])
     func doubt(line: String) { #expect(said(line) == line) }
 

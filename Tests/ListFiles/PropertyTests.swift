@@ -13,7 +13,8 @@ struct PropertyTests {
         "tea", "Käse", "خبز", "🍎", "7", "2 kg", "½", "(1 of 2)", "#x", "@y", "–",
         ", due 2027-01-01", ", every week", "\\",
         "\"", "'", "=1+1", ",", ";", "|", "[x]", "-", "#", "Item", "total", "x", "due:2027-01-01",
-        "{", "sep=;", "n/a", "📅",
+        "{", "sep=;", "n/a", "📅", "**b**", "~~s~~", "[a](b)", "(x)", "✓", "30 l", "bags", "كيلو",
+        "list", "Dairy:", "https://a.example",
     ]
 
     private func words(_ random: inout SeededRandom) -> String {
@@ -87,7 +88,8 @@ struct PropertyTests {
             Self.pieces + [
                 "\n", "\r", "\t", "99999999999", "e99", "/", ".", ":", "<", ">", "\\u", "0", "  ",
             ]
-        for name in try FileManager.default.contentsOfDirectory(atPath: samples.path).sorted() {
+        for name in try FileManager.default.subpathsOfDirectory(atPath: samples.path).sorted()
+        where name != "handmade" {
             let original = Array(try sample(name).prefix(5_000))
             for _ in 0..<rounds {
                 var bytes = original

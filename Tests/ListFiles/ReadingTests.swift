@@ -21,34 +21,36 @@ func read(_ bytes: [UInt8], _ name: String, _ choose: (inout FileOptions) -> Voi
     return FileReader(file: bytes, named: name, options: options)
 }
 
+/// The items in one line, then the notices; or the problem.
+func told(
+    _ text: String, _ name: String, _ choose: (inout FileOptions) -> Void = { _ in }
+) -> String {
+    let reader = read(Array(text.utf8), name, choose)
+    if let problem = reader.problem { return "\(problem.code.rawValue) \(problem.row ?? 0)" }
+    let lists = reader.lists.map { list in
+        let items = list.drafts.map {
+            ($0.checked ? "✓" : "") + ItemLine.words($0, assignee: nil).string
+        }
+        return (list.name.map { "\($0): " } ?? "") + items.joined(separator: "; ")
+    }
+    return lists.joined(separator: " / ")
+        + reader.notices.map { " !\($0.code.rawValue)" }.joined()
+}
+
 @Suite("Reading files")
 struct ReadingTests {
-    /// The items in one line, then the notices; or the problem.
-    private func told(
-        _ text: String, _ name: String, _ choose: (inout FileOptions) -> Void = { _ in }
-    ) -> String {
-        let reader = read(Array(text.utf8), name, choose)
-        if let problem = reader.problem { return "\(problem.code.rawValue) \(problem.row ?? 0)" }
-        let lists = reader.lists.map { list in
-            let items = list.drafts.map {
-                ($0.checked ? "✓" : "") + ItemLine.words($0, assignee: nil).string
-            }
-            return (list.name.map { "\($0): " } ?? "") + items.joined(separator: "; ")
-        }
-        return lists.joined(separator: " / ")
-            + reader.notices.map { " !\($0.code.rawValue)" }.joined()
-    }
-
-    @Test("Each file of Tests/Imports makes its lists, or is refused")
-    func imports() throws {
+    @Test(
+        "Each file of Tests/Imports makes its lists, or is refused",
+        arguments: [("", 27), ("handmade/", 12)])
+    func imports(folder: String, count: Int) throws {
         let files = try #require(
-            try JSON(parsing: Text(bytes: Bytes(try sample("expected.json")))).members)
-        #expect(files.count == 27)
+            try JSON(parsing: Text(bytes: Bytes(try sample(folder + "expected.json")))).members)
+        #expect(files.count == count)
         let refused: [Text: FileProblem] = [
             "blank.csv": .noItems, "backup-cut.json": .cutOff, "open-quote.csv": .openQuote,
         ]
         for (name, expected) in files {
-            let reader = read(try sample(name.string), name.string)
+            let reader = read(try sample(folder + name.string), name.string)
             let lists = refused[name] == nil ? expected["lists"].elements ?? [] : []
             #expect(
                 reader.problem?.code == refused[name] && reader.lists.count == lists.count,
@@ -67,6 +69,8 @@ struct ReadingTests {
                     return draft
                 }
                 #expect(list.drafts == drafts, "\(name.string)")
+                let rows = ItemRow.all(list.wishes, today: today)
+                #expect(rows.count == drafts.count, "\(name.string) has a row for each item")
             }
         }
     }
@@ -80,7 +84,7 @@ struct ReadingTests {
                 "A: ✓Äpfel (0 of 2 kg); =x / B: Milch (0 of 1500 ml)"
             ),
             ("```csv\nItem,Qty\ntea,2\n```\n", "tea (0 of 2)"),
-            ("Foo,Bar\nnails,1", "nails (0 of 1) !columns_guessed"),
+            ("Foo,Bar\nnails,1", "nails (0 of 1) !row_left_out !columns_guessed"),
             ("Item,Price\ntea,2", "tea !column_left_out"),
             ("Item,Qty\n,3\ntea,\nTotal,3", "tea !row_left_out"),
             ("Item,Qty,Due\nsalt,a pinch,soon", "salt – Qty: a pinch\nDue: soon !kept_in_note"),

@@ -26,9 +26,12 @@ function judged({ name, target, unit, checked, due, note, category }, wanted) {
     return Object.fromEntries(Object.keys(wanted).map((key) => [key, all[key]]));
 }
 
-for (const [name, { lists, refusal }] of Object.entries(JSON.parse(file("Tests/Imports/expected.json")))) {
+const samples = ["Tests/Imports", "Tests/Imports/handmade"]
+    .flatMap((folder) => Object.entries(JSON.parse(file(folder, "expected.json"))).map((sample) => [folder, ...sample]));
+
+for (const [folder, name, { lists, refusal }] of samples) {
     test(`${name} is ${lists ? "read" : "refused"}`, async () => {
-        const reading = await files.read(file("Tests/Imports", name), name, today);
+        const reading = await files.read(file(folder, name), name, today);
         if (!lists) {
             assert.deepEqual(reading.lists, []);
             const message = words[`import.problem.${reading.problem.code}`];

@@ -27,12 +27,14 @@ extension Remark<FileProblem> {
             "\(place) has more cells than there are headings\(part). A cell with a separator in it "
                 + "needs quotes."
         case .noNameColumn:
-            "No heading says which column has the names. Name them all: --columns name,target,-,note"
+            "It is not clear which column has the names. Name them all: --columns name,target,-,note"
         case .ambiguousDate:
             "\(place) has the date \(quoted), which may be two days. Choose --dates dmy or mdy."
         case .ambiguousNumber:
             "\(place) has the amount \(quoted), which may be two numbers. Choose --decimal comma or "
                 + "point."
+        case .mostlyText:
+            "Most lines look like running text, and would be left out. To take each: --as lines"
         }
     }
 }
@@ -51,6 +53,11 @@ extension Remark<FileNotice> {
         case .partLeftOut: "\(quoted) is left out.\(more)"
         case .assigneeLeftOut:
             "\(place): \(quoted) is no member of the new list, and is not assigned.\(more)"
+        case .headingGuessed: "\(place): \(quoted) is read as a title or a category.\(more)"
+        case .markGuessed:
+            "\(place): part of \(quoted) is read as a tick, numbering or formatting.\(more)"
+        case .itemInDoubt:
+            "\(place): \(quoted) is read as one item, but may mean something else.\(more)"
         }
     }
 }

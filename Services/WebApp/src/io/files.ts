@@ -63,6 +63,7 @@ export type Problem = Remark<
     | "no_name_column" // `columns` helps
     | "ambiguous_date" // row, value; `dates` helps
     | "ambiguous_number" // row, value; `decimal` helps
+    | "mostly_text" // `layout` helps
 >;
 
 /** What was guessed or left out. */
@@ -76,6 +77,9 @@ export type Notice = Remark<
     | "kept_in_note" // row, value, count: a date, amount, tick or repetition that was not understood
     | "part_left_out" // value: a file of an archive or a sheet; count
     | "assignee_left_out" // row, value, count
+    | "heading_guessed" // row, value, count
+    | "mark_guessed" // row, value, count: a tick, the number of a line, or Markdown
+    | "item_in_doubt" // row, value, count: it may be a heading, a remark, or several items
 >;
 
 export interface Reading {

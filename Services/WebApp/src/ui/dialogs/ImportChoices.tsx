@@ -18,9 +18,11 @@ const aboutLayout: readonly (Problem["code"] | undefined)[] = ["open_quote", "ex
 function assumed({ problem, notices, layout, lists }: Reading): Record<Question, string | undefined> {
     const notice = (wanted: string) => notices.find(({ code }) => code === wanted);
     const mayHaveCells = layout === "lines" && lists.some(({ items }) => items.some(({ name }) => /[,;|]/.test(name)));
+    // Choosing "lines" turns these guesses off, so it must not look chosen.
+    const hasGuesses = layout === "lines" && (problem?.code === "mostly_text" || ["heading_guessed", "mark_guessed", "row_left_out"].some(notice));
     return {
         encoding: problem?.code === "bad_encoding" ? "" : notice("encoding")?.value?.toLowerCase(),
-        layout: mayHaveCells || notice("list_a_line") || notice("columns_guessed") || aboutLayout.includes(problem?.code) ? layout : undefined,
+        layout: hasGuesses ? "" : mayHaveCells || notice("list_a_line") || notice("columns_guessed") || aboutLayout.includes(problem?.code) ? layout : undefined,
         dates: problem?.code === "ambiguous_date" ? "" : notice("day_first") && "dmy",
         decimal: problem?.code === "ambiguous_number" ? "" : undefined,
     };

@@ -1,0 +1,118 @@
+internal import PlainText
+
+/// Finds the columns that no known heading names, by their cells and by single words of headings.
+struct ColumnGuess {
+    private(set) var columns: [FileColumn?]
+    private var kinds: [Headings.Cell?]
+    private let headings: Grid.Line?
+    private let lines: ArraySlice<Grid.Line>
+
+    /// A heading with one of these is about something else than what is wanted, or how much.
+    private static let others: Vocabulary = """
+        id index sku code price cost budget weight calories priority stock hand per not by shop store brand
+        link url type start created added size preis kosten gewicht bestand pos laden nicht preço custo
+        valor peso loja não السعر المتجر
+        """
+    private static let numbering: Vocabulary = "# no no. nr nr. nº رقم"
+
+    init(_ table: ItemTable) {
+        (columns, headings, lines) = (table.columns, table.headings, table.lines.prefix(200))
+        kinds = Headings.kinds(table.lines)
+        while columns.count < kinds.count { columns.append(nil) }
+        // “Item” above the numbers of the rows
+        if let name = columns.firstIndex(of: .name), numbersRows(name), kinds.contains(.words) {
+            columns = columns.map { $0 == .name || $0 == .note ? nil : $0 }
+            if name < kinds.count { kinds[name] = nil }
+        }
+        let isUnknown = columns.allSatisfy { $0 == nil }
+        for index in kinds.indices where columns[index] == nil { readHeading(index) }
+        guard !columns.contains(.name),
+            !isUnknown || headings != nil || Headings.hasValues(table.lines)
+                || Self.hasGroupsFirst(table.lines)
+        else { return }
+        findName()
+        if isUnknown { findValues() }
+    }
+
+    /// Whether the rows begin with a shop or a category: “Market,leeks”.
+    static func hasGroupsFirst(_ lines: [Grid.Line]) -> Bool {
+        let sample = lines.prefix(200)
+        guard sample.count > 1, sample.allSatisfy({ $0.filled.count == 2 }) else { return false }
+        let (groups, names) = (Set(sample.map { $0[0] }).count, Set(sample.map { $0[1] }).count)
+        return 2 * sample.count { ListWords.isGroup($0[0]) } > sample.count
+            || groups > 1 && 2 * groups <= names
+    }
+
+    private func cells(_ index: Int) -> [Text] { lines.compactMap { $0[index].nonEmpty } }
+
+    private func numbersRows(_ index: Int) -> Bool {
+        let numbers = cells(index).compactMap { CellNumber.plain($0.before(".") ?? $0).integer }
+        let isPlaced = index == 0 || Self.numbering.has(headings?[index] ?? "")
+        return isPlaced && numbers.count > (headings == nil ? 2 : 1)
+            && 2 * numbers.count > lines.count
+            && zip(numbers, numbers.dropFirst()).allSatisfy {
+                numbers.count > 4 ? $0 < $1 : $0 + 1 == $1
+            }
+    }
+
+    /// “Qty to buy” counts if amounts stand below it.
+    private mutating func readHeading(_ index: Int) {
+        let words = ListWords.words(headings?[index] ?? "")
+        if words.contains(where: Self.others.has) { kinds[index] = nil }
+        guard let kind = kinds[index], 2...4 ~= words.count else { return }
+        let fitting: [FileColumn?] =
+            kind == .words ? [.category, .note, .name] : kind == .date ? [] : [kind.column]
+        for case let column? in fitting where columns[index] == nil && !columns.contains(column) {
+            if words.contains(where: { column.rank($0) != nil }) { columns[index] = column }
+        }
+    }
+
+    /// Names differ from row to row, while shops and categories recur.
+    private mutating func findName() {
+        let free = kinds.indices.filter { columns[$0] == nil && kinds[$0] == .words }
+        let variety = free.map {
+            Set(cells($0).filter { !ListWords.isGroup($0) && !$0.contains("://") }).count
+        }
+        let most = variety.max() ?? 0
+        guard let place = variety.firstIndex(where: { 4 * $0 > 3 * most || most == 0 }) else {
+            return
+        }
+        columns[free[place]] = .name
+        for index in free where columns[index] == nil && !columns.contains(.category) {
+            if 2 * cells(index).count(where: ListWords.isCategory) > cells(index).count {
+                columns[index] = .category
+            }
+        }
+    }
+
+    /// A kind is taken only if one column alone has it. Prices and the numbers of rows are no amounts.
+    private mutating func findValues() {
+        for index in kinds.indices where kinds[index] == .number {
+            let cents = cells(index).count {
+                $0.replacing(",", with: ".").cut(at: ".").map {
+                    $0.tail.count == 2 && $0.tail.integer != nil
+                } ?? false
+            }
+            let isMeasured = kinds.dropFirst(index + 1).first == .unit
+            if !isMeasured, numbersRows(index) || 2 * cents >= cells(index).count {
+                kinds[index] = nil
+            }
+        }
+        for index in kinds.indices
+        where columns[index] == nil && kinds.count(where: { $0 == kinds[index] }) == 1 {
+            columns[index] = kinds[index]?.column
+        }
+    }
+}
+
+extension Headings.Cell {
+    fileprivate var column: FileColumn? {
+        switch self {
+        case .number: .target
+        case .date: .due
+        case .truth: .checked
+        case .unit: .unit
+        case .price, .words: nil
+        }
+    }
+}

@@ -1,0 +1,80 @@
+internal import ItemRules
+internal import PlainText
+
+extension Grid {
+    /// The row of headings, if each column is a category with its items below: people group by
+    /// such words, or the columns end at different rows.
+    var categoriesAcross: Int? {
+        guard let top = lines.prefix(3).firstIndex(where: { $0.filled.count > 1 }),
+            lines[top].cells.count <= 100
+        else { return nil }
+        let (headings, below) = (lines[top], Array(lines[(top + 1)...].prefix(200)))
+        guard let last = below.last,
+            below.allSatisfy({ line in
+                line.cells.indices.allSatisfy { line[$0].isEmpty || !headings[$0].isEmpty }
+            })
+        else { return nil }
+        let known = headings.filled.count(where: ListWords.isGroup)
+        let isStacked = zip(below, below.dropFirst()).allSatisfy { upper, lower in
+            lower.cells.count == headings.cells.count
+                && lower.cells.indices.allSatisfy { lower[$0].isEmpty || !upper[$0].isEmpty }
+        }
+        let isRagged =
+            isStacked && last.filled.count < headings.filled.count
+            && below[0].filled.count == headings.filled.count
+            && Headings.columns(headings.cells).allSatisfy { $0 == nil }
+            && (last[0].isEmpty || headings.filled.allSatisfy(ListWords.isCapitalised))
+        guard known > 1 && 2 * known >= headings.filled.count || isRagged else { return nil }
+        return Headings.hasValues(below) || Headings.find(in: self)?.known ?? 0 > 1 ? nil : top
+    }
+}
+
+/// Reads the categories of tables that do not name one in each row.
+extension FileReader {
+    /// Returns a table with a row for each cell below the headings.
+    mutating func unstacked(_ grid: Grid, below top: Int) -> ItemTable {
+        let headings = grid.lines[top]
+        var table = ItemTable(lines: [], columns: [.name, .category], isHandMade: true)
+        for line in grid.lines[(top + 1)...]
+        where line.cells.dropFirst(headings.cells.count).contains(where: { !$0.isEmpty }) {
+            notice(
+                .rowLeftOut, row: line.number,
+                Array(line.cells.dropFirst(headings.cells.count)).phrase)
+        }
+        for column in headings.cells.indices {
+            for line in grid.lines[(top + 1)...] where !line[column].isEmpty {
+                table.lines.append(
+                    Grid.Line(number: line.number, cells: [line[column], headings[column]]))
+            }
+        }
+        notice(.columnsGuessed)
+        return table
+    }
+
+    /// Returns the category that begins in this row: one that stands alone, or before the first of its names.
+    mutating func section(at index: Int, of table: ItemTable) -> Text? {
+        let line = table.lines[index]
+        guard table.isHandMade, options.columns == nil, index + 1 < table.lines.count,
+            let words = line.filled.first
+        else { return nil }
+        let next = table.lines[index + 1]
+        if table.columns.contains(.category) {
+            guard table.columns.first == .category, !line[0].isEmpty, !table.lines[0][0].isEmpty
+            else { return nil }
+            if next[0].isEmpty { notice(.headingGuessed, row: line.number, words) }
+            return words
+        }
+        guard line.filled.count == 1, !line[0].isEmpty, !table[next, .name].isEmpty,
+            !ListWords.isTotal(words)
+        else { return nil }
+        let standsOut =
+            ListWords.isShouted(words) && !ListWords.isShouted(table[next, .name])
+            || ListWords.isGroup(words)
+        let isBeside = table[line, .name].isEmpty && Headings.Cell(of: words) == .words
+        guard words.last == ":" || isBeside || standsOut && next.filled.count > 1 else {
+            return nil
+        }
+        notice(.headingGuessed, row: line.number, words)
+        return words.before(":") ?? words
+    }
+}

@@ -1,0 +1,99 @@
+internal import ItemRules
+internal import PlainText
+
+/// The words by which titles, headings, sums and remarks are told from items.
+enum ListWords {
+    private static let titles: Vocabulary = """
+        groceries grocery shopping packing todo todos to_do to_dos to_buy to_pack chores tasks
+        things_to_do things_to_buy things_to_pack things_to_bring einkauf einkaufen einkäufe aufgaben
+        compras tarefas مشتريات المشتريات المهام
+        """
+    private static let kindsOfLists: Vocabulary = "shopping grocery packing todo do task gear wish"
+    private static let endings = Text("liste kaufszettel checklist inglist dolist").words
+    private static let articles: Vocabulary = "a the eine die"
+    private static let categories: Vocabulary = """
+        produce fruit fruits vegetables veg veggies dairy bakery baking meat meats seafood deli protein
+        proteins frozen freezer fridge pantry canned grains spices condiments snacks drinks beverages
+        food household cleaning toiletries hygiene clothes clothing footwear electronics tech gear
+        documents papers essentials accessories medical health kitchen bathroom bedroom garden home work
+        personal misc miscellaneous other others optional breakfast lunch dinner today tomorrow
+        daily weekly monthly monday tuesday wednesday thursday friday saturday sunday
+        obst gemüse milchprodukte backwaren fleisch getränke essen lebensmittel gewürze haushalt
+        kleidung technik dokumente küche bad sonstiges
+        fruta frutas legumes verduras laticínios carnes bebidas congelados mercearia limpeza higiene
+        roupa roupas documentos outros فواكه خضار خضروات ألبان لحوم مشروبات منظفات ملابس أخرى
+        """
+    private static let linking: Vocabulary =
+        "and und e و goods items foods stuff care supplies fresh"
+    private static let shops: Vocabulary = """
+        market supermarket chemist pharmacy butcher aldi lidl tesco asda costco walmart kroger safeway
+        amazon ikea trader_joe's whole_foods markt supermarkt apotheke drogerie bäcker metzger baumarkt
+        rewe edeka dm rossmann mercado supermercado farmácia padaria talho continente pingo_doce
+        carrefour السوق الصيدلية المخبز
+        """
+    private static let totals: Vocabulary = """
+        total totals subtotal sum summe gesamt gesamtsumme zwischensumme gesamtpreis insgesamt soma
+        المجموع الإجمالي
+        """
+    private static let besideTotals: Vocabulary = """
+        grand sub estimated est approx cost price weight amount items eur euro usd kg g lb lbs oz r geral
+        """
+
+    /// The words without the numbers, signs and emoji between them.
+    static func words(_ text: Text) -> [Text] {
+        text.mapped { $0.isLetter && !isPicture($0) ? $0 : " " }.words
+    }
+
+    private static func isPicture(_ scalar: Unicode.Scalar) -> Bool {
+        0x2600...0x2BFF ~= scalar.value || scalar.value == 0xFE0F || scalar.value >= 0x1F000
+    }
+
+    /// “Packing list for Oslo”, “Einkaufszettel”, but not “make a list”.
+    static func isTitle(_ text: Text) -> Bool {
+        let all = words(text.folded)
+        guard all.count <= 10 else { return false }
+        for (index, word) in all.enumerated() {
+            if index > 0, articles.has(word) { return false }
+            let isNoun =
+                index == all.count - 1 || all[index + 1] == "of"
+                || index > 0 && kindsOfLists.has(all[index - 1])
+            if word == "list" && isNoun
+                || endings.contains(where: word.hasSuffix)
+                || index < 2 && (word == "lista" || word == "قائمه")
+            {
+                return true
+            }
+        }
+        return titles.has(all.phrase)
+    }
+
+    /// “Fruit & veg”, “frozen foods”
+    static func isCategory(_ text: Text) -> Bool {
+        let all = words(text).filter { !linking.has($0) }
+        let isPair = all.count == 2 && (text.words.count > 2 || text.contains("/"))
+        return all.count == 1 || isPair ? all.allSatisfy(categories.has) : false
+    }
+
+    /// Whether people group items by it.
+    static func isGroup(_ text: Text) -> Bool { isCategory(text) || shops.has(text) }
+
+    /// “Grand total: $12”, but not “Total yoghurt”.
+    static func isTotal(_ text: Text) -> Bool {
+        totals.has(words(text.cut(at: ":")?.head ?? text).filter { !besideTotals.has($0) }.phrase)
+    }
+
+    static func hasAmount(_ text: Text) -> Bool { ItemDraft(line: text).said.amount != nil }
+
+    static func isSentence(_ text: Text) -> Bool {
+        let count = (text.cut(at: " (")?.head ?? text).words.count
+        return (count > 6 || count > 2 && (text.last == "." || text.last == "!"))
+            && !hasAmount(text)
+    }
+
+    /// In capitals, and longer than “USB”.
+    static func isShouted(_ text: Text) -> Bool {
+        text.bytes.count { 0x41...0x5A ~= $0 } > 3 && !text.bytes.contains { 0x61...0x7A ~= $0 }
+    }
+
+    static func isCapitalised(_ text: Text) -> Bool { 0x41...0x5A ~= text.bytes.first ?? 0 }
+}

@@ -1,0 +1,88 @@
+internal import PlainText
+
+/// A table between bars, whose second line is a rule.
+enum MarkdownTable {
+    static func isRule(_ line: Text) -> Bool {
+        line.contains("|") && line.contains("-")
+            && !line.contains { !["|", "-", ":", " "].contains($0) }
+    }
+
+    /// Without emphasis. Addresses and striking are kept for the item.
+    static func cells(_ line: Text) -> [Text] {
+        let inner = (line.trimmed.after("|") ?? line.trimmed).replacing("\\|", with: "\u{1}")
+        return (inner.before("|") ?? inner).split("|").map { cell in
+            let inline = InlineMarkdown(cell.replacing("\u{1}", with: "|").trimmed)
+            return ([inline.isStruck ? "~~" + inline.text + "~~" : inline.text] + inline.asides)
+                .phrase
+        }
+    }
+}
+
+/// A line without its links and emphasis.
+struct InlineMarkdown {
+    private(set) var text: Text
+    /// The addresses of links.
+    private(set) var asides: [Text] = []
+    private(set) var isStruck = false
+
+    init(_ line: Text) {
+        text = line
+        guard Self.hasSigns(line) else { return }
+        takeLinks()
+        for tag in ["<br>", "<br/>", "<br />", "&nbsp;"] as [Text] {
+            text = text.replacing(tag, with: " ")
+        }
+        for (tag, sign) in [("b>", "**"), ("i>", "*"), ("s>", "~~"), ("del>", "~~")]
+            as [(Text, Text)]
+        where text.contains("</" + tag) {
+            text = text.replacing("<" + tag, with: sign).replacing("</" + tag, with: sign)
+        }
+        text = text.replacing("<sup>", with: " [").replacing("</sup>", with: "]")
+        for sign in ["***", "**", "__", "*", "_", "`"] as [Text] { unwrap(sign) }
+        // In “~~tea~~ coffee” the item is corrected, not done.
+        if let (inside, rest) = text.after("~~")?.cut(at: "~~"),
+            rest.trimmed.first?.isLetter != true
+        {
+            (text, isStruck) = (inside + rest, true)
+        }
+        text = text.trimmed.nonEmpty ?? line
+    }
+
+    static func hasSigns(_ line: Text) -> Bool {
+        line.contains {
+            $0 == "*" || $0 == "_" || $0 == "`" || $0 == "~" || $0 == "[" || $0 == "<" || $0 == "&"
+        }
+    }
+
+    private mutating func takeLinks() {
+        var (done, rest) = (Text(), text)
+        while let (head, tail) = rest.cut(at: "]("), let (before, label) = head.cut(atLast: "[") {
+            var (after, depth) = (tail, 1)
+            let address = after.pop {
+                depth += $0 == "(" ? 1 : $0 == ")" ? -1 : 0
+                return depth > 0
+            }
+            guard !after.isEmpty else { break }
+            done += (before.before("!") ?? before) + label
+            if !address.isEmpty { asides.append(address) }
+            rest = after.dropFirst()
+        }
+        text = (done + rest).after("[[")?.before("]]") ?? done + rest
+    }
+
+    /// Only pairs around whole words: not those of “2*3*4” or “a_b_c”.
+    private mutating func unwrap(_ sign: Text) {
+        let isOutside = { (next: Unicode.Scalar?) in
+            next?.isLetter != true && next?.digit == nil && next != sign.first && next != "/"
+        }
+        var (done, rest) = (Text(), text)
+        while let (head, tail) = rest.cut(at: sign), let (inside, after) = tail.cut(at: sign) {
+            let isPair =
+                !inside.isEmpty && inside == inside.trimmed && isOutside(head.last)
+                && isOutside(after.first)
+            done += head + (isPair ? inside : sign)
+            rest = isPair ? after : tail
+        }
+        text = done + rest
+    }
+}

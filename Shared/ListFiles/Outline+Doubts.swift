@@ -1,0 +1,57 @@
+internal import PlainText
+
+/// Points out the items that may be headings, remarks, or several items.
+extension Outline {
+    private static let remarks: Vocabulary =
+        "note notes tips notizen hinweise tipps notas dicas ملاحظات"
+
+    mutating func findDoubts() {
+        let all = items
+        let (hasMarks, blocks) = (isMarked, all.count(where: beginsBlock))
+        let hasBlocks = blocks < all.count && (blocks > 1 || lines.contains { $0.role == .heading })
+        // A line stands out by what few others have.
+        let looks: [(Text) -> Bool] = [
+            ListWords.isSentence, ListWords.isShouted, ListWords.isTitle,
+        ]
+        let rare = looks.filter { look in
+            3 * all.prefix(200).count { look(lines[$0].text) } <= min(200, all.count)
+        }
+        let isLowerCase =
+            all.count > 2 && all.count { ListWords.isCapitalised(lines[$0].text) } == 1
+        var isInRemarks = false
+        for index in lines.indices {
+            let (line, above) = (lines[index], self[index - 1])
+            if line.isHeading {
+                isInRemarks = Self.remarks.has(ListWords.words(line.text).last ?? "")
+            }
+            guard line.role == .item, line.notice == nil, !line.isBoxed else { continue }
+            let mayHead =
+                beginsBlock(index) && above?.role != .heading
+                && (hasBlocks || ListWords.isGroup(line.text)
+                    || isLowerCase && ListWords.isCapitalised(line.text))
+            let standsOut = line.isPlain && (hasMarks || mayHead || rare.contains { $0(line.text) })
+            let isNested = above.map { $0.role == .item && line.isIndented(below: $0) } ?? false
+            if isInRemarks || isNested || line.hasStraySigns
+                || standsOut && !ListWords.hasAmount(line.text)
+            {
+                lines[index].notice = .itemInDoubt
+            }
+        }
+    }
+}
+
+extension TextLine {
+    /// Whether it has signs that were not understood, which may be marks or divide it.
+    fileprivate var hasStraySigns: Bool {
+        let outside = text.cut(at: " (")?.head ?? text
+        let signs: [Text] = ["~~", "](", "**", "|", "\t", "   ", "$", "€", "£"]
+        if signs.contains(where: outside.contains) || text.last == ":" || text.hasSuffix(" x")
+            || text.hasSuffix(" X")
+        {
+            return true
+        }
+        let isOdd =
+            text.first?.isLetter != true || outside.contains(": ") || outside.split(",").count > 2
+        return isOdd && run == nil && !ListWords.hasAmount(text)
+    }
+}

@@ -1,0 +1,98 @@
+internal import PlainText
+
+/// Finds the titles and headings that have no sign.
+extension Outline {
+    mutating func guessHeadings() {
+        guessParents()
+        let plain = items.filter { lines[$0].isPlain && canHead($0) }
+        // Not the plain items among which some are ticked.
+        let above = plain.filter { index in
+            let next = lines[index + 1]
+            return (next.role == .table || next.role == .item && next.isMarked)
+                && (beginsBlock(index) || !lines[index - 1].isPlain || index == 1)
+        }
+        if isMarked {
+            let isHabit = above.contains(where: beginsBlock)
+            for index in above
+            where (beginsBlock(index) || isHabit || ListWords.isCapitalised(lines[index].text))
+                && (self[index - 1]?.role != .heading || index == 1
+                    || ListWords.isGroup(lines[index].text))
+            {
+                lines[index].guess(.heading)
+            }
+            return
+        }
+        let shouted = items.count { ListWords.isShouted(lines[$0].text) }
+        let isQuiet = 2 * shouted <= items.count
+        let firsts = plain.filter {
+            beginsBlock($0) && lines[$0 + 1].role == .item && self[$0 - 1]?.role != .heading
+                && !(beginsBlock($0 + 1)
+                    && (beginsBlock($0 + 2) || $0 == 0 && ListWords.isTitle(lines[0].text)))
+        }
+        let telling = firsts.count { index in
+            let text = lines[index].text
+            return ListWords.isGroup(text) || isQuiet && ListWords.isShouted(text)
+                || ListWords.isCapitalised(text) && !ListWords.isCapitalised(lines[index + 1].text)
+        }
+        if telling > 1, 2 * telling >= firsts.count {
+            for index in firsts { lines[index].guess(.heading) }
+        }
+        for index in plain
+        where isQuiet && ListWords.isShouted(lines[index].text)
+            && ListWords.isGroup(lines[index].text)
+        {
+            lines[index].guess(.heading)
+        }
+    }
+
+    /// Whether items have bullets or boxes as a rule, or stand in tables.
+    var isMarked: Bool {
+        let marked = lines.filter { $0.role == .table || $0.role == .item && $0.isMarked }
+        return marked.contains { !$0.isChecked || $0.raw.first == "-" }
+            && 2 * marked.count >= lines.count { $0.isPlain && !ListWords.isSentence($0.text) }
+    }
+
+    func canHead(_ index: Int) -> Bool {
+        let line = lines[index]
+        return index + 1 < lines.count && line.text.count <= 80 && line.notes.isEmpty
+            && !line.isChecked
+            && !ListWords.isSentence(line.text) && !ListWords.hasAmount(line.text)
+    }
+
+    /// Bullets with bullets below them are categories if most of the outermost are so.
+    private mutating func guessParents() {
+        var outer: [Int] = []
+        for index in items where lines[index].isMarked {
+            if outer.last.map({ lines[index].isIndented(below: lines[$0]) }) != true {
+                outer.append(index)
+            }
+        }
+        let parents = outer.filter {
+            !lines[$0].isBoxed && self[$0 + 1]?.role == .item
+                && lines[$0 + 1].isIndented(below: lines[$0]) && canHead($0)
+        }
+        for index in parents
+        where 2 * parents.count > outer.count || lines[index].text.last == ":"
+            || ListWords.isGroup(lines[index].text)
+        {
+            lines[index].guess(.parent)
+        }
+    }
+
+    /// The first line names the list if its words say so, or if it stands above all headings.
+    mutating func guessTitle() {
+        let kept = lines.indices.filter { lines[$0].role != .rule && lines[$0].role != .leftOut }
+        guard kept.count > 1, !lines.contains(where: { $0.role == .title }) else { return }
+        let (first, next) = (lines[kept[0]], lines[kept[1]])
+        guard !first.isMarked, !first.text.isEmpty, first.role != .table else { return }
+        let isNamed = ListWords.isTitle(first.text)
+        if first.isPlain {
+            if isNamed || next.isHeading && canHead(kept[0]) { lines[kept[0]].guess(.title) }
+        } else if next.isHeading
+            || lines.count(where: { $0.isHeading }) == 1
+                && (isNamed || first.notice != nil && !ListWords.isGroup(first.text))
+        {
+            lines[kept[0]].role = .title
+        }
+    }
+}

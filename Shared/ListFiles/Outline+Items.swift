@@ -1,0 +1,117 @@
+internal import ItemRules
+internal import PlainText
+
+/// Tells items from remarks, and finds the habits with which a text writes its items.
+extension Outline {
+    /// “1 tent”, “2 stove”, … count the lines. A few of them may as well be amounts.
+    mutating func findLineNumbers() {
+        var numbered: [(index: Int, rest: Text)] = []
+        for index in items where lines[index].isPlain {
+            var rest = lines[index].text.after(any: ["(", "#", "["]) ?? lines[index].text
+            guard let number = rest.pop(while: { $0.digit != nil }).latinDigits.integer else {
+                continue
+            }
+            let signs = rest.pop { $0.isSpace || ["-", "–", ":", ")", "]"].contains($0) }
+            guard number == numbered.count + 1, !signs.isEmpty, let word = rest.words.first,
+                !Amount.isUnit(word), word != "x"
+            else {
+                if numbered.count > 3 { lines[numbered[0].index].notice = .itemInDoubt }
+                return
+            }
+            numbered.append((index, rest))
+        }
+        guard numbered.count > 2 else { return }
+        let areAmounts = numbered.count == 3 && ListWords.hasAmount(lines[numbered[0].index].text)
+        for (index, rest) in numbered {
+            lines[index].notice = areAmounts ? .itemInDoubt : .markGuessed
+            if !areAmounts { (lines[index].text, lines[index].isMarked) = (rest, true) }
+        }
+    }
+
+    mutating func dropLineEnds() {
+        let all = items
+        let signs: [Unicode.Scalar?] = [";", ",", "،", "؛", "\\", " "]
+        guard 2 * all.count(where: { signs.contains(lines[$0].text.last) }) >= all.count else {
+            return
+        }
+        for index in all {
+            let text = lines[index].text.trimming { signs.contains($0) }
+            lines[index].text = (text.before(".") ?? text).trimmed
+            if lines[index].text.isEmpty { lines[index].role = .rule }
+        }
+    }
+
+    /// Sums are no items. Nor is running text, where the items have marks.
+    mutating func findRemarks() {
+        let hasMarks = isMarked
+        for index in lines.indices where lines[index].role == .item || lines[index].role == .heading
+        {
+            let (line, above) = (lines[index], beginsBlock(index) ? nil : lines[index - 1].role)
+            if !line.isBoxed, line.text.contains(where: { $0.digit != nil }),
+                ListWords.isTotal(line.text)
+            {
+                lines[index].role = .leftOut
+            } else if line.role == .heading, line.raw.first != "#",
+                self[index - 1]?.isHeading == true || line.text.count > 60 || line.text.last == ".",
+                ListWords.isSentence(line.text)
+            {
+                lines[index].role = .leftOut
+            } else if hasMarks, line.isPlain, !ListWords.hasAmount(line.text),
+                index > 0 || !ListWords.isTitle(line.text)
+            {
+                let isText = ListWords.isSentence(line.text) || line.text.first == ">"
+                let isLead =
+                    self[index - 1]?.isHeading == true && self[index + 1]?.isPlain == false
+                    && (lines[index - 1].role == .title || lines[index + 1].isMarked
+                        || lines[index + 1].role == .table)
+                if above == .note || isText && above == .item && lines[index - 1].isMarked {
+                    (lines[index].role, lines[index].notice) = (.note, .keptInNote)
+                } else if isText || isLead || above == .leftOut
+                    || line.raw.hasPrefix("**") && line.raw.contains(":")
+                {
+                    lines[index].role = .leftOut
+                }
+            }
+        }
+    }
+
+    /// “socks: 5” and “5 - socks” are amounts, and so is “socks 5” if most lines end with a number.
+    mutating func findAmounts() {
+        let isCount = { (text: Text) in 1...99 ~= text.trimmed.integer ?? 0 }
+        let all = items
+        let heads = all.compactMap { lines[$0].text.cut(atLast: " ") }.filter {
+            CellNumber.isAmount($0.tail)
+        }
+        // Not “box 1”, “box 2”.
+        let isHabit =
+            heads.count > 2 && 3 * heads.count > 2 * all.count
+            && Set(heads.map { $0.head }).count == heads.count
+        for index in all where lines[index].text.contains(where: { $0.digit != nil }) {
+            if !ItemLine.isSurelyOurs(lines[index].text) { lines[index].readTail() }
+            let text = lines[index].text.squeezed
+            var parts =
+                text.cut(atLast: ":") ?? text.cut(atLast: " - ") ?? text.cut(atLast: "=")
+                ?? text.cut(atLast: " — ")
+            if let (head, tail) = parts, isCount(head), tail.first?.digit == nil {
+                parts = (tail, head)
+            }
+            guard let (name, count) = parts ?? (isHabit ? text.cut(atLast: " ") : nil),
+                isCount(count),
+                !ListWords.hasAmount(text), ListWords.hasAmount(name + " x" + count.trimmed)
+            else { continue }
+            lines[index].text = name + " x" + count.trimmed
+            if parts == nil { lines[index].notice = .itemInDoubt }
+        }
+    }
+}
+
+extension TextLine {
+    /// “Dairy: milk, eggs”
+    var run: (category: Text, names: [Text])? {
+        guard !isBoxed, let (label, rest) = text.cut(at: ": "), ListWords.isGroup(label),
+            !rest.contains("("),
+            rest.contains(where: { $0.isLetter }), !CellNumber.isAmount(rest.trimmed)
+        else { return nil }
+        return (label, rest.split(", ").compactMap { $0.trimmed.nonEmpty })
+    }
+}

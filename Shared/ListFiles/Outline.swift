@@ -1,0 +1,184 @@
+internal import ItemRules
+internal import PlainText
+
+/// Tells what each line of a text is. Its extensions guess what a hand-made one leaves open.
+struct Outline {
+    var lines: [TextLine] = []
+    /// Whether it has the form of our exports, in which nothing is to be guessed.
+    private(set) var isExport = false
+    /// Whether it is the command line's text, which begins with the bare name of the list.
+    private(set) var isTitled = false
+    /// Whether guesses leave out most lines.
+    private(set) var isMostlyText = false
+
+    /// - Parameter guesses: false if the person has said that each line is an item.
+    init(_ text: ArraySlice<Text>, guesses: Bool) {
+        for index in text.indices where !text[index].trimmed.isEmpty {
+            lines.append(TextLine(text[index], row: index + 1))
+        }
+        guard !lines.isEmpty else { return }
+        findMealie()
+        if findExport() {
+            if guesses { readMarkdownInExport() }
+            return
+        }
+        findBlocks()
+        for index in lines.indices where lines[index].role == .item || lines[index].isHeading {
+            lines[index].readMarks()
+        }
+        findUnderlined()
+        if guesses { findLineNumbers() }
+        findIndented()
+        for index in lines.indices where lines[index].role == .item || lines[index].isHeading {
+            if lines[index].text.first != "\\" { lines[index].readAsides() }
+        }
+        dropLineEnds()
+        if guesses {
+            guessHeadings()
+            let before = lines.count { $0.role == .leftOut }
+            findRemarks()
+            isMostlyText = 2 * (lines.count { $0.role == .leftOut } - before) > lines.count
+            guessTitle()
+            findAmounts()
+            findDoubts()
+        }
+        dropEmptyHeadings()
+    }
+
+    subscript(index: Int) -> TextLine? { lines.indices.contains(index) ? lines[index] : nil }
+
+    var items: [Int] { lines.indices.filter { lines[$0].role == .item } }
+
+    /// Whether no line stands right above this one, or only a rule.
+    func beginsBlock(_ index: Int) -> Bool {
+        index < 1 || index >= lines.count || lines[index - 1].row + 1 < lines[index].row
+            || lines[index - 1].role == .rule
+    }
+
+    /// Mealie's Markdown has its labels as headings of the first level, with the items right below.
+    private mutating func findMealie() {
+        let isMealie =
+            lines[0].role == .title && !beginsBlock(1) && lines[1].raw.hasPrefix("- [ ] ")
+            && lines.count { $0.role == .title } > 1 && !lines.contains { $0.raw.hasPrefix("## ") }
+        for index in lines.indices
+        where isMealie && lines[index].role == .title || lines[index].raw == "[No Label]" {
+            lines[index].role = .heading
+            if lines[index].text == "No Label" { lines[index].text = "" }
+        }
+    }
+
+    /// An export has only headings, items with boxes, and the lines of their notes.
+    private mutating func findExport() -> Bool {
+        let boxes: [Text] =
+            ["[ ] ", "[x] "] + (lines[0].raw.hasPrefix("# ") ? ["- [ ] ", "- [x] "] : [])
+        let hasTitle = FileWriter.canBeTitle(lines[0].raw) && self[1]?.isBoxed == true
+        var (notes, item): ([Int], Text?) = ([], nil)
+        var goesOn = false
+        for index in lines.indices.dropFirst(hasTitle ? 1 : 0) {
+            let line = lines[index]
+            if let words = line.raw.after(any: boxes) {
+                (item, goesOn) = (words, hasTitle && words.contains(" – "))
+            } else if item != nil, !line.isBoxed, !line.isMarked && line.margin >= 4 || goesOn {
+                notes.append(index)
+            } else if !hasTitle,
+                line.raw.hasPrefix("# ")
+                    || line.raw.hasPrefix("## ") && self[index + 1]?.isBoxed == true
+            {
+                item = nil
+            } else {
+                return false
+            }
+        }
+        for index in notes { (lines[index].role, lines[index].isMarked) = (.note, false) }
+        if hasTitle { lines[0].role = .title }
+        (isExport, isTitled) = (true, hasTitle)
+        return true
+    }
+
+    /// A hand-made checklist may have the very form of our Markdown.
+    private mutating func readMarkdownInExport() {
+        guard !items.contains(where: { ItemLine.isSurelyOurs(lines[$0].text) }) else { return }
+        for index in items
+        where lines[index].raw.first == "-" && ItemLine.hasMarkdown(lines[index].text) {
+            lines[index].readAsides()
+            lines[index].notice = .markGuessed
+        }
+    }
+
+    /// Tables, comments, pictures and tags.
+    private mutating func findBlocks() {
+        var isComment = false
+        let lastEnd = lines.lastIndex { $0.raw.contains("-->") } ?? 0
+        for index in lines.indices {
+            let words = lines[index].raw.trimmed
+            if isComment || words.hasPrefix("<!--") {
+                lines[index].role = .leftOut
+                isComment = index < lastEnd && !words.contains("-->")
+            } else if words.contains("|"),
+                !beginsBlock(index) && lines[index - 1].role == .table
+                    || !beginsBlock(index + 1) && MarkdownTable.isRule(lines[index + 1].raw)
+            {
+                lines[index].role = .table
+            } else if words.after(any: ["![", "[![", "//"]) != nil
+                || words.first == "<" && words.last == ">" && InlineMarkdown(words).text == words
+            {
+                lines[index].role = .leftOut
+            }
+        }
+    }
+
+    /// Below a run of plain items, a rule divides them from the next.
+    private mutating func findUnderlined() {
+        for index in lines.indices.dropLast()
+        where lines[index].isPlain || lines[index].role == .heading {
+            let next = lines[index + 1]
+            guard next.role == .rule, !next.isMarked, next.raw.first != "`",
+                !beginsBlock(index + 1),
+                index + 2 < lines.count,
+                beginsBlock(index) || !lines[index - 1].isPlain || next.raw.first == "="
+                    || next.raw.count == lines[index].raw.count
+            else { continue }
+            lines[index].role = next.raw.first == "=" ? .title : .heading
+        }
+    }
+
+    /// A plain line is the category of the indented lines below it. Below other items they are notes.
+    private mutating func findIndented() {
+        var item: TextLine?
+        for index in lines.indices {
+            let line = lines[index]
+            let isAddress = line.text.hasPrefix("http") && !line.text.contains(" ")
+            let isWords = line.isPlain || line.role == .heading && self[index + 1]?.isMarked != true
+            if let item,
+                isWords && line.isIndented(below: item)
+                    || isAddress && !item.text.hasPrefix("http") && line.role == .item
+            {
+                lines[index].role = .note
+            } else if line.isPlain, let next = self[index + 1], next.isIndented(below: line),
+                !ListWords.hasAmount(line.text), !ListWords.isSentence(line.text)
+            {
+                (lines[index].role, item) = (.parent, nil)
+                if !ListWords.isGroup(line.text) { lines[index].notice = .headingGuessed }
+            } else {
+                item = line.role == .item ? line : nil
+            }
+        }
+    }
+
+    /// A heading without items would be lost.
+    private mutating func dropEmptyHeadings() {
+        var (inList, inCategory) = (false, false)
+        for index in lines.indices.reversed() {
+            switch lines[index].role {
+            case .item, .table: (inList, inCategory) = (true, true)
+            case .title:
+                if !inList { lines[index].role = .leftOut }
+                (inList, inCategory) = (false, false)
+            case .heading:
+                if !inCategory { lines[index].role = .leftOut }
+                inCategory = false
+            default: break
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+internal import ItemRules
+internal import PlainText
+
+/// The marks that people make up. They are not those of `MarkedLine`, since exports do not escape
+/// them.
+extension TextLine {
+    private static let bullets: [Text] = [
+        "-->", "->", "=>", "-- ", "→", "➤", "►", "▶", "➡", "★", "◆", "🔹", "🔲", "o\t", "~ ", "_ ",
+        "__ ", "___ ",
+    ]
+    private static let ticks: Vocabulary = """
+        x ✓ ✔ ✔️ ✅ ☑ ☑️ √ done bought packed completed erledigt gekauft feito comprado تم
+        """
+    private static let ornaments: [Unicode.Scalar] = [
+        "=", "-", "*", "#", "~", "_", "+", "─", "═", "━", "—", " ",
+    ]
+
+    mutating func readMarks() {
+        guard role != .rule else { return }
+        if !isMarked { readOrnaments() }
+        guard role == .item else { return }
+        if !isMarked, let rest = afterBullet?.trimmed.nonEmpty {
+            (text, isMarked) = (rest.after("\u{FE0F}")?.trimmed.nonEmpty ?? rest, true)
+        }
+        if !isBoxed { readBox() }
+        readLastTick()
+    }
+
+    /// “== Fruit ==”, “#Fruit”
+    private mutating func readOrnaments() {
+        let bare = text.trimming(Self.ornaments.contains)
+        guard let first = text.first, bare != text, text.after(any: ["~~"])?.first?.isLetter != true
+        else { return }
+        if bare.isEmpty {
+            role = .rule
+        } else if role != .item {
+            if text.hasSuffix(" #") || text.hasSuffix("##") { text = bare }
+        } else if first == "#" && bare.first?.isLetter == true
+            || first == text.last && !InlineMarkdown(text).isStruck && !ListWords.isSentence(bare)
+        {
+            text = bare
+            guess(.heading)
+        }
+    }
+
+    /// “-> tea”, “a) tea”, “1.tea”
+    private var afterBullet: Text? {
+        if let rest = text.after(any: Self.bullets) { return rest }
+        if let rest = text.after(any: ["-", "+", "–"]),
+            rest.first == "[" || rest.first?.isLetter == true
+        {
+            return rest
+        }
+        var rest = text
+        let number = rest.pop { $0.digit != nil }
+        guard 1...3 ~= number.count else {
+            return text.first?.isLetter == true ? text.dropFirst().after(") ") : nil
+        }
+        return rest.after(any: [".)", ".-", ")"])
+            ?? rest.after(".").flatMap { $0.first?.isLetter == true ? $0 : nil }
+    }
+
+    /// “(x) tea”, “[ v ] tea”, “X tea”, “DONE: tea”
+    private mutating func readBox() {
+        let box =
+            text.after("(")?.cut(at: ")") ?? text.after("[")?.cut(at: "]")
+            ?? text.after("{")?.cut(at: "}")
+        guard let (head, tail) = box ?? text.squeezed.cut(at: " "), tail.first != "(",
+            let rest = (tail.trimmed.after("- ") ?? tail).trimmed.nonEmpty
+        else { return }
+        let sign = head.before(":") ?? head.trimmed
+        if box == nil {
+            // Not “packed lunch” or “X ray”.
+            guard Self.ticks.has(sign), !rest.folded.hasPrefix("ray"),
+                sign.count <= 3 || sign != head || sign == "DONE" || tail.hasPrefix("- ")
+            else { return }
+            (isChecked, notice) = (true, .markGuessed)
+        } else if Self.ticks.has(sign) {
+            isChecked = true
+        } else if !sign.isEmpty, sign != "_" {
+            guard sign.count == 1, Text("*+vV-/~oO").contains(sign) else { return }
+            (isChecked, notice) = (Text("*+vV").contains(sign), .markGuessed)
+        }
+        (text, isMarked) = (rest, true)
+    }
+
+    /// “tea ✓”, “tea (done)”, “tea - done”, but not “get taxes done”.
+    private mutating func readLastTick() {
+        let apart =
+            text.before(")")?.cut(atLast: "(") ?? text.before("]")?.cut(atLast: "[")
+            ?? text.cut(atLast: " - ")
+        guard let (head, tail) = apart ?? text.cut(atLast: " "), let rest = head.trimmed.nonEmpty
+        else { return }
+        if apart != nil, tail == " " {
+            text = rest
+        } else if Self.ticks.has(tail), apart != nil || tail.bytes.first == 0xE2 || tail == "DONE" {
+            (text, isChecked, notice) = (rest, true, .markGuessed)
+        }
+    }
+
+    /// Moves to the notes what is no part of the name: addresses, and what explains a bold name.
+    mutating func readAsides() {
+        if let (name, rest) = text.after("**")?.cut(at: "**"),
+            let more = (name.hasSuffix(":") ? rest : rest.after(any: [":", " - ", " – ", " — "]))?
+                .trimmed,
+            !more.isEmpty, !CellNumber.isAmount(more), !ListWords.words(name).isEmpty,
+            !CellNumber.isAmount(name),
+            !ListWords.isGroup(name)
+        {
+            let inline = InlineMarkdown(more)
+            (text, notes) = (name.before(":") ?? name, [inline.text] + inline.asides)
+        }
+        readMarkdown()
+        guard text.contains("://") else { return }
+        let isAddress = { (word: Text) in
+            word.after(any: ["http", "<http", "(http"])?.contains("://") == true
+        }
+        let name = text.words.filter { !isAddress($0) }.phrase.trimming {
+            [" ", ":", "-", "–", ","].contains($0)
+        }
+        if !name.isEmpty { (text, notes) = (name, notes + text.words.filter(isAddress)) }
+    }
+
+    /// Moves to the notes a price, and a remark that hides an amount: “rice 2 kg (brown)”.
+    mutating func readTail() {
+        let cuts =
+            [text.before(")")?.cut(atLast: " (")] + [" - ", " — "].map { text.cut(atLast: $0) }
+        for case let (head, tail)? in cuts
+        where !ListWords.words(head).isEmpty {
+            guard
+                CellNumber.isPrice(tail) || ListWords.hasAmount(head) && !ListWords.hasAmount(text)
+            else { continue }
+            (text, notes) = (head.trimmed, [tail] + notes)
+            return
+        }
+    }
+}

@@ -1,0 +1,101 @@
+import ListFiles
+import Testing
+
+@Suite("Hand-made files")
+struct HandMadeTests {
+    @Test(
+        "Titles and headings are told from items",
+        arguments: [
+            ("Shopping list\nmilk\ntea", "Shopping list: milk; tea !heading_guessed"),
+            ("make a list\ncall Ana", "make a list; call Ana"),
+            ("Grocery list:\n\n-milk", "Grocery list: milk"),
+            ("Oslo\n☐ hat\n☑ map", "Oslo: hat; ✓map !heading_guessed"),
+            ("Food\nrice\n\nDrinks\ntea", "rice #Food; tea #Drinks !heading_guessed"),
+            ("PRODUCE\nLeeks\nDAIRY\nMilk", "Leeks #PRODUCE; Milk #DAIRY !heading_guessed"),
+            ("== Cold ==\nmilk\n#Dry\nrice", "milk #Cold; rice #Dry !heading_guessed"),
+            ("milk\neggs\n---\nsoap", "milk; eggs; soap !item_in_doubt"),
+            ("- Clothes\n  - hat\n- map", "hat #Clothes; map !heading_guessed"),
+            ("Dairy: milk, 6 eggs", "milk #Dairy; eggs (0 of 6) #Dairy !heading_guessed"),
+            ("- tea\n\n**jam**", "tea !row_left_out"),
+        ])
+    func headings(text: String, wanted: String) { #expect(told(text, "a.txt") == wanted) }
+
+    @Test(
+        "Marks, Markdown, sums and remarks are no part of a name",
+        arguments: [
+            ("(X) tent\n( ) map\n[ x ] hat\n-> rope", "✓tent; map; ✓hat; rope"),
+            (
+                "tea ✓\njam (done)\nget taxes done\nX ray\npacked lunch",
+                "✓tea; ✓jam; get taxes done; X ray; packed lunch !mark_guessed"
+            ),
+            ("1 tent\n2 map\n3 hat\n4 rope", "tent; map; hat; rope !mark_guessed"),
+            ("socks: 5\n2 - hats\ncall at 10:30", "socks (0 of 5); hats (0 of 2); call at 10:30"),
+            ("rice 2 kg (brown)\ntea - $2", "rice (0 of 2 kg) – brown; tea – $2"),
+            ("Camping\ntent\nmap", "Camping; tent; map !item_in_doubt"),
+            ("|Day|Sky|\n|-|-|\n|first|grey|\n\n- hat\n- map", "hat; map !row_left_out"),
+            ("box 1\nbox 2\nbox 3", "box 1; box 2; box 3"),
+            (
+                "- **ID:** for the desk\n- _2 maps_\n- a_b_c 2*3*4",
+                "ID – for the desk; maps (0 of 2); a_b_c 2*3*4"
+            ),
+            ("- lamp: https://a.example/b_(c)", "lamp – https://a.example/b_(c)"),
+            ("# A\n\n- [ ] [lamp](b)", "A: lamp – b !mark_guessed"),
+            ("# A\n\nWe leave at dawn.\n\n- tea\n- jam\n\nTotal: $5", "A: tea; jam !row_left_out"),
+            (
+                "|Item|Qty|\n|-|-|\n|~~tea~~|2|\n|[jam](https://a.example)||",
+                "✓tea (0 of 2); jam – https://a.example"
+            ),
+        ])
+    func marks(text: String, wanted: String) { #expect(told(text, "a.md") == wanted) }
+
+    @Test(
+        "Shops, prices, sums and the numbers of rows are neither names nor amounts",
+        arguments: [
+            ("Aldi,leeks\nLidl,soap", "leeks; soap !columns_guessed !column_left_out"),
+            (
+                "Dairy,milk,2\nFruit,figs,3",
+                "milk (0 of 2) #Dairy; figs (0 of 3) #Fruit !columns_guessed"
+            ),
+            (
+                "Aldi,dill,some\nAldi,figs,2",
+                "dill – some; figs (0 of 2) !columns_guessed !kept_in_note !column_left_out"
+            ),
+            (
+                "Gear,No.\ntent,1.0\nmap,2.0",
+                "tent; map !row_left_out !columns_guessed !column_left_out"
+            ),
+            ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
+            ("Item,Description\n1,tent\n2,map", "tent; map !columns_guessed !column_left_out"),
+            ("Item,Qty in stock\ntea,2", "tea !column_left_out"),
+            ("Item,Qty\ntea,\nSubtotal,1\nTotal yoghurt,", "tea; Total yoghurt !row_left_out"),
+            ("Item,Qty\nDairy,\nmilk,2", "milk (0 of 2) #Dairy !heading_guessed"),
+            (
+                "Category,Item\nCold,milk\n,eggs\nDry,rice",
+                "milk #Cold; eggs #Cold; rice #Dry !heading_guessed"
+            ),
+            ("Ana;Ben\nhat;map\n;rope", "hat #Ana; map #Ben; rope #Ben !columns_guessed"),
+        ])
+    func tables(text: String, wanted: String) { #expect(told(text, "a.csv") == wanted) }
+
+    @Test("A guess that would drop most rows makes nothing, and an option decides")
+    func mostRows() {
+        let (table, text) = ("Item,Foo\ntea,\n,jam\n,rye", "Call the vet.\nPay the rent.\n- tea")
+        #expect(told(table, "a.csv") == "no_name_column 0")
+        #expect(told(table, "a.csv") { $0.columns = [nil, .name] } == "jam; rye !row_left_out")
+        #expect(told(text, "a.txt") == "mostly_text 0")
+        #expect(told(text, "a.txt") { $0.layout = .lines } == "Call the vet.; Pay the rent.; tea")
+    }
+
+    @Test(
+        "What earlier releases did not escape in their exports keeps its meaning",
+        arguments: [
+            (
+                "[ ] 30 l bin bags\n    (x) black\n[ ] كيلو بصل",
+                "bin bags (0 of 30 l) – (x) black; كيلو بصل"
+            ),
+            ("A\n[ ] **tea**;\n[ ] jam ✓", "A: **tea**;; jam ✓"),
+            ("# A\n\n- [ ] *tea* (0 of 2)", "A: *tea* (0 of 2)"),
+            ("name,checked,target,acquired\n*tea*,false,,\ntotal,false,,", "*tea*; total"),
+        ])
+    func exports(text: String, wanted: String) { #expect(told(text, "") == wanted) }
+}
