@@ -82,11 +82,15 @@ enum Headings {
         }
     }
 
-    /// Whether a column has amounts, dates or ticks, and not only in a few rows.
+    /// Whether a column has amounts, units, dates or ticks, and not only in a few rows.
     static func hasValues(_ lines: [Grid.Line]) -> Bool {
         let sample = lines.prefix(200)
         return kinds(lines).enumerated().contains { column, kind in
-            kind != nil && kind != .words && kind != .unit
+            // “rolls” may be an item.
+            if kind == .unit {
+                return sample.count > 1 && sample.allSatisfy { Amount.isUnit($0[column]) }
+            }
+            return kind != nil && kind != .words
                 && 4 * sample.count { !$0[column].isEmpty } >= sample.count
         }
     }

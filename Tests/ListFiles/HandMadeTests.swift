@@ -64,6 +64,7 @@ struct HandMadeTests {
                 "Gear,No.\ntent,1.0\nmap,2.0",
                 "tent; map !row_left_out !columns_guessed !column_left_out"
             ),
+            ("figs,kg\nmilk,l", "figs (kg); milk (l) !columns_guessed"),
             ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
             ("Item,Description\n1,tent\n2,map", "tent; map !columns_guessed !column_left_out"),
             ("Item,Qty in stock\ntea,2", "tea !column_left_out"),
