@@ -76,6 +76,12 @@ enum CellNumber {
         return sign != cell && currencies.has(sign)
     }
 
+    /// “2.99”
+    static func hasCents(_ cell: Text) -> Bool {
+        guard let (whole, cents) = cell.replacing(",", with: ".").cut(at: ".") else { return false }
+        return whole.integer != nil && cents.count == 2 && cents.integer != nil
+    }
+
     private static let currencies: Vocabulary = "$ € £ ¥ ₹ r$ eur usd chf"
 
     static func isAmount(_ cell: Text) -> Bool {

@@ -13,6 +13,8 @@ struct ColumnGuess {
         link url type start created added size preis kosten gewicht bestand pos laden nicht preço custo
         valor peso loja não السعر المتجر
         """
+    /// They name categories if their cells recur.
+    private static let types: Vocabulary = "type typ art tipo النوع"
     private static let numbering: Vocabulary = "# no no. nr nr. nº رقم"
 
     init(_ table: ItemTable) {
@@ -59,6 +61,12 @@ struct ColumnGuess {
     private mutating func readHeading(_ index: Int) {
         let words = ListWords.words(headings?[index] ?? "")
         if words.contains(where: Self.others.has) { kinds[index] = nil }
+        if Self.types.has(words.phrase), !columns.contains(.category),
+            2 * Set(cells(index)).count <= cells(index).count,
+            cells(index).first?.first?.isLetter == true
+        {
+            columns[index] = .category
+        }
         guard let kind = kinds[index], 2...4 ~= words.count else { return }
         let fitting: [FileColumn?] =
             kind == .words ? [.category, .note, .name] : kind == .date ? [] : [kind.column]
@@ -87,12 +95,15 @@ struct ColumnGuess {
 
     /// A kind is taken only if one column alone has it. Prices and the numbers of rows are no amounts.
     private mutating func findValues() {
-        for index in kinds.indices where kinds[index] == .number {
-            let cents = cells(index).count {
-                $0.replacing(",", with: ".").cut(at: ".").map {
-                    $0.tail.count == 2 && $0.tail.integer != nil
-                } ?? false
+        // Some amounts are words: “a few”.
+        for index in kinds.indices
+        where kinds[index] == .words && columns[index] == nil && !kinds.contains(.number) {
+            if 4 * cells(index).count(where: CellNumber.isAmount) >= cells(index).count {
+                kinds[index] = .number
             }
+        }
+        for index in kinds.indices where kinds[index] == .number {
+            let cents = cells(index).count(where: CellNumber.hasCents)
             let isMeasured = kinds.dropFirst(index + 1).first == .unit
             if !isMeasured, numbersRows(index) || 2 * cents >= cells(index).count {
                 kinds[index] = nil

@@ -167,6 +167,11 @@ extension FileReader {
             places[list] = place
             var draft = draft(line, of: table)
             draft.category = draft.category ?? category?.string
+            if table.isHandMade, draft.said.amount == nil, !table.columns.contains(.target),
+                ListWords.mayHaveAmount(words)
+            {
+                notice(.itemInDoubt, row: line.number, words)
+            }
             let item = try wish(draft, row: line.number)
             lists[place].wishes.append(item)
         }

@@ -31,6 +31,8 @@ enum ListWords {
         rewe edeka dm rossmann mercado supermercado farmácia padaria talho continente pingo_doce
         carrefour السوق الصيدلية المخبز
         """
+    private static let remarks: Vocabulary =
+        "note notes tips notizen hinweise tipps notas dicas ملاحظات"
     private static let totals: Vocabulary = """
         total totals subtotal sum summe gesamt gesamtsumme zwischensumme gesamtpreis insgesamt soma
         المجموع الإجمالي
@@ -51,7 +53,9 @@ enum ListWords {
     /// “Packing list for Oslo”, “Einkaufszettel”, but not “make a list”.
     static func isTitle(_ text: Text) -> Bool {
         let all = words(text.folded)
-        guard all.count <= 10 else { return false }
+        guard all.count <= 10, all.count < 5 || text.last != ".", !text.contains(" | ") else {
+            return false
+        }
         for (index, word) in all.enumerated() {
             if index > 0, articles.has(word) { return false }
             let isNoun =
@@ -82,7 +86,18 @@ enum ListWords {
         totals.has(words(text.cut(at: ":")?.head ?? text).filter { !besideTotals.has($0) }.phrase)
     }
 
+    /// Whether a heading stands above advice, and not above items.
+    static func announcesRemarks(_ text: Text) -> Bool { remarks.has(words(text).last ?? "") }
+
     static func hasAmount(_ text: Text) -> Bool { ItemDraft(line: text).said.amount != nil }
+
+    /// Whether a number stands where amounts do: “1 10k resistor”, “socks (3 pairs)”.
+    static func mayHaveAmount(_ text: Text) -> Bool {
+        let parts = [text] + [" (", " - ", " — "].compactMap { text.cut(at: $0)?.tail }
+        return parts.contains {
+            $0.first?.digit != nil && $0.words.first?.contains { $0.isLetter } == false
+        }
+    }
 
     static func isSentence(_ text: Text) -> Bool {
         let count = (text.cut(at: " (")?.head ?? text).words.count

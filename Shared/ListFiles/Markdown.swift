@@ -29,15 +29,7 @@ struct InlineMarkdown {
         text = line
         guard Self.hasSigns(line) else { return }
         takeLinks()
-        for tag in ["<br>", "<br/>", "<br />", "&nbsp;"] as [Text] {
-            text = text.replacing(tag, with: " ")
-        }
-        for (tag, sign) in [("b>", "**"), ("i>", "*"), ("s>", "~~"), ("del>", "~~")]
-            as [(Text, Text)]
-        where text.contains("</" + tag) {
-            text = text.replacing("<" + tag, with: sign).replacing("</" + tag, with: sign)
-        }
-        text = text.replacing("<sup>", with: " [").replacing("</sup>", with: "]")
+        takeTags()
         for sign in ["***", "**", "__", "*", "_", "`"] as [Text] { unwrap(sign) }
         // In “~~tea~~ coffee” the item is corrected, not done.
         if let (inside, rest) = text.after("~~")?.cut(at: "~~"),
@@ -64,10 +56,37 @@ struct InlineMarkdown {
             }
             guard !after.isEmpty else { break }
             done += (before.before("!") ?? before) + label
-            if !address.isEmpty { asides.append(address) }
+            if !address.isEmpty { asides.append(address.cut(at: " \"")?.head ?? address) }
             rest = after.dropFirst()
         }
         text = (done + rest).after("[[")?.before("]]") ?? done + rest
+    }
+
+    private static let tags: Vocabulary =
+        "a b i u em strong span small code mark font li p br sub sup s del strike"
+
+    private mutating func takeTags() {
+        let parts = text.replacing("&nbsp;", with: " ").replacing("&amp;", with: "&").split("<")
+        text = parts[0]
+        for part in parts.dropFirst() {
+            guard let (tag, rest) = part.cut(at: ">"),
+                let name = tag.trimming({ $0 == "/" }).words.first, Self.tags.has(name)
+            else {
+                text += "<" + part
+                continue
+            }
+            if let address = tag.cut(at: "href=\"")?.tail.cut(at: "\"")?.head {
+                asides.append(address)
+            }
+            switch name {
+            case "br": text += " "
+            case "s", "del", "strike": text += "~~"
+            // The number of a footnote is no amount.
+            case "sup": text += tag == name ? "^" : ""
+            default: break
+            }
+            text += rest
+        }
     }
 
     /// Only pairs around whole words: not those of “2*3*4” or “a_b_c”.

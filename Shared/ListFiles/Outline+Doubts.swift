@@ -2,9 +2,6 @@ internal import PlainText
 
 /// Points out the items that may be headings, remarks, or several items.
 extension Outline {
-    private static let remarks: Vocabulary =
-        "note notes tips notizen hinweise tipps notas dicas ملاحظات"
-
     mutating func findDoubts() {
         let all = items
         let (hasMarks, blocks) = (isMarked, all.count(where: beginsBlock))
@@ -22,16 +19,16 @@ extension Outline {
         for index in lines.indices {
             let (line, above) = (lines[index], self[index - 1])
             if line.isHeading {
-                isInRemarks = Self.remarks.has(ListWords.words(line.text).last ?? "")
+                isInRemarks = ListWords.announcesRemarks(line.text)
             }
-            guard line.role == .item, line.notice == nil, !line.isBoxed else { continue }
+            guard line.role == .item, line.notice == nil else { continue }
             let mayHead =
                 beginsBlock(index) && above?.role != .heading
                 && (hasBlocks || ListWords.isGroup(line.text)
                     || isLowerCase && ListWords.isCapitalised(line.text))
             let standsOut = line.isPlain && (hasMarks || mayHead || rare.contains { $0(line.text) })
             let isNested = above.map { $0.role == .item && line.isIndented(below: $0) } ?? false
-            if isInRemarks || isNested || line.hasStraySigns
+            if !line.isBoxed && (isInRemarks || isNested) || line.hasStraySigns
                 || standsOut && !ListWords.hasAmount(line.text)
             {
                 lines[index].notice = .itemInDoubt
@@ -44,14 +41,16 @@ extension TextLine {
     /// Whether it has signs that were not understood, which may be marks or divide it.
     fileprivate var hasStraySigns: Bool {
         let outside = text.cut(at: " (")?.head ?? text
-        let signs: [Text] = ["~~", "](", "**", "|", "\t", "   ", "$", "€", "£"]
+        let signs: [Text] = ["~~", "](", "**", "</", "|", "\t", "   ", "$", "€", "£"]
         if signs.contains(where: outside.contains) || text.last == ":" || text.hasSuffix(" x")
             || text.hasSuffix(" X")
         {
             return true
         }
         let isOdd =
-            text.first?.isLetter != true || outside.contains(": ") || outside.split(",").count > 2
+            text.first?.isLetter != true && text.first?.digit == nil
+            || ListWords.mayHaveAmount(text) || outside.contains(": ")
+            || outside.split(",").count > 2
         return isOdd && run == nil && !ListWords.hasAmount(text)
     }
 }

@@ -70,6 +70,7 @@ extension Outline {
         let parents = outer.filter {
             !lines[$0].isBoxed && self[$0 + 1]?.role == .item
                 && lines[$0 + 1].isIndented(below: lines[$0]) && canHead($0)
+                && !ListWords.isSentence(lines[$0 + 1].text)
         }
         for index in parents
         where 2 * parents.count > outer.count || lines[index].text.last == ":"
@@ -88,11 +89,12 @@ extension Outline {
         let isNamed = ListWords.isTitle(first.text)
         if first.isPlain {
             if isNamed || next.isHeading && canHead(kept[0]) { lines[kept[0]].guess(.title) }
-        } else if next.isHeading
+        } else if next.isHeading && (isNamed || first.raw.words.first != next.raw.words.first)
             || lines.count(where: { $0.isHeading }) == 1
                 && (isNamed || first.notice != nil && !ListWords.isGroup(first.text))
         {
             lines[kept[0]].role = .title
+            if !isNamed { lines[kept[0]].notice = .headingGuessed }
         }
     }
 }

@@ -59,7 +59,9 @@ extension Outline {
             } else if hasMarks, line.isPlain, !ListWords.hasAmount(line.text),
                 index > 0 || !ListWords.isTitle(line.text)
             {
-                let isText = ListWords.isSentence(line.text) || line.text.first == ">"
+                let isText =
+                    ListWords.isSentence(line.text) || line.text.first == ">"
+                    || line.text.contains(" | ")
                 let isLead =
                     self[index - 1]?.isHeading == true && self[index + 1]?.isPlain == false
                     && (lines[index - 1].role == .title || lines[index + 1].isMarked
@@ -71,6 +73,27 @@ extension Outline {
                 {
                     lines[index].role = .leftOut
                 }
+            }
+        }
+    }
+
+    /// A sentence with a bullet is a note if it is indented below an item, and no item below “Tips”.
+    mutating func findMarkedRemarks() {
+        var (isInRemarks, item): (Bool, TextLine?) = (false, nil)
+        for index in lines.indices {
+            let line = lines[index]
+            if line.isHeading {
+                (isInRemarks, item) = (index > 0 && ListWords.announcesRemarks(line.text), nil)
+            }
+            guard line.role == .item else { continue }
+            let isText = !line.isBoxed && !line.isChecked && ListWords.isSentence(line.text)
+            if isText, isInRemarks {
+                lines[index].role = .leftOut
+            } else if isText, let item, line.isIndented(below: item) {
+                (lines[index].role, lines[index].notice) = (.note, .keptInNote)
+                lines[index].text = ([line.text] + line.notes).phrase
+            } else {
+                item = line
             }
         }
     }

@@ -22,6 +22,10 @@ struct Outline {
             if guesses { readMarkdownInExport() }
             return
         }
+        // A single space indents if that is a habit.
+        if 3 * lines.count(where: { $0.margin == 1 }) > max(3, lines.count) {
+            for index in lines.indices { lines[index].margin *= 2 }
+        }
         findBlocks()
         for index in lines.indices where lines[index].role == .item || lines[index].isHeading {
             lines[index].readMarks()
@@ -37,6 +41,7 @@ struct Outline {
             guessHeadings()
             let before = lines.count { $0.role == .leftOut }
             findRemarks()
+            findMarkedRemarks()
             isMostlyText = 2 * (lines.count { $0.role == .leftOut } - before) > lines.count
             guessTitle()
             findAmounts()
@@ -120,7 +125,8 @@ struct Outline {
             {
                 lines[index].role = .table
             } else if words.after(any: ["![", "[![", "//"]) != nil
-                || words.first == "<" && words.last == ">" && InlineMarkdown(words).text == words
+                || words.first == "<" && words.last == ">"
+                    && InlineMarkdown(words).text.first == "<"
             {
                 lines[index].role = .leftOut
             }

@@ -123,6 +123,16 @@ extension TextLine {
 
     /// Moves to the notes a price, and a remark that hides an amount: “rice 2 kg (brown)”.
     mutating func readTail() {
+        // Not “pay Tom $20” or “glasses 1.25”.
+        if let (head, tail) = text.cut(atLast: " "),
+            let name =
+                (head.before(":") ?? head.before(" -")
+                ?? (CellNumber.isPrice(tail) && tail.contains(".") ? head : nil))?.trimmed.nonEmpty,
+            CellNumber.isPrice(tail) || CellNumber.hasCents(tail)
+        {
+            (text, notes) = (name, [tail] + notes)
+            if CellNumber.hasCents(tail) { notice = .keptInNote }
+        }
         let cuts =
             [text.before(")")?.cut(atLast: " (")] + [" - ", " — "].map { text.cut(atLast: $0) }
         for case let (head, tail)? in cuts

@@ -13,7 +13,7 @@ struct TextLine {
 
     let raw: Text
     let row: Int
-    let margin: Int
+    var margin: Int
     var role = Role.item
     /// Without its marks.
     var text: Text

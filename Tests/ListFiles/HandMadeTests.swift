@@ -15,6 +15,8 @@ struct HandMadeTests {
             ("== Cold ==\nmilk\n#Dry\nrice", "milk #Cold; rice #Dry !heading_guessed"),
             ("milk\neggs\n---\nsoap", "milk; eggs; soap !item_in_doubt"),
             ("- Clothes\n  - hat\n- map", "hat #Clothes; map !heading_guessed"),
+            ("Kit\n hat\n map\nFood\n tea", "hat #Kit; map #Kit; tea #Food !heading_guessed"),
+            ("## Bag\n## Kit\n- hat", "hat #Kit !row_left_out"),
             ("Dairy: milk, 6 eggs", "milk #Dairy; eggs (0 of 6) #Dairy !heading_guessed"),
             ("- tea\n\n**jam**", "tea !row_left_out"),
         ])
@@ -33,6 +35,12 @@ struct HandMadeTests {
             ("rice 2 kg (brown)\ntea - $2", "rice (0 of 2 kg) – brown; tea – $2"),
             ("Camping\ntent\nmap", "Camping; tent; map !item_in_doubt"),
             ("|Day|Sky|\n|-|-|\n|first|grey|\n\n- hat\n- map", "hat; map !row_left_out"),
+            ("tea: 2.99\npay Tom 20", "tea – 2.99; pay Tom 20 !kept_in_note"),
+            ("- <a href=\"b\">lamp</a>\n- <s>map</s>", "lamp – b; ✓map"),
+            (
+                "- hat\n  - It will rain.\n- map\n## Tips\n- Leave at dawn.",
+                "hat – It will rain.; map !kept_in_note !row_left_out"
+            ),
             ("box 1\nbox 2\nbox 3", "box 1; box 2; box 3"),
             (
                 "- **ID:** for the desk\n- _2 maps_\n- a_b_c 2*3*4",
@@ -65,6 +73,12 @@ struct HandMadeTests {
                 "tent; map !row_left_out !columns_guessed !column_left_out"
             ),
             ("figs,kg\nmilk,l", "figs (kg); milk (l) !columns_guessed"),
+            ("Type,Item\nCold,milk\nCold,eggs", "milk #Cold; eggs #Cold !columns_guessed"),
+            (
+                "tea,2,no\njam,some,no\nrye,some,no",
+                "tea (0 of 2); jam – some; rye – some !columns_guessed !kept_in_note"
+            ),
+            ("Item\n1 10k resistor", "1 10k resistor !item_in_doubt"),
             ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
             ("Item,Description\n1,tent\n2,map", "tent; map !columns_guessed !column_left_out"),
             ("Item,Qty in stock\ntea,2", "tea !column_left_out"),
