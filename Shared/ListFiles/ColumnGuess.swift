@@ -109,6 +109,12 @@ struct ColumnGuess {
                 kinds[index] = nil
             }
         }
+        // An id before the name, and the amount behind it
+        if kinds.first == .number, kinds.dropFirst().contains(.number),
+            cells(0).allSatisfy({ $0.integer ?? 0 > 99 })
+        {
+            kinds[0] = nil
+        }
         for index in kinds.indices
         where columns[index] == nil && kinds.count(where: { $0 == kinds[index] }) == 1 {
             columns[index] = kinds[index]?.column

@@ -4,7 +4,7 @@ internal import PlainText
 /// The words by which titles, headings, sums and remarks are told from items.
 enum ListWords {
     private static let titles: Vocabulary = """
-        groceries grocery shopping packing todo todos to_do to_dos to_buy to_pack chores tasks
+        groceries grocery shopping packing todo todos to_do to_dos to_buy to_pack to_bring chores tasks
         things_to_do things_to_buy things_to_pack things_to_bring einkauf einkaufen einkäufe aufgaben
         compras tarefas مشتريات المشتريات المهام
         """
@@ -101,6 +101,7 @@ enum ListWords {
 
     static func isSentence(_ text: Text) -> Bool {
         let count = (text.cut(at: " (")?.head ?? text).words.count
+        if text.contains("。") || text.count > 80 && text.words.count > 16 { return true }
         return (count > 6 || count > 2 && (text.last == "." || text.last == "!"))
             && !hasAmount(text)
     }

@@ -80,7 +80,7 @@ extension Outline {
         }
     }
 
-    /// The first line names the list if its words say so, or if it stands above all headings.
+    /// The first line names the list if its words say so, or if it stands apart or above all headings.
     mutating func guessTitle() {
         let kept = lines.indices.filter { lines[$0].role != .rule && lines[$0].role != .leftOut }
         guard kept.count > 1, !lines.contains(where: { $0.role == .title }) else { return }
@@ -88,7 +88,11 @@ extension Outline {
         guard !first.isMarked, !first.text.isEmpty, first.role != .table else { return }
         let isNamed = ListWords.isTitle(first.text)
         if first.isPlain {
-            if isNamed || next.isHeading && canHead(kept[0]) { lines[kept[0]].guess(.title) }
+            let isApart =
+                kept.count > 3 && beginsBlock(kept[1]) && !kept[2...].contains(where: beginsBlock)
+            if isNamed || (next.isHeading || isApart) && canHead(kept[0]) {
+                lines[kept[0]].guess(.title)
+            }
         } else if next.isHeading && (isNamed || first.raw.words.first != next.raw.words.first)
             || lines.count(where: { $0.isHeading }) == 1
                 && (isNamed || first.notice != nil && !ListWords.isGroup(first.text))

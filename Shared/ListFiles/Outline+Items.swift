@@ -61,6 +61,7 @@ extension Outline {
             {
                 let isText =
                     ListWords.isSentence(line.text) || line.text.first == ">"
+                    || line.text.first == "(" && line.text.last == ")"
                     || line.text.contains(" | ")
                 let isLead =
                     self[index - 1]?.isHeading == true && self[index + 1]?.isPlain == false

@@ -153,13 +153,18 @@ struct Outline {
         var item: TextLine?
         for index in lines.indices {
             let line = lines[index]
-            let isAddress = line.text.hasPrefix("http") && !line.text.contains(" ")
+            let isDetail =
+                line.isAddress
+                || line.isPlain && !beginsBlock(index)
+                    && !line.text.contains(where: { $0.isLetter })
             let isWords = line.isPlain || line.role == .heading && self[index + 1]?.isMarked != true
             if let item,
                 isWords && line.isIndented(below: item)
-                    || isAddress && !item.text.hasPrefix("http") && line.role == .item
+                    || isDetail && !item.isAddress && item.text.contains(where: { $0.isLetter })
+                        && line.role == .item
             {
                 lines[index].role = .note
+                if !line.isAddress { lines[index].notice = .keptInNote }
             } else if line.isPlain, let next = self[index + 1], next.isIndented(below: line),
                 !ListWords.hasAmount(line.text), !ListWords.isSentence(line.text)
             {

@@ -18,6 +18,7 @@ extension TextLine {
     mutating func readMarks() {
         guard role != .rule else { return }
         if !isMarked { readOrnaments() }
+        if isHeading, isAddress { role = .leftOut }
         guard role == .item else { return }
         if !isMarked, let rest = afterBullet?.trimmed.nonEmpty {
             (text, isMarked) = (rest.after("\u{FE0F}")?.trimmed.nonEmpty ?? rest, true)
@@ -89,11 +90,14 @@ extension TextLine {
         let apart =
             text.before(")")?.cut(atLast: "(") ?? text.before("]")?.cut(atLast: "[")
             ?? text.cut(atLast: " - ")
-        guard let (head, tail) = apart ?? text.cut(atLast: " "), let rest = head.trimmed.nonEmpty
+        guard let (head, tail) = apart ?? text.replacing("\t", with: "  ").cut(atLast: " "),
+            let rest = head.trimmed.nonEmpty
         else { return }
         if apart != nil, tail == " " {
             text = rest
-        } else if Self.ticks.has(tail), apart != nil || tail.bytes.first == 0xE2 || tail == "DONE" {
+        } else if Self.ticks.has(tail),
+            apart != nil || tail.bytes.first == 0xE2 || tail == "DONE" || head.last == " "
+        {
             (text, isChecked, notice) = (rest, true, .markGuessed)
         }
     }

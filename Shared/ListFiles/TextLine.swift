@@ -23,6 +23,7 @@ struct TextLine {
     var notice: FileNotice?
 
     var isPlain: Bool { role == .item && !isMarked }
+    var isAddress: Bool { text.after(any: ["http://", "https://"])?.contains(" ") == false }
     var isHeading: Bool { role == .title || role == .heading || role == .parent }
 
     init(_ raw: Text, row: Int) {

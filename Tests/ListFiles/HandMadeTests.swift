@@ -17,6 +17,8 @@ struct HandMadeTests {
             ("- Clothes\n  - hat\n- map", "hat #Clothes; map !heading_guessed"),
             ("Kit\n hat\n map\nFood\n tea", "hat #Kit; map #Kit; tea #Food !heading_guessed"),
             ("## Bag\n## Kit\n- hat", "hat #Kit !row_left_out"),
+            ("Oslo\n\nhat\nmap\nrope", "Oslo: hat; map; rope !heading_guessed"),
+            ("## Soup\n### https://a.example\n- leek", "leek #Soup !row_left_out"),
             ("Dairy: milk, 6 eggs", "milk #Dairy; eggs (0 of 6) #Dairy !heading_guessed"),
             ("- tea\n\n**jam**", "tea !row_left_out"),
         ])
@@ -41,6 +43,9 @@ struct HandMadeTests {
                 "- hat\n  - It will rain.\n- map\n## Tips\n- Leave at dawn.",
                 "hat – It will rain.; map !kept_in_note !row_left_out"
             ),
+            ("Pi 2    X\ncase", "✓Pi 2; case !mark_guessed"),
+            ("- soda\n  coffee", "soda – coffee !kept_in_note"),
+            ("lamp\n39", "lamp – 39 !kept_in_note"),
             ("box 1\nbox 2\nbox 3", "box 1; box 2; box 3"),
             (
                 "- **ID:** for the desk\n- _2 maps_\n- a_b_c 2*3*4",
@@ -79,6 +84,10 @@ struct HandMadeTests {
                 "tea (0 of 2); jam – some; rye – some !columns_guessed !kept_in_note"
             ),
             ("Item\n1 10k resistor", "1 10k resistor !item_in_doubt"),
+            (
+                "101,tea,6\n205,jam,2",
+                "tea (0 of 6); jam (0 of 2) !columns_guessed !column_left_out"
+            ),
             ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
             ("Item,Description\n1,tent\n2,map", "tent; map !columns_guessed !column_left_out"),
             ("Item,Qty in stock\ntea,2", "tea !column_left_out"),
