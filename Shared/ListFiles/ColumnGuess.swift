@@ -60,6 +60,9 @@ struct ColumnGuess {
     /// “Qty to buy” counts if amounts stand below it.
     private mutating func readHeading(_ index: Int) {
         let words = ListWords.words(headings?[index] ?? "")
+        let isOnlyWords =
+            kinds[index] == .words && kinds.count { $0 == .words } == 1 && !columns.contains(.name)
+        guard !isOnlyWords else { return }
         if words.contains(where: Self.others.has) { kinds[index] = nil }
         if Self.types.has(words.phrase), !columns.contains(.category),
             2 * Set(cells(index)).count <= cells(index).count,

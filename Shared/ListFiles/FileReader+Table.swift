@@ -16,6 +16,15 @@ struct ItemTable {
 
     func heading(_ column: FileColumn) -> Text { headings?[columns.firstIndex(of: column)] ?? "" }
 
+    /// Whether an amount may be left in the name, or a remark has become a unit: “1 beaten”.
+    func hasDoubtfulAmount(_ draft: ItemDraft) -> Bool {
+        guard isHandMade else { return false }
+        guard columns.contains(.target) else {
+            return draft.said.amount == nil && ListWords.mayHaveAmount(Text(draft.name))
+        }
+        return !columns.contains(.unit) && draft.unit.map { Amount.isUnit(Text($0)) } == false
+    }
+
     /// Whether most rows have their words elsewhere than in the column of names.
     var lacksNames: Bool {
         let nameless = lines.count { line in
@@ -167,10 +176,8 @@ extension FileReader {
             places[list] = place
             var draft = draft(line, of: table)
             draft.category = draft.category ?? category?.string
-            if table.isHandMade, draft.said.amount == nil, !table.columns.contains(.target),
-                ListWords.mayHaveAmount(words)
-            {
-                notice(.itemInDoubt, row: line.number, words)
+            if table.hasDoubtfulAmount(draft) {
+                notice(.itemInDoubt, row: line.number, line.filled.phrase)
             }
             let item = try wish(draft, row: line.number)
             lists[place].wishes.append(item)

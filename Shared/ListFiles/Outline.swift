@@ -27,6 +27,8 @@ struct Outline {
             for index in lines.indices { lines[index].margin *= 2 }
         }
         findBlocks()
+        let comments = lines.count { $0.role == .leftOut }
+        if guesses { findMarkup() }
         for index in lines.indices where lines[index].role == .item || lines[index].isHeading {
             lines[index].readMarks()
         }
@@ -39,10 +41,10 @@ struct Outline {
         dropLineEnds()
         if guesses {
             guessHeadings()
-            let before = lines.count { $0.role == .leftOut }
             findRemarks()
             findMarkedRemarks()
-            isMostlyText = 2 * (lines.count { $0.role == .leftOut } - before) > lines.count
+            isMostlyText =
+                2 * (lines.count { $0.role == .leftOut } - comments) > lines.count - comments
             guessTitle()
             findAmounts()
             findDoubts()
@@ -110,7 +112,7 @@ struct Outline {
         }
     }
 
-    /// Tables, comments, pictures and tags.
+    /// Tables and comments.
     private mutating func findBlocks() {
         var isComment = false
         let lastEnd = lines.lastIndex { $0.raw.contains("-->") } ?? 0
@@ -124,7 +126,15 @@ struct Outline {
                     || !beginsBlock(index + 1) && MarkdownTable.isRule(lines[index + 1].raw)
             {
                 lines[index].role = .table
-            } else if words.after(any: ["![", "[![", "//"]) != nil
+            }
+        }
+    }
+
+    /// Pictures and tags.
+    private mutating func findMarkup() {
+        for index in items {
+            let words = lines[index].raw.trimmed
+            if words.after(any: ["![", "[![", "//"]) != nil
                 || words.first == "<" && words.last == ">"
                     && InlineMarkdown(words).text.first == "<"
             {

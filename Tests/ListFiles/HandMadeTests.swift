@@ -88,6 +88,8 @@ struct HandMadeTests {
                 "101,tea,6\n205,jam,2",
                 "tea (0 of 6); jam (0 of 2) !columns_guessed !column_left_out"
             ),
+            ("Type,Count\ntea,2", "tea (0 of 2) !columns_guessed"),
+            ("Item,Qty\negg,1 beaten", "egg (0 of 1 beaten) !item_in_doubt"),
             ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
             ("Item,Description\n1,tent\n2,map", "tent; map !columns_guessed !column_left_out"),
             ("Item,Qty in stock\ntea,2", "tea !column_left_out"),
@@ -106,6 +108,7 @@ struct HandMadeTests {
         let (table, text) = ("Item,Foo\ntea,\n,jam\n,rye", "Call the vet.\nPay the rent.\n- tea")
         #expect(told(table, "a.csv") == "no_name_column 0")
         #expect(told(table, "a.csv") { $0.columns = [nil, .name] } == "jam; rye !row_left_out")
+        #expect(told("- tea\n<td>jam</td>\n<td>rye</td>", "a.md") == "mostly_text 0")
         #expect(told(text, "a.txt") == "mostly_text 0")
         #expect(told(text, "a.txt") { $0.layout = .lines } == "Call the vet.; Pay the rent.; tea")
     }
