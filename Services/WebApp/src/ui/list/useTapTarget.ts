@@ -44,8 +44,9 @@ export function useTapTarget({ container, anchor }: Pick<ListWindow, "container"
         };
         const stopped = new AbortController();
         const options = { signal: stopped.signal, capture: true };
-        addEventListener("pointerdown", begin, options);
-        addEventListener("click", click, options);
+        // Not the window: automation cancels a click there if its row has moved, and then repeats it.
+        document.addEventListener("pointerdown", begin, options);
+        document.addEventListener("click", click, options);
         return () => stopped.abort();
     }, [container, anchor]);
 }
