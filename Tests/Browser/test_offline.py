@@ -64,7 +64,8 @@ def test_the_app_never_says_saved_while_an_edit_waits(device, person, groceries)
     device.wait_names("milk", "bread", "apples")
     device.wait_saved()
     device.page.route("**/v1/sync", lambda _: None)
-    began, count = time.monotonic(), 0
+    device.add("item 0")
+    began, count = time.monotonic(), 1
     while time.monotonic() - began < 3:
         device.add(f"item {count}")
         count += 1
