@@ -218,7 +218,8 @@ let package = Package(
             part(
                 "SyncBatcher",
                 [
-                    "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", "Ring",
+                    "Accounts", "Bus", "ItemRules", "JobQueue", "ListCRDT", "Observability",
+                    "Redis", "Ring",
                     "WebPush", "ZeroMQ", asyncHTTPClient, logging, metrics, nioCore, nioHTTP1,
                     serviceLifecycle,
                 ]),
@@ -260,6 +261,12 @@ let package = Package(
             tests(
                 "ListFiles",
                 ["ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "TestSupport"]),
+            .target(name: "RowLaws", path: "Tests/Rows/Laws", swiftSettings: settings),
+            .target(
+                name: "RowChecker",
+                dependencies: ["ItemRules", "ListCRDT", "PlainText", "RowLaws"],
+                path: "Tests/Rows/Checker", swiftSettings: settings),
+            tests("Rows", ["RowChecker", "RowLaws", "TestSupport"], in: "Rows/Checks"),
             tests("SocketIO", ["SocketIO"]),
             tests(
                 "SocketServer",
@@ -388,6 +395,11 @@ let package = Package(
             .executableTarget(
                 name: "larder-simulate", dependencies: ["Simulation", argumentParser],
                 path: "Tests/Simulation/Command", swiftSettings: settings),
+            .executableTarget(
+                name: "larder-check-rows",
+                dependencies: ["RowChecker", "TestSupport", argumentParser],
+                path: "Tests/Rows/Command", swiftSettings: settings,
+                linkerSettings: [.linkedLibrary("mimalloc")]),
             .executableTarget(
                 name: "broken-gateway",
                 dependencies: [

@@ -15,7 +15,9 @@ enum LegacyLiveFields {
         where slot.content.stamp == latest && numbered.contains(slot.field) {
             aliases.append(("field-\(slot.field.rawValue)", slot.content.value))
         }
-        for slot in fields.counters { aliases.append(("remaining", .int(slot.content.remaining))) }
+        for slot in fields.toldCounters {
+            aliases.append(("remaining", .int(slot.content.remaining)))
+        }
         return aliases
     }
 }

@@ -123,24 +123,21 @@ enum LiveFrames {
 
     private static func what(_ delta: Delta) -> [What] {
         delta.entries.flatMap { key, change -> [What] in
+            guard !key.collection.isBookkeeping else { return [] }
             let item = key == .head ? "list" : key.id.hex
             guard let fields = change.versions.last?.fields else {
                 return [What(item: item, field: "removed", value: LiveValue(.bool(true)))]
-            }
-            let latest = fields.latestStamp
-            let news = fields.registers.filter {
-                $0.content.stamp == latest && !$0.field.isBookkeeping
             }
             let aliases = LegacyLiveFields.aliases(fields).map {
                 What(item: item, field: $0.name, value: LiveValue($0.value))
             }
             let current: [What] =
-                news.map {
+                fields.news.map {
                     What(
                         item: item, field: $0.field.word,
                         value: LiveValue($0.field.readable($0.content.value)))
                 }
-                + fields.counters.flatMap(\.content.amounts).map {
+                + fields.toldCounters.flatMap(\.content.amounts).map {
                     What(item: item, field: $0.word, value: LiveValue(.int($0.value)))
                 }
             return current + aliases

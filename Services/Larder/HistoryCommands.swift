@@ -146,7 +146,7 @@ struct WhyCommand: AsyncParsableCommand {
                     replica: slot.content.stamp.replica.hex, at: slot.content.stamp.milliseconds,
                     stands: shown.register(slot.field) == slot.content)
             }
-            let counters = version.fields.counters.map { slot in
+            let counters = version.fields.toldCounters.map { slot in
                 Report.Value(
                     field: slot.field.word,
                     value: "\(slot.content.acquired) of \(slot.content.target)",

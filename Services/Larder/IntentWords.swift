@@ -19,7 +19,9 @@ enum IntentWords {
         case .set(.assignee, let value): value == .null ? "assign to nobody" : "assign"
         case .set(.shops, let value): value == .null ? "for every shop" : "choose shops"
         case .set(let field, let value): "\(field.word) “\(say(value))”"
-        case .setTarget(_, let target): "want \(target)"
+        case .setTarget(_, let target), .moveTarget(let target): "want \(target)"
+        case .adopt(let fields): fields[.name].map { "name “\(say($0))”" }
+        case .add(.amendments, _): nil
         case .add(_, let amount): "take \(amount)"
         }
     }

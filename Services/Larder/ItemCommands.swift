@@ -39,7 +39,7 @@ struct AddCommand: AsyncParsableCommand {
             let drafts = try command.items.flatMap {
                 try command.drafts($0, for: assignee, at: shops)
             }
-            let added = try writer.add(drafts, to: list, on: .today)
+            let added = try writer.add(writer.sorting(drafts, into: list), to: list, on: .today)
             return (list, added.map(\.item), zip(added, drafts).map { Self.words($0.outcome, $1) })
         }
         try await edit.finish(store, list, items: ids, done)
@@ -134,7 +134,7 @@ struct UncheckCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await items.each("unchecked", done: true) { writer, list, item in
-            try writer.apply(item.each { $0.unticking(on: .today, anew: false) }, to: list)
+            try writer.perform(.untick(anew: false), on: item, of: list)
             return nil
         }
     }
@@ -147,7 +147,7 @@ struct RemoveCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await items.each("removed") { writer, list, item in
-            try writer.apply(item.removing, to: list)
+            try writer.perform(.remove, on: item, of: list)
             return nil
         }
     }
@@ -168,20 +168,19 @@ struct TakeCommand: AsyncParsableCommand {
     func run() async throws {
         let store = try await edit.device.open()
         let (named, item, count) = (list, item, count)
-        let (list, id) = try await edit.edit(in: named, store) { writer in
+        let (list, ids) = try await edit.edit(in: named, store) { writer in
             let list = try writer.list(named: named)
             let row = try writer.rows(named: [item], in: list)[0]
-            try writer.apply(row.taking(count), to: list)
-            return (list, row.id)
+            try writer.perform(.take(count), on: row, of: list)
+            return (list, row.wishes.map(\.id))
         }
-        let row = try await store.document(list)?.list.rows.first {
-            $0.wishes.contains { $0.id == id }
-        }
+        let document = try await store.document(list)
+        let row = ItemRow(seen: ids.compactMap { document?.item($0) }.map(Wish.init))
         let left = row?.summed[0].draft.remaining
         let words =
             "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(item)"
             + (left.map { ", \($0) left" } ?? "")
-        try await edit.finish(store, list, items: [id], [words])
+        try await edit.finish(store, list, items: [ids[0]], [words])
     }
 }
 
@@ -223,8 +222,8 @@ struct EditCommand: AsyncParsableCommand {
             let row = try writer.rows(named: [item], in: list)[0]
             let details =
                 try others + plan.changes(in: list, writer) + shops.changes(in: list, writer)
-            let amount = row.amending(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
-            try writer.apply(row.setting(details, with: amount), to: list)
+            let amount = NewAmount.stored(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
+            try writer.perform(.change(amount: amount, details: details), on: row, of: list)
             return (list, row.id)
         }
         try await edit.finish(store, list, items: [id], ["changed \(item)"])

@@ -105,7 +105,7 @@ struct RenameCommand: AsyncParsableCommand {
             } else {
                 let row = try writer.rows(named: [rest[0]], in: list)[0]
                 let name = try ReplicaWriter.checked(rest[1], of: "item")
-                try writer.apply(row.renaming(Text(name)), to: list)
+                try writer.perform(.change(name: Text(name)), on: row, of: list)
             }
             return list
         }

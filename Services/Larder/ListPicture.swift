@@ -37,9 +37,11 @@ enum ListPicture {
             + (versions > 1 ? "  ‹\(versions) versions›" : "")
         let line: TerminalText = row.state == .open ? "  ○ \(words)" : Terminal.dim("  ✓ \(words)")
         let shares = row.wishes.compactMap { wish in
-            let member = list.members.first { wish.replica.belongs(to: $0.user) }
-            return wish.draft.said.amount.map {
-                $0.words.string + (member.map { " (\($0.name))" } ?? "")
+            let member = list.members.first { wish.author.belongs(to: $0.user) }
+            let (name, amount) = wish.draft.said
+            return amount.map {
+                [$0.words, Sameness.bare(name) == name ? "" : name].phrase.string
+                    + (member.map { " (\($0.name))" } ?? "")
             }
         }
         return shares.count > 1

@@ -11,15 +11,17 @@ package enum ChangeWords {
 
     /// - Parameter withLegacy: whether to add the phrases that readers of the stream rely on.
     package static func describe(_ delta: Delta, withLegacy: Bool = true) -> String {
-        let named = delta.entries.prefix(entriesMax).map { describe($0.key, $0.value, withLegacy) }
-        let more = delta.entries.count - named.count
+        let told = delta.entries.lazy.filter { !$0.key.collection.isBookkeeping }
+        let named: [String] = told.prefix(entriesMax).map { describe($0.key, $0.value, withLegacy) }
+        let more = told.count - named.count
         return (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
     }
 
     /// The collections that the change touches, each named once: `head items members`.
     package static func touches(_ delta: Delta) -> String {
         var words: [String] = []
-        for (key, _) in delta.entries where words.last != name(of: key.collection) {
+        for (key, _) in delta.entries
+        where !key.collection.isBookkeeping && words.last != name(of: key.collection) {
             words.append(name(of: key.collection))
         }
         return words.joined(separator: " ")
@@ -41,12 +43,11 @@ package enum ChangeWords {
         guard let fields = change.versions.last?.fields else {
             return "\(subject(key, nil)): removed"
         }
-        let latest = fields.latestStamp
         let news =
-            fields.registers.filter { $0.content.stamp == latest && !$0.field.isBookkeeping }.map {
+            fields.news.map {
                 words($0.field, $0.field.readable($0.content.value))
             }
-            + fields.counters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }
+            + fields.toldCounters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }
         let phrases = news + (withLegacy ? LegacyChangeWords.phrases(fields) : [])
         return "\(subject(key, fields)): \(phrases.joined(separator: ", "))"
     }

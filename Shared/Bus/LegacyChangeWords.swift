@@ -8,7 +8,7 @@ enum LegacyChangeWords {
             guard slot.content.stamp == latest, let word = word(for: slot.field) else { return nil }
             return "\(word) \(ChangeWords.text(of: slot.content.value))"
         }
-        let amounts: [String] = fields.counters.map {
+        let amounts: [String] = fields.toldCounters.map {
             "\($0.content.remaining) of \($0.content.target) to get"
         }
         return renamed + amounts

@@ -6,11 +6,11 @@ internal import PlainText
 package struct Adding: Sendable {
     package enum Outcome: Sendable {
         case added
-        /// A new wish in an open row.
+        /// The thing is open already, and more of it is wanted.
         case joined
         /// It was ticked, or resting.
         case reopened
-        /// It has no amount, and is on the list. Twice is once.
+        /// The list says so already. The wish is recorded, and no row changes.
         case there
     }
 
@@ -27,56 +27,72 @@ package struct Adding: Sendable {
     package private(set) var results: [(outcome: Outcome, place: Place)] = []
 
     private var table: RowTable
-    private let today: CivilDate
+    private let hand: Hand
     /// Stands for the device in the ids of fresh wishes, which count their index.
     private static let unborn = UInt64.max
+    /// How many wishes of a row are looked at, so that adding costs the same on any list.
+    private static let lookedAtMax = 64
 
+    /// - Parameter drafts: one with an `origin` is a template's line, which asks for at least so much.
     /// - Parameter wishes: at least those of the list that are for the same things as the drafts.
-    package init(_ drafts: [ItemDraft], to wishes: [Wish], today: CivilDate) {
-        (table, self.today) = (RowTable(wishes, today: today), today)
+    package init(_ drafts: [ItemDraft], to wishes: [Wish], by hand: Hand) {
+        (table, self.hand) = (RowTable(wishes, today: hand.today), hand)
         for draft in drafts { results.append(add(draft)) }
+    }
+
+    /// Retires the ticked rows in whose place these wishes come from another list.
+    static func makingRoom(for drafts: [ItemDraft], among wishes: [Wish], by hand: Hand)
+        -> [EntryEdit]
+    {
+        var adding = Adding([], to: wishes, by: hand)
+        for draft in drafts { _ = adding.retire(for: draft, Sameness.thing(draft.said.name)) }
+        return adding.edits
     }
 
     private mutating func add(_ draft: ItemDraft) -> (Outcome, Place) {
         let (name, amount) = draft.said
         let thing = Sameness.thing(name)
         if draft.checked {
-            let same = amount == nil ? find(draft, thing, .checked) : nil
+            let same = amount == nil ? find(draft, thing, .checked).first : nil
             return same.map { (.there, place(table.rows[$0].id)) } ?? (.added, make(draft))
         }
-        if let open = find(draft, thing, .open) {
-            wake(open, for: draft)
-            guard amount != nil else { return (.there, complete(open, with: draft)) }
-            var wish = draft
-            wish.category = table.rows[open].details.category ?? draft.category
-            if table.rows[open].details.repetition != nil {
-                (wish.due, wish.repetition) = (nil, nil)
+        let (ticked, open) = (retire(for: draft, thing), find(draft, thing, .open))
+        for index in open + find(draft, thing, .resting) {
+            guard let host = host(for: draft, in: table.rows[index]) else { continue }
+            return (
+                table.rows[index].state == .open ? .there : .reopened,
+                second(host, in: index, with: draft)
+            )
+        }
+        guard let first = open.first else {
+            guard let old = Recall(draft, from: ticked, by: hand) else {
+                return (.added, make(draft))
             }
-            return (.joined, make(wish))
+            return (.reopened, make(old.draft, inPlaceOf: old.place))
         }
-        // With another amount it is a wish of its own, beside the one that repeats.
-        if let resting = find(draft, thing, .resting),
-            amount == nil || table.rows[resting].amounts.first == amount
-        {
-            wake(resting, for: draft)
-            return (.reopened, complete(resting, with: draft))
+        var wish = draft
+        wish.category = table.rows[first].details.category ?? draft.category
+        guard amount == nil else { return (.joined, make(wish)) }
+        wish.origin = nil
+        for index in open
+        where !table.isMeasured(index) && table.rows[index].details.repetition == nil {
+            if let place = replaceOwn(in: index, by: wish, within: nil) { return (.there, place) }
         }
-        guard let ticked = find(draft, thing, .checked), table.rows[ticked].id.high != Self.unborn
-        else { return (.added, make(draft)) }
-        let row = table.rows[ticked]
-        table.close(ticked, of: thing)
-        edits += row.removing.filter { $0.id.high != Self.unborn }
-        return (.reopened, make(Self.again(row, as: draft), inPlaceOf: row.id))
+        let count = table.rows.count
+        let made = make(wish)
+        guard table.rows.count == count else { return (.joined, made) }
+        fresh[fresh.count - 1].draft.within = .zero
+        return (.there, made)
     }
 
-    private func find(_ draft: ItemDraft, _ thing: Text, _ state: ItemRow.State) -> Int? {
-        table.places(of: thing, state).first { place in
+    private func find(_ draft: ItemDraft, _ thing: Text, _ state: ItemRow.State) -> [Int] {
+        table.places(of: thing, state).filter { place in
             let row = table.rows[place]
             var asked = draft
             // The date of what is done says nothing. What repeats is the same on any of its dates.
             let isOtherDay =
                 draft.repetition?.unit == .week && draft.due?.weekday != row.details.due?.weekday
-                && draft.due != nil && draft.due != today
+                && draft.due != nil && draft.due != hand.today
             if state == .checked && !draft.checked || row.details.repetition != nil && !isOtherDay {
                 asked.due = nil
             }
@@ -85,60 +101,99 @@ package struct Adding: Sendable {
         }
     }
 
+    /// Takes the ticked rows of the thing off the list, so that next week's is as long as this one.
+    private mutating func retire(for draft: ItemDraft, _ thing: Text) -> [ItemRow] {
+        var rows: [ItemRow] = []
+        for index in find(draft, thing, .checked) where table.rows[index].id.high != Self.unborn {
+            let (row, first) = (table.rows[index], rows.first?.details)
+            guard ItemRow.agree(row.details.category.words, first?.category.words),
+                ItemRow.agree(row.details.assignee, first?.assignee),
+                ItemRow.agree(row.details.shops, first?.shops)
+            else { continue }
+            table.close(index, of: thing)
+            edits += Mending.retiring(row.wishes.filter { $0.id.high != Self.unborn })
+            rows.append(row)
+        }
+        return rows
+    }
+
+    /// The wish that says already what the draft asks for: one that repeats, one that the same words
+    /// have recalled, or enough for a template.
+    private func host(for draft: ItemDraft, in row: ItemRow) -> Wish? {
+        let (amount, known) = (draft.said.amount, row.details)
+        guard draft.note.isBlank || !known.note.isBlank else { return nil }
+        let wishes = row.wishes.prefix(Self.lookedAtMax)
+        let isEnough = draft.origin != nil && row.id.high != Self.unborn && row.has(atLeast: amount)
+        if known.repetition != nil {
+            let isSame =
+                amount == nil || isEnough || row.state == .resting && row.amounts.first == amount
+            return isSame ? wishes.first { $0.draft.repetition != nil } : nil
+        }
+        guard draft.repetition == nil, draft.due == nil || known.due != nil else { return nil }
+        if amount != nil { return isEnough ? wishes.first { $0.draft.said.amount != nil } : nil }
+        return wishes.first { Recall.isKept(in: $0.draft) }
+    }
+
+    /// Records the wish without an amount of its own. What repeats is wanted now.
+    private mutating func second(_ host: Wish, in index: Int, with draft: ItemDraft) -> Place {
+        guard host.id.high != Self.unborn else { return place(host.id) }
+        let day = draft.due ?? hand.today
+        edits += table.rows[index].each { $0.waking(on: day) }.filter { $0.id.high != Self.unborn }
+        var wish = draft
+        wish.say(draft.said.name, nil)
+        (wish.due, wish.repetition, wish.origin, wish.within) = (nil, nil, nil, host.identity)
+        wish.category = table.rows[index].details.category
+        if replaceOwn(in: index, by: wish, within: host.identity) == nil {
+            table.rows[index].wishes.append(Wish(id: unbornID, wish))
+            fresh.append((wish, nil))
+        }
+        return .entry(host.id)
+    }
+
+    /// A person's plain wish takes the place of their earlier one, with its details. It is a new
+    /// entry all the same, since somebody may be ticking the old one.
+    private mutating func replaceOwn(in index: Int, by draft: ItemDraft, within: EntryID?) -> Place?
+    {
+        let own = table.rows[index].wishes.suffix(Self.lookedAtMax).lastIndex {
+            (hand.owns($0) || $0.id.high == Self.unborn) && $0.draft.said.amount == nil
+                && $0.draft.repetition == nil && $0.draft.acquired == 0
+                && (within == nil || $0.draft.isSeconding && $0.draft.within == within)
+        }
+        guard let own else { return nil }
+        let old = table.rows[index].wishes[own]
+        table.rows[index].details.complete(with: draft)
+        if case .fresh(let made) = place(old.id) {
+            fresh[made].draft.complete(with: draft)
+            return .fresh(made)
+        }
+        var wish = old.draft.loose
+        wish.complete(with: draft)
+        (wish.origin, wish.within, wish.target) = (old.identity, within ?? .zero, nil)
+        table.rows[index].wishes[own] = Wish(id: unbornID, wish)
+        edits.append(EntryEdit(id: old.id, changes: nil))
+        fresh.append((wish, old.id))
+        return .fresh(fresh.count - 1)
+    }
+
+    private var unbornID: EntryID { EntryID(high: Self.unborn, low: UInt64(fresh.count)) }
+
     private func place(_ id: EntryID) -> Place {
         id.high == Self.unborn && id.low < fresh.count ? .fresh(Int(id.low)) : .entry(id)
     }
 
     private mutating func make(_ draft: ItemDraft, inPlaceOf old: EntryID? = nil) -> Place {
-        table.insert(Wish(id: EntryID(high: Self.unborn, low: UInt64(fresh.count)), draft))
+        table.insert(Wish(id: unbornID, draft))
         fresh.append((draft, old))
         return .fresh(fresh.count - 1)
     }
+}
 
-    /// What repeats and is added again is wanted now.
-    private mutating func wake(_ row: Int, for draft: ItemDraft) {
-        guard table.rows[row].details.repetition != nil, table.rows[row].id.high != Self.unborn
-        else { return }
-        let day = draft.due ?? today
-        edits += table.rows[row].each { $0.waking(on: day) }.filter { $0.id.high != Self.unborn }
-    }
-
-    /// Gives a row the details that only the draft has.
-    private mutating func complete(_ row: Int, with draft: ItemDraft) -> Place {
-        let (id, known) = (table.rows[row].id, table.rows[row].details)
-        var lacking = ItemDraft(name: "")
-        if known.note.isBlank { lacking.note = draft.note }
-        if known.category.isBlank { lacking.category = draft.category }
-        if known.assignee == nil { lacking.assignee = draft.assignee }
-        if known.shops == nil { lacking.shops = draft.shops }
-        if known.due == nil { lacking.due = draft.due }
-        if known.repetition == nil { lacking.repetition = draft.repetition }
-        let changes = Array(lacking.changes.dropFirst())
-        guard !changes.isEmpty else { return place(id) }
-        table.complete(row, with: lacking)
-        if case .fresh(let index) = place(id) {
-            fresh[index].draft.complete(with: lacking)
-        } else {
-            edits.append(EntryEdit(id: id, changes: changes))
+extension ItemRow {
+    fileprivate func has(atLeast amount: Amount?) -> Bool {
+        guard let wanted = amount.map({ Sum($0) }) else { return true }
+        return sums.contains {
+            $0.unit.dimension == wanted.unit.dimension
+                && $0.amount.high.times($0.unit.size) >= wanted.amount.high.times(wanted.unit.size)
         }
-        return place(id)
-    }
-
-    /// A ticked row as it is wanted again: with its note, category, shops and person, and with its
-    /// amount unless there is a new one.
-    private static func again(_ row: ItemRow, as draft: ItemDraft) -> ItemDraft {
-        var (wish, kept) = (draft, row.details)
-        (kept.due, kept.series) = (nil, nil)
-        wish.category = kept.category.isBlank ? draft.category : kept.category
-        wish.complete(with: kept)
-        // Phones begin a line with a capital.
-        if Text(draft.name).caseless == row.name.caseless { wish.name = row.name.string }
-        if draft.said.amount == nil {
-            wish.name = row.name.string
-            if let amount = row.counted {
-                (wish.target, wish.unit, wish.origin) = (amount.target, amount.unit, row.id.hex)
-            }
-        }
-        return wish
     }
 }

@@ -2,6 +2,12 @@ package import PlainText
 
 /// Which category an item gets by itself. Aisles are numbered in the usual order of a shop.
 package enum Aisles {
+    package static func sorting(_ drafts: [ItemDraft], beside wishes: [Wish]) -> [ItemDraft] {
+        sorting(
+            drafts,
+            among: wishes.map { (name: $0.draft.said.name, category: $0.draft.category.words) })
+    }
+
     package typealias Listed = (name: Text, category: Text?)
 
     package enum Choice {

@@ -11,6 +11,8 @@ package struct Counted: Sendable {
         (self.target, self.unit, self.acquired) = (target, unit, acquired)
     }
 
+    package var remaining: Int64 { max(0, target.plus(acquired.times(-1))) }
+
     private static let thousands: [(large: Text, small: Text)] = [
         ("kg", "g"), ("l", "ml"), ("كغ", "غ"), ("لتر", "مل"),
     ]

@@ -16,9 +16,15 @@ package struct ItemDraft: Hashable, Sendable {
     package var shops: ShopSet?
     /// See `Series`.
     package var series: String?
-    /// The id of the ticked item whose amount this one took over. If two people bring the same one
-    /// back, the amount counts once.
-    package var origin: String?
+    /// The wish that this one asks for again. Wishes with one origin are *twins*, and count once.
+    package var origin: EntryID?
+    /// The wish whose amount and details stand for this one, while both are listed. Zero if it only
+    /// says again what was listed, and equal to `origin` if its own were recalled.
+    package var within: EntryID?
+    /// A replica of the person for whom a gateway added it.
+    package var author: ReplicaID?
+    /// A word for each of the last changes that led to its amount, by which an undo finds its own.
+    package var amendedBy: String?
 
     package init(
         name: String, target: Int64? = nil, unit: String? = nil, note: String? = nil,
@@ -73,7 +79,7 @@ package struct ItemDraft: Hashable, Sendable {
     }
 
     /// What is still wanted of its target, at least 0.
-    package var remaining: Int64? { target.map { max(0, $0.plus(acquired.times(-1))) } }
+    package var remaining: Int64? { target.map { Counted($0, unit, acquired: acquired).remaining } }
 
     /// The reverse of `said`.
     package mutating func say(_ words: Text, _ amount: Amount?) {
@@ -92,54 +98,31 @@ package struct ItemDraft: Hashable, Sendable {
         if repetition == nil { (repetition, series) = (other.repetition, other.series) }
     }
 
+    /// Whether it was added for something that was wanted already, which is no news.
+    package var isSeconding: Bool { within != nil && within != origin }
+
+    /// Without what ties it to other wishes and to its author.
+    var loose: ItemDraft {
+        var draft = self
+        (draft.origin, draft.within, draft.author, draft.amendedBy) = (nil, nil, nil, nil)
+        return draft
+    }
+
+    var texts: [(field: Field, text: String?)] {
+        [
+            (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
+            (.repetition, repetition?.text), (.series, series), (.origin, origin?.hex),
+            (.shops, shops?.text), (.within, within?.hex), (.author, author?.hex),
+        ]
+    }
+
     /// The fields of a new entry.
     package var changes: [FieldChange] {
-        let texts: [(Field, String?)] = [
-            (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
-            (.repetition, repetition?.text), (.series, series), (.origin, origin),
-            (.shops, shops?.text),
-        ]
         var changes = texts.compactMap { field, text in text.map { FieldChange.text(field, $0) } }
         if let assignee { changes.append(.set(.assignee, .bytes(assignee.bytes))) }
         if let target { changes.append(.setTarget(.quantity, target)) }
         if acquired > 0 { changes.append(.add(.quantity, acquired)) }
         if checked { changes.append(.set(.checked, .bool(true))) }
         return changes
-    }
-}
-
-/// An entry among the items of a list: what one person added.
-package struct Wish: Sendable {
-    package var id: EntryID
-    package var draft: ItemDraft
-    package var updatedMilliseconds: UInt64 = 0
-
-    package init(id: EntryID = .zero, _ draft: ItemDraft) { (self.id, self.draft) = (id, draft) }
-
-    package init(_ item: ItemView) {
-        var draft = ItemDraft(
-            name: item.name, target: item.quantity?.target, unit: item.unit, note: item.note,
-            category: item.category)
-        (draft.acquired, draft.checked) = (item.quantity?.acquired ?? 0, item.checked)
-        (draft.assignee, draft.due, draft.repetition) = (item.assignee, item.due, item.repetition)
-        (draft.series, draft.origin, draft.shops) = (item.series, item.origin, item.shops)
-        self.init(id: item.id, draft)
-        updatedMilliseconds = item.updated.milliseconds
-    }
-
-    /// The device or gateway that added it.
-    package var replica: ReplicaID { ReplicaID(rawValue: id.high) }
-}
-
-/// What is to be done to one entry.
-package struct EntryEdit: Sendable {
-    package let id: EntryID
-    /// Nil removes it.
-    package let changes: [FieldChange]?
-}
-
-extension FieldChange {
-    static func text(_ field: Field, _ text: String?) -> FieldChange {
-        .set(field, text.map { .string($0) } ?? .null)
     }
 }

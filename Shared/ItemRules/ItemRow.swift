@@ -7,8 +7,9 @@ package struct ItemRow: Sendable {
 
     package let state: State
     /// In the order of the list. There is at least one.
-    package private(set) var wishes: [Wish]
-    /// Without an amount. The longest spelling, which is the plural if there is one.
+    package internal(set) var wishes: [Wish]
+    /// Without an amount. The longest spelling, which is the plural if there is one. A preparation
+    /// that its wishes do not share is left out.
     package private(set) var name: Text
     /// The first wish, with the note, category, shops, person and dates that only others have.
     package internal(set) var details: ItemDraft
@@ -22,6 +23,26 @@ package struct ItemRow: Sendable {
         RowTable(wishes, today: today).rows
     }
 
+    /// What a bare name can mean: rows of one thing are taken together, unless they contradict
+    /// each other.
+    package static func byName(_ rows: [ItemRow]) -> [ItemRow] {
+        var (all, places): ([ItemRow], [Text: [Int]]) = ([], [:])
+        for row in rows {
+            let thing = Sameness.thing(row.name)
+            let place = places[thing]?.prefix(RowTable.variantsMax).first {
+                all[$0].state == row.state && all[$0].agrees(with: row.details)
+                    && !row.wishes.contains(where: all[$0].isSortedApart)
+            }
+            if let place {
+                for wish in row.wishes { all[place].join(wish, named: row.name) }
+            } else {
+                places[thing, default: []].append(all.count)
+                all.append(row)
+            }
+        }
+        return all
+    }
+
     init(_ wish: Wish, named name: Text, _ state: State) {
         (self.state, wishes, self.name) = (state, [wish], name)
         (details, sorter) = (wish.draft, wish.replica)
@@ -29,12 +50,15 @@ package struct ItemRow: Sendable {
 
     mutating func join(_ wish: Wish, named spelling: Text) {
         wishes.append(wish)
-        if spelling.count > name.count { name = spelling }
+        if spelling != name {
+            let (own, other) = (Sameness.bare(name), Sameness.bare(spelling))
+            name = other.count > own.count ? other : own
+        }
         if details.category.isBlank { sorter = wish.replica }
         details.complete(with: wish.draft)
     }
 
-    /// Another note, shop, person or date makes it another item.
+    /// Whether neither has a note, shop, person or date that contradicts the other's.
     func agrees(with draft: ItemDraft) -> Bool {
         Self.agree(details.note.words, draft.note.words)
             && Self.agree(details.assignee, draft.assignee) && Self.agree(details.due, draft.due)
@@ -48,65 +72,8 @@ package struct ItemRow: Sendable {
         wish.replica == sorter && !Self.agree(details.category.words, wish.draft.category.words)
     }
 
-    private static func agree<Detail: Equatable>(_ one: Detail?, _ other: Detail?) -> Bool {
+    static func agree<Detail: Equatable>(_ one: Detail?, _ other: Detail?) -> Bool {
         one == nil || other == nil || one == other
-    }
-
-    // MARK: Sums
-
-    /// The sum of the wishes whose units convert, in the finest of their units.
-    struct Sum {
-        var amount: Amount
-        var acquired: Int64
-        var unit: ItemUnit
-        let id: EntryID
-
-        mutating func add(_ other: Sum) {
-            var other = other
-            if other.unit.size < unit.size {
-                convert(to: other.unit)
-            } else {
-                other.convert(to: unit)
-            }
-            amount.low = amount.low.plus(other.amount.low)
-            amount.high = amount.high.plus(other.amount.high)
-            acquired = acquired.plus(other.acquired)
-            amount.unit = unit.spelled(for: amount.high)
-        }
-
-        private mutating func convert(to finer: ItemUnit) {
-            let factor = unit.size / finer.size
-            (amount.low, amount.high) = (amount.low.times(factor), amount.high.times(factor))
-            (acquired, unit) = (acquired.times(factor), finer)
-        }
-    }
-
-    /// The wishes that count, each as a sum of its own.
-    var terms: [Sum] {
-        var origins: Set<[Text]> = []
-        return wishes.compactMap { wish in
-            guard let amount = wish.draft.said.amount else { return nil }
-            if let origin = wish.draft.origin.words,
-                !origins.insert([origin, amount.words]).inserted
-            {
-                return nil
-            }
-            let unit = ItemUnit(stored: amount.unit)
-            return Sum(amount: amount, acquired: wish.draft.acquired, unit: unit, id: wish.id)
-        }
-    }
-
-    var sums: [Sum] {
-        var (sums, places): ([Sum], [Text: Int]) = ([], [:])
-        for term in terms {
-            if let place = places[term.unit.dimension] {
-                sums[place].add(term)
-            } else {
-                places[term.unit.dimension] = sums.count
-                sums.append(term)
-            }
-        }
-        return sums
     }
 
     /// Units that do not convert stand side by side.
@@ -117,17 +84,17 @@ package struct ItemRow: Sendable {
 
     /// The fewest wishes that say the same: one for each amount.
     package var summed: [Wish] {
-        guard wishes.count > 1 else { return wishes }
-        var plain = Wish(id: id, details)
+        var plain = Wish(id: id, details.loose)
         plain.updatedMilliseconds = wishes.reduce(0) { max($0, $1.updatedMilliseconds) }
+        guard wishes.count > 1 else { return [plain] }
         plain.draft.say(name, nil)
-        (plain.draft.acquired, plain.draft.origin) = (0, nil)
+        plain.draft.acquired = 0
         let sums = sums
         guard !sums.isEmpty else { return [plain] }
         return sums.enumerated().map { index, sum in
             var wish = plain
             wish.draft.say(name, sum.amount)
-            if index > 0 { wish.id = sum.id }
+            if index > 0 { wish.id = wishes[sum.members[0]].id }
             if let whole = sum.amount.whole {
                 let factor = sum.unit.size / ItemUnit(stored: Text(whole.unit ?? "")).size
                 wish.draft.acquired = sum.acquired.times(factor)

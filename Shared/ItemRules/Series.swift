@@ -34,7 +34,7 @@ extension ItemDraft {
 
     /// An item that repeats is not ticked: it is due at the next date of its series, with nothing
     /// acquired. People who tick the same occurrence therefore write the same date.
-    package func ticking(on today: CivilDate) -> [FieldChange] {
+    func ticking(on today: CivilDate) -> [FieldChange] {
         guard !checked, !isResting(on: today) else { return [] }
         guard let repetition else { return [.set(.checked, .bool(true))] }
         let previous = due ?? today
@@ -45,13 +45,12 @@ extension ItemDraft {
             + (acquired == 0 ? [] : [.setTarget(.quantity, target ?? 0)])
     }
 
-    /// - Parameter anew: whether what was acquired in whole is wanted in whole again.
-    package func unticking(on today: CivilDate, anew: Bool) -> [FieldChange] {
+    /// - Parameter anew: whether what was acquired is wanted again.
+    func unticking(on today: CivilDate, anew: Bool) -> [FieldChange] {
         if isResting(on: today) { return [.text(.due, lastTick?.previous.text)] }
         guard checked else { return [] }
-        let isComplete = anew && (target ?? 0) > 0 && acquired >= target ?? 0
         return [.set(.checked, .bool(false))]
-            + (isComplete ? [.setTarget(.quantity, target ?? 0)] : [])
+            + (anew && acquired != 0 ? [.setTarget(.quantity, target ?? 0)] : [])
     }
 
     /// Makes an item that repeats due on `day` for once, if it is due later. Its series goes on.

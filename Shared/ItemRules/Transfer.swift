@@ -1,24 +1,125 @@
 package import ListCRDT
+internal import PlainText
 
-/// What a row becomes when it is moved or copied to another list. The web app has the same rules in
-/// `transferCommands.ts`.
+/// What wishes become on another list.
 package struct Transfer: Sendable {
-    private let source, target: ListView
+    /// What matters of each list.
+    package struct Side: Sendable {
+        let id: DocumentID
+        let shops: [ShopView]
+        let members: [UserID]
 
-    package init(from source: ListView, to target: ListView) {
+        package init(_ id: DocumentID, shops: [ShopView], members: [UserID]) {
+            (self.id, self.shops, self.members) = (id, shops, members)
+        }
+
+        package init(_ id: DocumentID, _ list: ListView) {
+            self.init(id, shops: list.allShops, members: list.members.map { $0.user })
+        }
+    }
+
+    private let source, target: Side
+
+    package init(from source: Side, to target: Side) {
         (self.source, self.target) = (source, target)
     }
 
-    /// The new entries, at least one. They are made even if the list has the thing already: a device
-    /// cannot know that it is still there, and the list shows both as one row.
-    package func drafts(of row: ItemRow) -> [ItemDraft] {
-        row.summed.map { wish in
-            var draft = wish.draft
-            // With its origin, a second copy would not add to the first.
-            draft.origin = nil
-            if target.name(of: draft.assignee) == nil { draft.assignee = nil }
-            draft.shops = draft.shops?.carried(from: source, to: target)
+    /// The new entries of a copy, at least one. They add to what the list has.
+    package func copies(of row: ItemRow) -> [ItemDraft] { row.summed.map { carried($0.draft) } }
+
+    /// What a template asks for, for `Adding`. Two people who use it at once make twins.
+    package func lines(ofTemplate wishes: [Wish], today: CivilDate) -> [ItemDraft] {
+        Self.afresh(wishes, today: today).map { wish in
+            var draft = carried(wish.draft)
+            // Not the id that the wish would have after a move.
+            draft.origin = EntryID(high: ~wish.id.high, low: id(of: wish.id).low)
             return draft
         }
+    }
+
+    /// The fewest wishes that ask for all of these again.
+    package static func afresh(_ wishes: [Wish], today: CivilDate) -> [Wish] {
+        var open = wishes
+        for index in open.indices {
+            (open[index].draft.checked, open[index].draft.acquired, open[index].draft.series) = (
+                false, 0, nil
+            )
+        }
+        return ItemRow.all(open, today: today).flatMap { $0.summed }
+    }
+
+    /// Retires the ticked rows of the target whose things arrive. A ticked row that is moved joins them.
+    package func makingRoom(for wishes: [Wish], among there: [Wish], isCopy: Bool, by hand: Hand)
+        -> [EntryEdit]
+    {
+        let arriving = wishes.filter { isCopy || !$0.draft.checked }
+        return Adding.makingRoom(for: arriving.map { carried($0.draft) }, among: there, by: hand)
+    }
+
+    /// The edit of the target that moves a wish there; the caller adds a position. The wish keeps
+    /// its stamps, and its id is the same whoever moves it, so two moves merge like two edits.
+    ///
+    /// - Parameter earlier: the wish as it left the target, if its move is undone.
+    package func moving(_ wish: Wish, backTo earlier: Wish? = nil) -> EntryEdit {
+        var (edit, changes) = (following(wish), [FieldChange.set(.arrived, .null)])
+        if let was = earlier?.draft {
+            let left = Transfer(from: target, to: source).carried(was)
+            if was.shops != nil, wish.draft.shops == left.shops {
+                changes.append(.text(.shops, was.shops?.text))
+            }
+            if was.assignee != nil, wish.draft.assignee == left.assignee {
+                changes.append(.assignee(was.assignee))
+            }
+        }
+        edit.changes = changes
+        return edit
+    }
+
+    /// Merges a wish into the one that has moved already.
+    package func following(_ wish: Wish) -> EntryEdit {
+        let draft = carried(wish.draft)
+        let translated: [FieldChange] = [
+            .assignee(draft.assignee), .text(.shops, draft.shops?.text),
+            .text(.origin, draft.origin.map { id(of: $0).hex }),
+            .text(.within, draft.within.map { id(of: $0).hex }),
+        ]
+        return EntryEdit(
+            EntryKey(.items, id(of: wish.id)), adopting: EntryKey(.items, wish.id),
+            translated: translated)
+    }
+
+    /// What the source remembers once the target has taken a wish, or refused it. A wish that only
+    /// follows leaves the note as old as it is, since somebody may have moved it back meanwhile.
+    package static func noting(
+        _ id: EntryID, movedTo target: DocumentID, isTaken: Bool = true, follows: Bool = false
+    ) -> [EntryEdit] {
+        isTaken == follows
+            ? []
+            : [
+                EntryEdit(
+                    id: id, in: .moved, changes: isTaken ? [.text(.movedTo, target.hex)] : nil)
+            ]
+    }
+
+    package func id(of wish: EntryID) -> EntryID { wish.moved(from: source.id, to: target.id) }
+
+    private func carried(_ given: ItemDraft) -> ItemDraft {
+        var draft = given
+        draft.assignee = target.members.first { $0 == given.assignee }
+        let names = source.shops.filter { given.shops?.ids.contains($0.id) == true }.compactMap {
+            $0.name
+        }
+        draft.shops = ShopSet(names.flatMap { target.shops.named($0) }.map { $0.id })
+        return draft
+    }
+}
+
+extension EntryID {
+    /// It does not depend on the way taken, and the half that names the author stays.
+    func moved(from source: DocumentID, to target: DocumentID) -> EntryID {
+        let distance =
+            (source.high.scattered ^ source.low).scattered
+            ^ (target.high.scattered ^ target.low).scattered
+        return self == .zero ? self : EntryID(high: high, low: low ^ distance)
     }
 }

@@ -10,7 +10,11 @@ package struct Counter: Hashable, Sendable {
         package let replica: ReplicaID
         package internal(set) var added: UInt64
         package internal(set) var taken: UInt64
+
+        var net: Int64 { Int64(clamping: added) - Int64(clamping: taken) }
     }
+
+    static var unset: Counter { Counter(epoch: .zero, target: 0) }
 
     /// The highest value of `added` and `taken`.
     static let maxCount = UInt64(Int64.max)
@@ -48,11 +52,20 @@ package struct Counter: Hashable, Sendable {
         return overflow ? (base < 0 ? 0 : .max) : max(0, difference)
     }
 
+    package func share(of replica: ReplicaID) -> Share {
+        var (low, high) = (0, shares.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if shares[middle].replica == replica { return shares[middle] }
+            if shares[middle].replica < replica { low = middle + 1 } else { high = middle }
+        }
+        return Share(replica: replica, added: 0, taken: 0)
+    }
+
     /// Adds `amount`, which may be negative, to what `replica` has acquired in this epoch.
     package mutating func add(_ amount: Int64, by replica: ReplicaID) {
         guard amount != 0 else { return }
-        var share =
-            shares.first { $0.replica == replica } ?? Share(replica: replica, added: 0, taken: 0)
+        var share = share(of: replica)
         if amount > 0 {
             share.added = min(Counter.maxCount, share.added.addingSaturated(amount.magnitude))
         } else {

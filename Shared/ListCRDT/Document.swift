@@ -166,6 +166,7 @@ package struct Document: Hashable, Sendable {
         let standing = entries[key]
         var fields = standing?.shown ?? Fields()
         for change in changes { fields.apply(change, stamp: stamp) }
+        fields.overwrite(.reconciled, with: nil)
         guard !Document.needsName(key, in: kind) || fields[.name]?.text?.isEmpty == false else {
             return Delta(kind: kind)
         }

@@ -19,9 +19,7 @@ package struct Entry: Hashable, Sendable {
 
     /// What a person sees: all versions joined.
     package var shown: Fields {
-        guard var fields = versions.first?.fields else { return Fields() }
-        for version in versions.dropFirst() { fields.merge(version.fields) }
-        return fields
+        versions.count == 1 ? versions[0].fields : Fields(joining: versions.map { $0.fields })
     }
 
     /// The version with the latest stamp. Its dot tells who changed the entry last. Stamps do not

@@ -37,6 +37,30 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// Set on a list that is about to be deleted for good, see `Document.closed`.
     package static let closed = Field(rawValue: 21)
 
+    /// Three more texts that `ItemDraft` explains.
+    package static let within = Field(rawValue: 15)
+    package static let author = Field(rawValue: 22)
+    package static let amendedBy = Field(rawValue: 23)
+    /// A counter: each change of an item's amount adds one, and its undo takes one off. See
+    /// `Fields.reconcile`, also for the next five.
+    package static let amendments = Field(rawValue: 24)
+    /// The time at which counting began, and that of the epoch for which this holds.
+    package static let countedSince = Field(rawValue: 25)
+    package static let formerUnit = Field(rawValue: 26)
+    /// How many of the unit make one `formerUnit`; negative for the reverse. 0 if the amount is
+    /// in the name.
+    package static let scale = Field(rawValue: 27)
+    /// The target that a ticker saw, if it was lowered meanwhile. It has the stamp of that tick.
+    package static let tickedTarget = Field(rawValue: 37)
+    /// Never stored. Shown if releases up to 0.3.0 read the entry's versions differently.
+    package static let reconciled = Field(rawValue: 28)
+    /// Only the stamps of these two matter: that of the last `FieldChange.adopt`, and that of the
+    /// last move to another list.
+    package static let adopted = Field(rawValue: 29)
+    package static let arrived = Field(rawValue: 30)
+    /// Set in `DocumentCollection.moved`: the text of the other list's id.
+    package static let movedTo = Field(rawValue: 31)
+
     /// A `Role`, of a member or, on a shelf, of the person in that list.
     package static let role = Field(rawValue: 32)
     package static let memberName = Field(rawValue: 33)
@@ -127,7 +151,10 @@ extension Field {
     }
 
     /// Whether only the rules for items read it, so that a change of it is no news.
-    package var isBookkeeping: Bool { self == .series || self == .origin }
+    package var isBookkeeping: Bool {
+        self == .series || self == .origin || self == .within || self == .tickedTarget
+            || Field.author ... .movedTo ~= self
+    }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its
     /// bytes.
@@ -138,6 +165,17 @@ extension Field {
     /// The names of the two amounts that make up `quantity`.
     package static var targetWord: String { "target" }
     package static var acquiredWord: String { "acquired" }
+}
+
+extension Fields {
+    /// What the last operation may have set, for people and programs.
+    package var news: [Slot<Register>] {
+        let latest = latestStamp
+        let isAll = register(.adopted)?.stamp == latest
+        return registers.filter { (isAll || $0.content.stamp == latest) && !$0.field.isBookkeeping }
+    }
+
+    package var toldCounters: [Slot<Counter>] { counters.filter { !$0.field.isBookkeeping } }
 }
 
 extension Counter {

@@ -7,4 +7,10 @@ package enum FieldChange: Hashable, Sendable {
     /// Adds to the acquired amount of a counter; a negative amount takes off it. If there is no
     /// counter yet, it starts with the target 0.
     case add(Field, Int64)
+    /// Sets the target of `Field.quantity`. What is acquired stays, also what others acquire at the
+    /// same time.
+    case moveTarget(Int64)
+    /// Merges the fields of another entry with their stamps, as if they were a concurrent version.
+    /// An entry that has a position keeps it.
+    case adopt(Fields)
 }

@@ -60,10 +60,40 @@ package struct Fields: Hashable, Sendable {
             let counter = Counter(epoch: stamp, target: target)
             counters.put(Slot(field: field, content: counter)) { $0.content.epoch == stamp }
         case .add(let field, let amount):
-            var counter = counter(field) ?? Counter(epoch: .zero, target: 0)
+            var counter = counter(field) ?? .unset
             counter.add(amount, by: stamp.replica)
             counters.put(Slot(field: field, content: counter)) { _ in false }
+        case .moveTarget(let target): moveTarget(to: target, stamp: stamp)
+        case .adopt(let other): adopt(other, stamp: stamp)
         }
+    }
+
+    /// Changes a value without making it newer. A field that is not set stays so.
+    package mutating func replace(_ field: Field, by value: Value) {
+        guard let index = registers.firstIndex(where: { $0.field == field }) else { return }
+        registers[index].content.value = value
+    }
+
+    mutating func overwrite(_ field: Field, with register: Register?) {
+        if let register {
+            registers.put(Slot(field: field, content: register)) { _ in true }
+        } else if let index = registers.firstIndex(where: { $0.field == field }) {
+            registers.remove(at: index)
+        }
+    }
+
+    private mutating func adopt(_ fields: Fields, stamp: Stamp) {
+        var other = fields
+        // A server refuses stamps from the future, so those of a wrong clock must not travel.
+        for index in other.registers.indices where other.registers[index].content.stamp > stamp {
+            other.registers[index].content.stamp = stamp
+        }
+        for index in other.counters.indices where other.counters[index].content.epoch > stamp {
+            other.counters[index].content.epoch = stamp
+        }
+        if self[.position] != nil { other.overwrite(.position, with: nil) }
+        self = isEmpty ? other : Fields(joining: [self, other])
+        apply(.set(.adopted, .null), stamp: stamp)
     }
 }
 

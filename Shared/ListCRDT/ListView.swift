@@ -37,7 +37,10 @@ package struct ItemView: Hashable, Sendable {
     package let due: CivilDate?
     package let repetition: Repetition?
     package let shops: ShopSet?
-    package let series, origin: String?
+    package let series, origin, within, author, amendedBy: String?
+    /// The time of the stamp of `Field.arrived`, or 0.
+    package let arrived: UInt64
+    package let isReconciled: Bool
     package let position: [UInt8]
     /// The latest stamp of any of its fields.
     package let updated: Stamp
@@ -148,6 +151,11 @@ extension ItemView {
         repetition = fields[.repetition]?.text.flatMap(Repetition.init(_:))
         shops = fields[.shops]?.text.flatMap { ShopSet($0) }
         (series, origin) = (fields[.series]?.text, fields[.origin]?.text)
+        (within, author) = (fields[.within]?.text, fields[.author]?.text)
+        (amendedBy, arrived) = (
+            fields[.amendedBy]?.text, fields.register(.arrived)?.stamp.time ?? 0
+        )
+        isReconciled = fields[.reconciled] != nil
         position = fields[.position]?.data ?? []
         updated = fields.latestStamp ?? .zero
         versions = entry.versions.count

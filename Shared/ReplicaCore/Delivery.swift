@@ -138,11 +138,21 @@ private enum Trace {
             let (mine, there) = (version.fields.counter(field), shown.counter(field))
             stamps = (mine?.epoch, there?.epoch)
             isAlike = mine?.target == there?.target
+        case .moveTarget(let target):
+            self.init(.setTarget(.quantity, target), of: version, in: shown, by: likeness)
+            return
+        case .adopt:
+            self.init(.set(.adopted, .null), of: version, in: shown, by: likeness)
+            return
+        case .add(.amendments, _):  // the amount beside it tells
+            self = .overwritten
+            return
         case .add(let field, _):  // shares of two replicas cannot be compared
             let (mine, there) = (version.fields.counter(field), shown.counter(field))
             stamps = (mine?.epoch, there?.epoch)
             isAlike =
-                likeness == .stamp && mine?.share(of: version.dot) == there?.share(of: version.dot)
+                likeness == .stamp
+                && mine?.share(of: version.dot.replica) == there?.share(of: version.dot.replica)
         }
         if isAlike, likeness.same(stamps.mine, stamps.there) {
             self = .standing
@@ -152,8 +162,4 @@ private enum Trace {
             self = .none
         }
     }
-}
-
-extension Counter {
-    fileprivate func share(of dot: Dot) -> Share? { shares.first { $0.replica == dot.replica } }
 }

@@ -41,6 +41,17 @@ extension FieldChange {
             writer.byte(2)
             writer.varint(UInt64(field.rawValue))
             writer.signed(amount)
+        case .moveTarget(let target):
+            writer.byte(3)
+            writer.varint(UInt64(Field.quantity.rawValue))
+            writer.signed(target)
+        case .adopt(let fields):
+            writer.byte(4)
+            writer.varint(UInt64(Field.adopted.rawValue))
+            writer.bytes(
+                Entry(versions: [Version(dot: Dot(ReplicaID(rawValue: 1), 1), fields: fields)])
+                    .encoded())
+            writer.varint(0)
         }
     }
 
@@ -52,6 +63,15 @@ extension FieldChange {
         case 0: self = .set(field, try Value(from: &reader))
         case 1: self = .setTarget(field, try reader.signed())
         case 2: self = .add(field, try reader.signed())
+        case 3: self = .moveTarget(try reader.signed())
+        case 4:
+            // The app passes an entry as it is stored, and then the values that are to be different.
+            var fields = try Entry(decoding: try reader.bytes()).shown
+            for _ in 0..<(try reader.varint()) {
+                fields.replace(
+                    Field(rawValue: UInt16(try reader.byte())), by: try Value(from: &reader))
+            }
+            self = .adopt(fields)
         default: throw .malformed(.tag)
         }
     }

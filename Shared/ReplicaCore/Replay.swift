@@ -170,7 +170,8 @@ private struct Again {
             return entry.versions.allSatisfy { seen.contains($0.dot) } ? .remove : nil
         case (.remove, nil):
             return nil
-        case (.change, nil):
+        case (.change(let changes), nil):
+            if case .adopt = changes.first { return operation.intent }
             // The item is new, or somebody removed it who had not seen this edit. The edit outlives
             // the removal, so it brings back the whole item.
             return operation.delta.entries.first?.value.versions.first.map {
@@ -186,7 +187,7 @@ extension Fields {
     /// The changes that produce these fields in an empty entry.
     fileprivate var asChanges: [FieldChange] {
         registers.map { .set($0.field, $0.content.value) }
-            + counters.flatMap { slot -> [FieldChange] in
+            + toldCounters.flatMap { slot -> [FieldChange] in
                 let opened = FieldChange.setTarget(slot.field, slot.content.target)
                 return slot.content.acquired == 0
                     ? [opened] : [opened, .add(slot.field, slot.content.acquired)]

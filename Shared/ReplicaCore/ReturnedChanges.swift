@@ -41,7 +41,7 @@ extension Version {
     /// When its operation was made. Nil if the latest stamp may be that of an earlier one.
     fileprivate var madeMilliseconds: UInt64? {
         guard let stamp = fields.latestStamp, stamp.replica == dot.replica else { return nil }
-        for counter in fields.counters {
+        for counter in fields.toldCounters {
             for share in counter.content.shares where share.replica == dot.replica { return nil }
         }
         return stamp.milliseconds

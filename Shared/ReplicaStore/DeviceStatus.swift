@@ -73,7 +73,9 @@ extension ReplicaStore {
         item: String?, intent: Intent, at: UInt64
     )] {
         try await read { db in
-            try ReplicaWriter(db, wallClock: 0).pending(of: list).map { operation in
+            try ReplicaWriter(db, wallClock: 0).pending(of: list).filter {
+                !$0.key.collection.isBookkeeping
+            }.map { operation in
                 let name = try EntryRow.load(db, list, operation.key)?.shown[.name]?.text
                 return (
                     operation.key.collection == .items ? name : nil, operation.intent,

@@ -21,16 +21,15 @@ extension ReplicaStore {
             let shelf = try DocumentRow.load(db, Shelf.document(of: user)).map(db.view)
             let rows = try db.rows(
                 """
-                SELECT * FROM document WHERE \(Database.shownLists) AND NOT trashed
+                SELECT * FROM document WHERE \(Database.shownLists)
                 ORDER BY name COLLATE NOCASE, id
                 """)
             let due = try rows.flatMap { row -> [DueItem] in
                 let document = try DocumentRow(row)
                 let place = shelf?.entries[EntryKey(.items, document.id)]?.shown
-                guard place?[.archived]?.truth != true, place?[.template]?.truth != true else {
-                    return []
-                }
-                return try db.view(of: document).list.due(until: day, in: document.id)
+                let list = try db.view(of: document).list
+                return Agenda.includes(list, place: place)
+                    ? list.due(until: day, in: document.id) : []
             }
             // Sorting keeps the order of the lists among the items of one day.
             return due.sorted { $0.date < $1.date }
@@ -41,7 +40,7 @@ extension ReplicaStore {
 extension ListView {
     fileprivate func due(until day: CivilDate, in list: DocumentID) -> [DueItem] {
         rows.compactMap { item in
-            guard item.state != .checked, let date = item.details.due, date <= day else {
+            guard let date = Agenda.date(of: item.details), date <= day else {
                 return nil
             }
             return DueItem(

@@ -42,13 +42,16 @@ extension ReplicaWriter {
     {
         try editable(list)
         let dot = try nextDot(of: list)
-        let position =
-            try given
-            ?? Position.between(
-                positions(of: list, descending: true, limit: 1).first, nil, dot: dot)
+        let position = try given ?? end(of: list)
         let id = EntryID(dot: dot)
         try edit(list, EntryKey(.items, id), try Self.changes(adding: item, at: position))
         return id
+    }
+
+    /// A position behind all others, for the next operation.
+    func end(of list: DocumentID) throws -> [UInt8] {
+        try Position.between(
+            positions(of: list, descending: true, limit: 1).first, nil, dot: nextDot(of: list))
     }
 
     package static func changes(adding item: ItemDraft, at position: [UInt8]) throws

@@ -37,8 +37,13 @@ extension ReplicaWriter {
             SELECT operation.document, operation.collection, operation.entry, entry.name, intent, at, ?
             FROM operation LEFT JOIN entry ON entry.document = operation.document
                 AND entry.collection = operation.collection AND entry.id = operation.entry
-            WHERE operation.document = ? AND sequence <= ? ORDER BY sequence
-            """, [status.rawValue, id.blob, last])
+            WHERE operation.document = ? AND sequence <= ? AND operation.collection NOT IN (?, ?)
+            ORDER BY sequence
+            """,
+            [
+                status.rawValue, id.blob, last, DocumentCollection.retired.rawValue,
+                DocumentCollection.moved.rawValue,
+            ])
         try db.run("DELETE FROM operation WHERE document = ? AND sequence <= ?", [id.blob, last])
     }
 

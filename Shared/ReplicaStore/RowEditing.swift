@@ -11,7 +11,8 @@ extension ReplicaWriter {
         -> [(item: EntryID, outcome: Adding.Outcome)]
     {
         try editable(list)
-        let adding = Adding(drafts, to: try db.wishes(for: drafts, in: list), today: today)
+        let adding = Adding(
+            drafts, to: try db.wishes(for: drafts, in: list), by: Hand(user, on: today))
         let made = try adding.fresh.map { draft, old in
             let entry = try old.flatMap { try EntryRow.load(db, list, EntryKey(.items, $0)) }
             return try add(draft, to: list, at: entry?.shown[.position]?.data)
@@ -25,13 +26,35 @@ extension ReplicaWriter {
         }
     }
 
-    package mutating func apply(_ edits: [EntryEdit], to list: DocumentID) throws {
+    /// Gives items their aisles, by the latest items of the list.
+    package func sorting(_ drafts: [ItemDraft], into list: DocumentID) throws -> [ItemDraft] {
+        let latest = try db.rows(
+            """
+            SELECT id, state FROM entry WHERE document = ? AND collection = ? AND name IS NOT NULL
+            ORDER BY position DESC LIMIT 1000
+            """, [list.blob, DocumentCollection.items.rawValue]
+        ).map { Wish(ItemView(try $0.identifier("id"), try Entry(decoding: $0.bytes("state")))) }
+        return Aisles.sorting(drafts, beside: latest.reversed())
+    }
+
+    package mutating func perform(
+        _ action: RowAction, on row: ItemRow, of list: DocumentID, today: CivilDate = .today
+    ) throws {
+        try apply(row.edits(action, by: Hand(user, on: today)), to: list)
+    }
+
+    mutating func apply(_ edits: [EntryEdit], to list: DocumentID) throws {
         try editable(list)
-        for edit in edits {
-            if let changes = edit.changes {
-                try change(edit.id, of: list, changes)
+        for each in edits {
+            guard let changes = try each.changes(reading: { try EntryRow.load(db, list, $0) })
+            else {
+                try remove(list, each.key)
+                continue
+            }
+            if each.key.collection == .items {
+                try change(each.id, of: list, changes)
             } else {
-                try removeItem(edit.id, of: list)
+                try edit(list, each.key, changes)
             }
         }
     }
@@ -40,7 +63,7 @@ extension ReplicaWriter {
     package mutating func check(_ row: ItemRow, of list: DocumentID, on today: CivilDate) throws
         -> CivilDate?
     {
-        try apply(row.each { $0.ticking(on: today) }, to: list)
+        try perform(.tick, on: row, of: list, today: today)
         let items = try row.wishes.compactMap { wish in
             try EntryRow.load(db, list, EntryKey(.items, wish.id)).map { ItemView(wish.id, $0) }
         }
@@ -63,12 +86,21 @@ extension ListView {
 
 extension NameChoice {
     /// The id of a row's first wish means the row, that of another one means that wish alone.
-    static func row(_ text: String, of rows: [ItemRow], done: Bool) throws -> ItemRow {
+    /// A name with its amount, as it is shown, means that row among those of the name.
+    static func row(_ text: String, of shown: [ItemRow], done: Bool) throws -> ItemRow {
         if let id = EntryID(hex: text.lowercased()),
-            let row = rows.first(where: { $0.wishes.contains { $0.id == id } })
+            let row = shown.first(where: { $0.wishes.contains { $0.id == id } })
         {
             return row.id == id ? row : ItemRow(seen: row.wishes.filter { $0.id == id }) ?? row
         }
+        let spelled = shown.filter {
+            ($0.state != .open) == done && $0.words != $0.name
+                && $0.words.caseless == Text(text).caseless
+        }
+        if spelled.count == 1, !shown.contains(where: { $0.name == Text(text) }) {
+            return spelled[0]
+        }
+        let rows = ItemRow.byName(shown)
         let things = rows.map { Sameness.thing($0.name) }
         let fitting = Set(zip(rows, things).filter { ($0.0.state != .open) == done }.map(\.1))
         let meant = zip(rows, things).filter {

@@ -14,6 +14,13 @@ enum Schema {
                     """)
         }
         migrator.registerMigration("0003-departures") { db in try db.execute(sql: departures) }
+        migrator.registerMigration("0004-departed-entries") { db in
+            try db.execute(
+                sql: """
+                    ALTER TABLE departure ADD COLUMN state BLOB;
+                    ALTER TABLE departure ADD COLUMN follows INTEGER NOT NULL DEFAULT 0;
+                    """)
+        }
         return migrator
     }
 

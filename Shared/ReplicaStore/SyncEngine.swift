@@ -32,6 +32,9 @@ package struct SyncEngine: Sendable {
     /// Longest time for one request, unless the whole sync has to end earlier.
     static let requestPatience = Duration.seconds(30)
 
+    /// What is left then is mended by the next sync.
+    private static let mendingRoundsMax = 12
+
     private let store: ReplicaStore
     private let transport: any SyncTransport
     private let clock = ContinuousClock()
@@ -61,9 +64,14 @@ package struct SyncEngine: Sendable {
         let refusedBefore = try await store.refusedCount()
         let deadline = limit.map { clock.now + $0 }
         var (outcome, returned) = try await drive(scope, patience, deadline, progress)
-        let settled = try await store.settleDepartures()
-        if outcome == .complete, !settled.sources.isEmpty {
-            let more = try await drive(.only(settled.sources), patience, deadline, progress)
+        var (stayed, sought): ([String], Set<DocumentID>) = ([], [])
+        for _ in 0..<Self.mendingRoundsMax {
+            let settled = try await store.settle()
+            let lists = settled.changed.union(settled.sought.subtracting(sought))
+            sought.formUnion(settled.sought)
+            stayed += settled.stayed
+            guard outcome == .complete, !lists.isEmpty else { break }
+            let more = try await drive(.only(lists.sorted()), patience, deadline, progress)
             outcome = more.0
             returned.add(more.1)
         }
@@ -73,7 +81,7 @@ package struct SyncEngine: Sendable {
             pending: try await store.pendingCount(),
             refused: max(0, try await store.refusedCount() - refusedBefore),
             returned: returned.count,
-            returnedSinceMilliseconds: returned.sinceMilliseconds, stayed: settled.stayed)
+            returnedSinceMilliseconds: returned.sinceMilliseconds, stayed: stayed)
     }
 
     private enum Step: Sendable {

@@ -10,8 +10,9 @@ internal import SyncProtocol
 extension ReplicaWriter {
     /// What has become of the moves that were under way.
     struct Settled {
-        /// The lists from which entries were removed.
-        var sources: [DocumentID] = []
+        /// The lists that were edited, and those to which a wish has moved that is not there yet.
+        var changed: Set<DocumentID> = []
+        var sought: Set<DocumentID> = []
         /// The names of the items that are shown again, because a list does not take the move.
         var stayed: [String] = []
     }
@@ -22,20 +23,34 @@ extension ReplicaWriter {
     ) throws -> [EntryID] {
         if !copying { try editable(source) }
         let list = try destination(target, from: source)
-        let transfer = Transfer(from: try db.view(of: require(source)).list, to: list)
-        let rows = Self.distinct(rows)
-        let drafts = rows.map(transfer.drafts)
-        guard list.items.count + drafts.joined().count <= ListLimits.items else {
+        let transfer = try transfer(from: source, to: target)
+        var named: Set<EntryID> = []
+        let wishes = rows.flatMap(\.wishes).filter { named.insert($0.id).inserted }
+        let copies = copying ? ItemRow.all(wishes, today: .today).flatMap(transfer.copies) : nil
+        let room = transfer.makingRoom(
+            for: wishes, among: list.items.map(Wish.init), isCopy: copying,
+            by: Hand(user, on: .today))
+        guard
+            list.items.count - room.count(where: \.removesItem) + (copies?.count ?? wishes.count)
+                <= ListLimits.items
+        else {
             throw DeviceError.refused(
                 "limit_exceeded", "A list holds at most \(ListLimits.items) items.")
         }
-        return try zip(rows, drafts).flatMap { row, drafts in
-            let made = try drafts.map { try add($0, to: target) }
-            for wish in copying ? [] : row.wishes {
-                try depart(wish, from: source, for: made, on: target)
-            }
-            return made
+        try apply(room, to: target)
+        if let copies { return try copies.map { try add($0, to: target) } }
+        return try wishes.map { wish in
+            var edit = transfer.moving(wish)
+            edit.changes?.append(.set(.position, .bytes(try end(of: target))))
+            try send(wish, from: source, to: target, by: edit)
+            return edit.id
         }
+    }
+
+    func transfer(from source: DocumentID, to target: DocumentID) throws -> Transfer {
+        try Transfer(
+            from: .init(source, db.view(of: require(source)).list),
+            to: .init(target, db.view(of: require(target)).list))
     }
 
     /// The list, if items of `source` can go there.
@@ -51,25 +66,24 @@ extension ReplicaWriter {
         return try db.view(of: row).list
     }
 
-    /// Takes each wish once, however often it was named.
-    private static func distinct(_ rows: [ItemRow]) -> [ItemRow] {
-        var seen: Set<EntryID> = []
-        return rows.compactMap { ItemRow(seen: $0.wishes.filter { seen.insert($0.id).inserted }) }
-    }
-
-    /// - Parameter copies: new entries, whose ids are still the dots that made them.
-    private func depart(
-        _ wish: Wish, from source: DocumentID, for copies: [EntryID], on target: DocumentID
+    /// Makes the edit of the target, and hides the wish until that is durable.
+    mutating func send(
+        _ wish: Wish, from source: DocumentID, to target: DocumentID, by arrival: EntryEdit,
+        follows: Bool = false
     ) throws {
+        let (entry, dot) = (
+            try EntryRow.load(db, source, EntryKey(.items, wish.id)), try nextDot(of: target)
+        )
+        try forgetDeparture(of: arrival.id, from: target)
+        try edit(target, arrival.key, arrival.changes { _ in entry } ?? [])
         try forgetDeparture(of: wish.id, from: source)
-        for copy in copies {
-            try db.run(
-                "INSERT INTO departure (source, entry, seen, target, replica, counter) VALUES (?, ?, ?, ?, ?, ?)",
-                [
-                    source.blob, wish.id.blob, wish.seen.blob, target.blob, copy.high.column,
-                    copy.low.column,
-                ])
-        }
+        try db.run(
+            "INSERT INTO departure (source, entry, seen, state, follows, target, replica, counter) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+            [
+                source.blob, wish.id.blob, wish.seen.blob, (entry?.encoded() ?? []).blob, follows,
+                target.blob,
+                dot.replica.rawValue.column, dot.counter.column,
+            ])
     }
 
     private func forgetDeparture(of entry: EntryID, from source: DocumentID) throws {
@@ -102,18 +116,24 @@ extension ReplicaWriter {
             let isOpen = target.shelved && !(target.isRefused && target.replay == nil)
             if departure.waits, isOpen { continue }
             try forgetDeparture(of: key.id, from: source)
-            guard let wish = try EntryRow.load(db, source, key)?.wish(key.id),
-                wish.seen == departure.seen
-            else { continue }
-            let row = try require(source)
-            let isThere =
-                !target.trashed && departure.copies.allSatisfy(target.acknowledged.contains)
-            if isThere, row.role?.canEdit == true, row.trouble != .forbidden {
-                try remove(source, key)
-                if !settled.sources.contains(source) { settled.sources.append(source) }
-            } else {
-                settled.stayed.append(wish.draft.name)
+            let entry = try EntryRow.load(db, source, key)
+            let mayEdit = try self.mayEdit(source)
+            let leaves =
+                mayEdit && !target.trashed
+                && departure.copies.allSatisfy(target.acknowledged.contains)
+            if let wish = entry?.wish(key.id) {
+                // What has changed meanwhile follows by `mend`.
+                if leaves, wish.seen == departure.seen, entry == departure.left ?? entry {
+                    try remove(source, key)
+                }
+                if !leaves { settled.stayed.append(wish.draft.name) }
             }
+            guard mayEdit else { continue }
+            try apply(
+                Transfer.noting(
+                    key.id, movedTo: target.id, isTaken: leaves, follows: departure.follows),
+                to: source)
+            settled.changed.insert(source)
         }
         return settled
     }
@@ -123,6 +143,9 @@ extension ReplicaWriter {
 private struct Departure {
     let source, entry, target: Identifier
     let seen: [UInt8]
+    /// The entry as it left. 0.3.0 has not kept it.
+    let left: Entry?
+    let follows: Bool
     /// The operations that make its copies, and whether any of them is in the outbox.
     var copies: [Dot] = []
     var waits = false
@@ -131,13 +154,17 @@ private struct Departure {
         var all: [Departure] = []
         for row in try db.rows(
             """
-            SELECT *, (target, replica, counter) IN (SELECT document, replica, counter FROM operation) AS waits
+            SELECT *, (target, replica, counter) IN (SELECT document, replica, counter FROM operation) AS waits,
+                state IS NOT NULL AS hasState
             FROM departure ORDER BY source, entry
             """)
         {
             let next = Departure(
                 source: try row.identifier("source"), entry: try row.identifier("entry"),
-                target: try row.identifier("target"), seen: try row.bytes("seen"))
+                target: try row.identifier("target"), seen: try row.bytes("seen"),
+                left: try row.decode(Bool.self, forColumn: "hasState")
+                    ? Entry(decoding: row.bytes("state")) : nil,
+                follows: try row.decode(forColumn: "follows"))
             if all.last?.source != next.source || all.last?.entry != next.entry { all.append(next) }
             all[all.count - 1].copies.append(
                 Dot(try row.replica("replica"), try row.number("counter")))
@@ -149,7 +176,7 @@ private struct Departure {
 
 extension Database {
     /// The entries of a list that are hidden, because they are on their way to another. One that
-    /// somebody has changed since is not among them: an edit outlives a removal.
+    /// somebody has changed since is not among them, until the change has followed it.
     func departing(from list: DocumentID) throws -> Set<EntryID> {
         let rows = try rows("SELECT entry, seen FROM departure WHERE source = ?", [list.blob])
         return Set(
@@ -158,13 +185,6 @@ extension Database {
                 let wish = try EntryRow.load(self, list, EntryKey(.items, id))?.wish(id)
                 return try wish?.seen == row.bytes("seen") ? id : nil
             })
-    }
-}
-
-extension ReplicaStore {
-    func settleDepartures() async throws -> ReplicaWriter.Settled {
-        let any = try await read { try $0.row("SELECT 1 FROM departure LIMIT 1") != nil }
-        return any ? try await edit { try $0.settleDepartures() } : ReplicaWriter.Settled()
     }
 }
 

@@ -225,8 +225,7 @@ def test_the_end_of_one_highlight_does_not_end_the_next(device, groceries):
 
 
 def test_adding_an_open_item_points_to_it(device, person):
-    """The item is scrolled into view, highlighted, and gets the typed amount. Nothing is
-    on the list twice."""
+    """The item is scrolled into view and highlighted. With an amount it gets a row of its own."""
     list_id = person.create_list("Camping")
     for name in ["tent", *(f"thing {letter}" for letter in "abcdefghijklmnopqrstuvwxyz")]:
         person.add(list_id, name)
@@ -239,9 +238,10 @@ def test_adding_an_open_item_points_to_it(device, person):
     expect(device.row("tent")).to_be_in_viewport()
     assert "item-added" in device.row("tent").get_attribute("class")
     expect(device.page.get_by_role("status").filter(has_text=words("tent is on the list already"))).to_have_count(1)
+    expect(device.row("tent")).to_have_attribute("aria-setsize", "27")
     add(device, "2 tent")
     expect(device.amount("tent")).to_have_text("2")
-    expect(device.row("tent")).to_have_attribute("aria-setsize", "27")
+    expect(device.row("tent").last).to_have_attribute("aria-setsize", "28")
     device.wait_saved()
     assert [item.get("quantity", {}).get("target") for item in person.items(list_id) if item["name"].lower() == "tent"] == [None, 2]
 

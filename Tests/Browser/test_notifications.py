@@ -243,6 +243,18 @@ def test_the_round_reminds_once_a_day_tidies_and_restores_what_redis_has_lost(
     assert stack.stores(awake.path) and not forgotten.requests
 
 
+def test_a_list_reminds_nobody_who_has_archived_it(stack, jobs, device, person, other, family):
+    noon, today = zone_at(12)
+    person.add(family, "bins", due=today)
+    mine, theirs = (
+        subscribe(stack, each, family, occasions=["due"], timeZone=noon) for each in (person, other)
+    )
+    device.open_list(family).choose("Archive")
+    eventually(lambda: person.call("GET", "/lists")["lists"][0]["archived"], "it is archived")
+    jobs.round()
+    assert bodies(theirs, other) == ["Due today: bins"] and not mine.requests
+
+
 def test_404_and_410_end_a_subscription_429_and_5xx_are_retried_and_redirects_not_followed(
     stack, jobs, person, other, family
 ):

@@ -73,7 +73,8 @@ def test_shopping_mode_shows_what_is_for_this_shop_and_the_rest_on_request(
     page.get_by_role("dialog").get_by_role("button", name="Remove").click()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
     page.get_by_role("button", name="Shop with this list").click()
-    expect(names).to_have_text(["apples", "bread", "milk"])
+    # The apples that were added have no amount, so they show beside the three.
+    expect(names).to_have_text(["apples", "bread", "apples", "milk"])
 
 
 def test_scripts_name_shops_and_two_choices_at_once_are_both_offered(device, person, groceries):

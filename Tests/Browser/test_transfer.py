@@ -148,7 +148,7 @@ def test_an_item_that_the_other_list_refuses_never_leaves(
 def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(
     laptop: Device, person: Person, groceries: str, party: str
 ) -> None:
-    """The clock makes the device redo its operations. Only the edited item is on both lists."""
+    """The clock makes the device redo its operations. The edit follows its item."""
     laptop.go_offline()
     laptop.page.evaluate("() => { const now = Date.now; Date.now = () => now() + 3_600_000; }")
     laptop.add("eggs")
@@ -156,8 +156,9 @@ def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(
         transfer(laptop, name, "Party")
     person.edit(groceries, person.item(groceries, "milk")["id"], note="oat")
     laptop.go_online()
-    on_server(person, {groceries: ["milk", "bread", "apples"], party: ["eggs", "milk"]})
-    laptop.wait_names("milk", "bread", "apples")
+    on_server(person, {groceries: ["bread", "apples"], party: ["eggs", "milk"]})
+    laptop.wait_names("bread", "apples")
+    assert person.item(party, "milk")["note"] == "oat"
 
 
 def test_shops_go_by_name_and_an_undo_that_is_refused_loses_nothing(

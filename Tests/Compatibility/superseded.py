@@ -1,4 +1,4 @@
-"""The one list of exceptions: where two releases contradict each other, the later one stands."""
+"""The one list of exceptions: corrected results, and where two releases contradict each other."""
 
 import re
 from collections.abc import Iterable
@@ -25,6 +25,20 @@ SUPERSEDED: list[tuple[str, str, str]] = [
         "d2f27eb",
         r"variable scripts LARDER_TEST_(BUDGET|PERCENT)",
         "They made scripts/test leave out cases. It now runs all of them.",
+    ),
+    *(
+        (
+            release,
+            r'larder export Kitchen --format=csv: \S+category was "",'
+            r' is "(Spices & sauces|Household)"',
+            "Corrected: groceries get the same aisle from `larder add` as from the app.",
+        )
+        for release in ("a726d48", "4ff584e", "d2f27eb")
+    ),
+    (
+        "d2f27eb",
+        r"larder transfer Kitchen rice .* --copy .*: answer.body.items had 1 elements, has 2",
+        "Corrected: only one of the two wishes has the note, and a single copy gave it to both.",
     ),
 ]
 

@@ -89,6 +89,39 @@ struct ItemTextTests {
         }
     }
 
+    @Test("Text gets its aisle, hides no other wish, and is counted in rows too")
+    func counted() async throws {
+        try await run { list in
+            #expect(
+                try await list.add(#"{"text":"milk"}"#)["category"] as? String == "Dairy & eggs")
+            try await list.add(#"{"text":"1 milk","note":"lactose-free"}"#)
+            try await list.add(#"{"text":"2 milk\n1 milk\nmilk"}"#)
+            #expect(try await list.shown() == ["milk", "1 milk", "3 milk"])
+            let summary = try await list.gateway.send("GET", "/v1/lists", token: list.token).array(
+                "lists")[0]
+            #expect(
+                ["openCount", "openRowCount", "rowCount"].map { summary[$0] as? Int } == [4, 3, 3])
+        }
+    }
+
+    @Test("Requests that take from one row at once all count, whichever wish they name")
+    func acquired() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"30 eggs\n20 eggs"}"#)
+            let wishes = try #require(try await list.rows()[0]["wishes"] as? [String])
+            try await withThrowingDiscardingTaskGroup { group in
+                for index in 0..<40 {
+                    group.addTask {
+                        try await list.change(
+                            ["id": wishes[index % 2], "wishes": wishes], #""acquire":1"#)
+                    }
+                }
+            }
+            let remaining = try await list.rows()[0]["remaining"] as? [String: Any]
+            #expect(remaining?["number"] as? String == "10")
+        }
+    }
+
     @Test("What repeats rests until it is due, and comes back to the 31st")
     func resting() async throws {
         try await run { list in

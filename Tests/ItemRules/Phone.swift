@@ -13,10 +13,11 @@ struct Phone {
     private let now: UInt64
 
     init(_ number: UInt64, now: UInt64 = 1_000) {
-        replica = ReplicaID(rawValue: number)
+        replica = ReplicaID(rawValue: number << 32)
         (clock, self.now) = (HybridClock(replica: replica), now)
     }
 
+    var hand: Hand { Hand(replica, on: today) }
     var wishes: [Wish] { document.list.items.map(Wish.init) }
     var rows: [ItemRow] { ItemRow.all(wishes, today: today) }
     var shown: [String] { rows.map { ($0.state == .open ? "" : "✓ ") + $0.words.string } }
@@ -25,7 +26,7 @@ struct Phone {
     mutating func add(_ text: String, category: String? = nil) -> [Adding.Outcome] {
         var drafts = ItemDraft.all(typed: Text(text), today: today)
         for index in drafts.indices { drafts[index].category = category }
-        let adding = Adding(drafts, to: wishes, today: today)
+        let adding = Adding(drafts, to: wishes, by: hand)
         for (draft, _) in adding.fresh {
             let dot = Dot(replica, counter + 1)
             let position = Position.between(document.list.items.last?.position, nil, dot: dot)
@@ -35,18 +36,23 @@ struct Phone {
         return adding.results.map(\.outcome)
     }
 
-    mutating func tick(_ row: Int = 0) {
-        let today = today
-        apply(rows[row].each { $0.ticking(on: today) })
+    mutating func tick(_ row: Int = 0) { act(.tick, on: row) }
+
+    mutating func act(_ action: RowAction, on row: Int = 0) {
+        apply(rows[row].edits(action, by: hand))
     }
 
     mutating func apply(_ edits: [EntryEdit]) {
-        for each in edits { edit(each.id, each.changes) }
+        for each in edits {
+            edit(each.id, each.changes { document.entries[$0] }, in: each.key.collection)
+        }
     }
 
-    mutating func edit(_ id: EntryID, _ changes: [FieldChange]?) {
+    mutating func edit(
+        _ id: EntryID, _ changes: [FieldChange]?, in collection: DocumentCollection = .items
+    ) {
         counter += 1
-        let (key, dot) = (EntryKey(.items, id), Dot(replica, counter))
+        let (key, dot) = (EntryKey(collection, id), Dot(replica, counter))
         guard let changes else { return _ = document.remove(key, dot: dot) }
         _ = document.edit(key, changes, dot: dot, stamp: clock.next(now: now))
     }

@@ -37,8 +37,8 @@ struct ShopTests {
 
         ben.add("1 pear\n2 pears")
         ben.edit(ben.wishes[2].id, at(market))
-        ben.apply(ben.rows[1].recounting(Counted(5, nil)))
-        #expect(ben.wishes.map(\.draft.shops?.ids) == [[bakery], [market]])
+        ben.act(.change(amount: .typed(Amount(5, nil))), on: 1)
+        #expect(ben.rows.map(\.details.shops?.ids) == [[bakery], [market]])
     }
 
     @Test("One thing for different shops makes two rows")
@@ -63,9 +63,14 @@ struct ShopTests {
             return document.list
         }
         let (source, target) = (
-            list((bakery, "Bakery"), (market, "Market")), list((market, "BAKERY"))
+            list((bakery, "Trader Joe’s"), (market, "Market")), list((market, "TRADER JOE'S"))
         )
-        #expect(ShopSet([bakery, market])?.carried(from: source, to: target)?.ids == [market])
-        #expect(ShopSet([market, .zero])?.carried(from: source, to: target) == nil)
+        let transfer = Transfer(from: .init(bakery, source), to: .init(market, target))
+        for (shops, wanted) in [([bakery, market], [market]), ([market, .zero], nil)] {
+            var draft = ItemDraft(name: "rolls")
+            draft.shops = ShopSet(shops)
+            #expect(
+                ItemRow(seen: [Wish(draft)]).map(transfer.copies)?.map(\.shops?.ids) == [wanted])
+        }
     }
 }

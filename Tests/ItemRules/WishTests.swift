@@ -1,7 +1,6 @@
 import ItemRules
 import ListCRDT
 import PlainText
-import TestSupport
 import Testing
 
 @Suite("Adding never takes away")
@@ -24,10 +23,16 @@ struct WishTests {
         "Amounts add up where their units convert",
         arguments: [
             ("1 kg sugar\n2 tbsp sugar\n500 g Sugar\n1 EL sugar", ["1.5 kg + 3 tbsp sugar"]),
-            ("1 banana\n2 bananas\nbanana", ["3 bananas"]), ("milk\nMilk\nmilk", ["milk"]),
+            ("1 banana\n2 bananas\nbanana", ["3 bananas", "banana"]),
+            ("milk\nMilk\nmilk", ["milk"]),
             ("½ cucumber\n½ cucumber", ["1 cucumber"]),
             ("⅓ cup oil\n1 cup oil\n⅛ cup oil", ["1 11⁄24 cups oil"]),
             ("2-3 carrots\n1 carrot", ["3–4 carrots"]), ("1 dozen eggs\n2 eggs", ["14 eggs"]),
+            ("2 onions, chopped\n1 onion, sliced", ["3 onions"]),
+            ("milk\n2 tbsp milk", ["milk", "2 tbsp milk"]),
+            ("peppers\npepper", ["peppers", "pepper"]),
+            ("gift for Luca\ngift for Lucas", ["gift for Luca", "gift for Lucas"]),
+            ("bin bags 30 l\nbin bags 60 l", ["bin bags 30 l", "bin bags 60 l"]),
             ("read chapter 7\nread chapter 8", ["read chapter 7", "read chapter 8"]),
             ("call mum tomorrow\ncall mum on friday", ["call mum", "call mum"]),
         ])
@@ -62,21 +67,22 @@ struct WishTests {
     @Test("One device that has a thing under two categories means two items")
     func categories() {
         let drafts = ["Ana", "Ben", "Ana"].map { ItemDraft(name: "socks", category: $0) }
-        let adding = Adding(drafts, to: [], today: monday)
+        let adding = Adding(drafts, to: [], by: anna.hand)
         #expect(adding.results.map(\.outcome) == [.added, .added, .there])
         #expect(ItemRow.all(adding.fresh.map { Wish($0.draft) }, today: monday).count == 2)
     }
 
-    @Test("A row is taken wish by wish, and a new amount makes one wish of it")
+    @Test("A row is taken wish by wish, and a new amount changes the last by the difference")
     mutating func edits() {
         anna.add("2 eggs\n3 eggs")
-        anna.apply(anna.rows[0].taking(4))
+        anna.act(.take(4))
         #expect(anna.wishes.map(\.draft.acquired) == [2, 2] && anna.rows[0].counted?.acquired == 4)
-        anna.apply(anna.rows[0].retyping("5 brown eggs"))
+        anna.act(.retype("5 brown eggs"))
         #expect(anna.wishes.map(\.draft.name) == ["brown eggs", "brown eggs"])
-        anna.apply(anna.rows[0].retyping("6 eggs"))
-        #expect(anna.shown == ["6 eggs"] && anna.wishes.map(\.draft.acquired) == [4])
-        anna.apply(anna.rows[0].retyping("eggs"))
+        anna.act(.retype("6 eggs"))
+        #expect(anna.shown == ["6 eggs"] && anna.wishes.map(\.draft.target) == [2, 4])
+        #expect(anna.rows[0].counted?.acquired == 4)
+        anna.act(.retype("eggs"))
         #expect(anna.shown == ["eggs"])
     }
 
@@ -86,13 +92,21 @@ struct WishTests {
         draft.acquired = .min
         let wishes = [draft, draft, ItemDraft(name: "sand", target: 1, unit: "mg")].map { Wish($0) }
         let row = ItemRow.all(wishes, today: monday)[0]
-        #expect(row.amounts.count == 1 && row.summed.count == 1 && row.taking(.min).count == 1)
+        #expect(
+            row.amounts.count == 1 && row.summed.count == 1
+                && row.edits(.take(.min), by: anna.hand).count == 1)
+        for action: RowAction in [
+            .pick(.max), .step(up: false), .retype("3 g"),
+            .change(amount: .stored(target: .max, unit: "g")),
+        ] {
+            #expect(row.edits(action, by: anna.hand).count <= 2 * wishes.count)
+        }
     }
 
     @Test("What repeats looks done after a tick, and no second tick skips a week")
     mutating func weekly() {
         anna.add("2 bags bins every monday")
-        anna.apply(anna.rows[0].taking(2))
+        anna.act(.take(2))
         ben.hear(anna)
         ben.today = monday.adding(days: 2)
         anna.tick()
@@ -104,7 +118,7 @@ struct WishTests {
         #expect(ben.add("bins") == [.reopened] && ben.rows[0].details.due == ben.today)
         ben.tick()
         #expect(ben.rows[0].details.due?.text == "2026-03-09", "it is still on Mondays")
-        anna.apply(anna.rows[0].each { $0.unticking(on: monday, anew: true) })
+        anna.act(.untick(anew: true))
         #expect(anna.shown == ["2 bags bins"] && anna.rows[0].details.due == monday)
     }
 
@@ -126,38 +140,53 @@ struct WishTests {
     }
 
     @Test(
-        "No order of adds, ticks and syncs on three devices loses a wish that no ticker saw",
-        arguments: SeededRandom.some(100))
-    func property(seed: SeededRandom) {
-        var random = seed
-        var phones = (1...3).map { Phone($0, now: .random(in: 1...9_999, using: &random)) }
-        // Each wish for eggs is another power of two, so a sum tells which are in it.
-        var (known, added, settled): ([Int64], Int64, Int64) = ([0, 0, 0], 0, 0)
-        while added < 1 << 15 {
-            let (one, other) = (
-                Int.random(in: 0..<3, using: &random), Int.random(in: 0..<3, using: &random)
-            )
-            switch Int.random(in: 0..<4, using: &random) {
-            case 0:
-                phones[one].add("\(added + 1) x \(Bool.random(using: &random) ? "eggs" : "Egg")")
-                known[one] |= added + 1
-                added = 2 * added + 1
-            case 1:
-                guard let open = phones[one].rows.firstIndex(where: { $0.state == .open }) else {
-                    continue
-                }
-                phones[one].tick(open)
-                settled |= known[one]
-            default:
-                let heard = phones[other]
-                phones[one].hear(heard)
-                known[one] |= known[other]
-            }
+        "A tick settles its amount in any unit, whichever clock is ahead",
+        arguments: [
+            ("2 eggs", "12", "12 eggs", 2), ("2 kg flour", "2.5 kg", "2.5 kg flour", 2_000),
+            ("1 can beans", "3 cans", "3 cans beans", 1), ("1500 g rice", "1 kg", "✓ 1 kg rice", 0),
+            ("½ cucumber", "1½", "1½ cucumber", 0), ("1 l milk", "2 bottles", "2 bottles milk", 0),
+        ] as [(String, String, String, Int64)], [false, true])
+    mutating func outgrown(
+        story: (added: String, typed: String, shown: String, taken: Int64), isSwapped: Bool
+    ) {
+        anna.add(story.added)
+        ben.hear(anna)
+        if isSwapped { (anna, ben) = (ben, anna) }
+        ben.tick()
+        anna.act(.retype(Text(story.typed)))
+        meet(&anna, &ben)
+        #expect(anna.shown == [story.shown] && ben.shown == anna.shown)
+        #expect(anna.wishes[0].draft.acquired == story.taken)
+    }
+
+    @Test(
+        "A number keeps its unit when two people type amounts",
+        arguments: [("500 g", "3"), ("3", "500 g"), ("1½", "3"), ("3", "1½")])
+    mutating func typedAtOnce(one: String, other: String) {
+        anna.add("2 leeks")
+        ben.hear(anna)
+        anna.act(.retype(Text(one)))
+        ben.act(.retype(Text(other)))
+        meet(&anna, &ben)
+        #expect([[one + " leeks"], [other + " leeks"]].contains(anna.shown))
+    }
+
+    @Test("A sum of several units is raised and lowered exactly")
+    mutating func units() {
+        anna.add("1 kg flour\n500 g flour")
+        for amount in ["2 kg", "1.2 kg", "300 g", "2 packs"] {
+            anna.act(.retype(Text(amount)))
+            #expect(anna.shown == [amount + " flour"] && anna.wishes.count == 2)
         }
-        for other in phones { for index in phones.indices { phones[index].hear(other) } }
-        for phone in phones {
-            let open = phone.rows.filter { $0.state == .open }.map { $0.counted?.target }
-            #expect(open == (added == settled ? [] : [added & ~settled]), "\(seed)")
-        }
+    }
+
+    @Test(
+        "A program that adds the same every hour piles nothing up",
+        arguments: ["milk", "2 l milk", "milk every monday"])
+    mutating func hourly(first: String) {
+        anna.add(first)
+        anna.tick()
+        for _ in 1...50 { anna.add("milk") }
+        #expect(anna.rows.map(\.state) == [.open] && anna.document.entries.count <= 3)
     }
 }

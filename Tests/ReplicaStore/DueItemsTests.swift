@@ -54,6 +54,6 @@ struct DueItemsTests {
         }
         #expect(next?.text == "2025-05-13")
         _ = try await device.store.edit { writer in try writer.add([later], to: list, on: today) }
-        #expect(try await device.view(list).items.map(\.due) == [today])
+        #expect(try await device.view(list).rows.map(\.details.due) == [today])
     }
 }

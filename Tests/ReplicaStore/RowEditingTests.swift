@@ -28,6 +28,17 @@ struct RowEditingTests {
                 && items[0].quantity?.remaining == 3)
     }
 
+    @Test("A bare name means all rows of the thing, and with an amount it means one")
+    func several() async throws {
+        let device = try await Device(ModelServer())
+        let list = try await device.newList("Party")
+        _ = try await add("milk\n2 tbsp milk", to: list, device)
+        let found = try await device.store.edit {
+            try $0.rows(named: ["milk", "mi", "2 tbsp milk"], in: list)
+        }
+        #expect(found.map(\.wishes.count) == [2, 2, 1])
+    }
+
     @Test("A name means the row in any spelling, and the id of a later wish means that wish")
     func choosing() async throws {
         let device = try await Device(ModelServer())

@@ -43,11 +43,11 @@ struct TransferTests {
     func move() async throws {
         try await device.add("milk", to: home, target: 3)
         try await device.transfer("milk", "milk", from: home, to: party)
-        #expect(try await shown == [["bread"], ["milk"]])
+        #expect(try await shown == [["bread"], ["milk", "milk"]])
         let report = try await device.sync(.pending)
         #expect(report.outcome == .complete && report.pending == 0 && report.stayed.isEmpty)
-        #expect(stored == [["bread"], ["milk"]])
-        #expect(server.document(party)?.list.items.first?.quantity?.target == 5)
+        #expect(stored == [["bread"], ["milk", "milk"]])
+        #expect(server.document(party)?.list.rows.map(\.counted?.target) == [5])
     }
 
     @Test("A copy leaves the item, and a failed move changes neither list")
@@ -127,7 +127,7 @@ struct TransferTests {
         #expect(stored == [["milk", "bread"], ["eggs"]])
     }
 
-    @Test("What somebody changes meanwhile stays, and what is added again is a new item")
+    @Test("What somebody changes meanwhile follows, and what is added again is a new item")
     func changed() async throws {
         try await device.transfer("milk", "bread", from: home, to: party)
         _ = try await device.store.edit { [home] in
@@ -138,8 +138,60 @@ struct TransferTests {
         try await other.change(milk, of: home, .set(.note, .string("oat")))
         try await other.sync()
         try await device.sync()
-        #expect(stored == [["milk", "bread"], ["milk", "bread"]])
+        #expect(stored == [["bread"], ["milk", "bread"]])
         #expect(try await shown == stored)
+        #expect(server.document(party)?.list.items.first?.note == "oat")
+    }
+
+    @Test("A late edit or a second move ends on the one moved item", arguments: [false, true])
+    func late(movesToo: Bool) async throws {
+        let other = try await Device(server)
+        try await other.sync()
+        try await device.transfer("milk", from: home, to: party)
+        try await device.sync()
+        try await other.change(milk, of: home, .set(.checked, .bool(true)))
+        if movesToo { try await other.transfer("milk", from: home, to: party) }
+        #expect(try await other.sync(.pending).pending == 0)
+        #expect(stored == [["bread"], ["milk"]])
+        let item = try #require(server.document(party)?.list.items.first)
+        #expect(item.checked && item.quantity?.target == 2)
+    }
+
+    @Test(
+        "A tick that a raise has outgrown is stored as one version, which any release reads alike")
+    func outgrown() async throws {
+        let other = try await Device(server)
+        try await other.sync()
+        try await device.store.edit { [home] in
+            try $0.perform(
+                .change(amount: .stored(target: 12, unit: nil)),
+                on: $0.rows(named: ["milk"], in: home)[0], of: home)
+        }
+        try await device.sync()
+        try await other.change(milk, of: home, .set(.checked, .bool(true)))
+        try await other.sync()
+        let item = try #require(server.document(home)?.item(milk))
+        #expect(!item.checked && item.quantity?.remaining == 10 && item.versions == 1)
+    }
+
+    @Test("Staples that are copied and ticked every week take no more room")
+    func weekly() async throws {
+        for number in 1...28 { try await device.add("staple \(number)", to: home, target: 2) }
+        let staples = try await device.view(home).rows
+        var sizes: [Int?] = []
+        for _ in 1...10 {
+            _ = try await device.store.edit { [home, party] in
+                try $0.transfer(staples, from: home, to: party, copying: true)
+            }
+            let rows = try await device.view(party).rows
+            try await device.store.edit { [party] in
+                for row in rows { try $0.perform(.tick, on: row, of: party) }
+            }
+            try await device.sync()
+            #expect(stored[1].count == 30)
+            sizes.append(server.document(party)?.entries.count)
+        }
+        #expect(sizes[7] == sizes[9])
     }
 
     @Test("An item that is moved there and back before a sync is there once")

@@ -2,6 +2,7 @@
 // tested in Swift.
 import assert from "node:assert/strict";
 import test from "node:test";
+import { edits } from "../../Services/WebApp/src/core/edits";
 import { fields } from "../../Services/WebApp/src/core/forms";
 import { rules } from "../../Services/WebApp/src/core/rules";
 import { ListRows } from "../../Services/WebApp/src/model/listRows";
@@ -66,7 +67,7 @@ test("a row that has not changed stays the same object, also beside another for 
 
 test("a resting row wakes on the day that it is due", () => {
     const bins = { name: "bins", due: monday, repeat: "P1W" };
-    const [{ changes }] = rules.tick([{ id: whole("a1"), ...bins }], true, monday);
+    const [{ changes }] = edits.act([{ id: whole("a1"), ...bins }], { checked: true }, whole("a"), monday);
     const set = (field) => changes.find((change) => change.field === field).set;
     const { items } = list({ a1: { ...bins, due: set(fields.due), series: set(fields.series) } });
     const on = (day) => items(day).map(({ checked, resting }) => [checked, resting]);

@@ -15,7 +15,7 @@ package enum AccessRules {
         -> Bool
     {
         switch key.collection {
-        case .items, .shops: role.canEdit
+        case .items, .shops, .retired, .moved: role.canEdit
         case .head: mayChangeHead(role, change, entry)
         // Repeating a member that is there already is no change. This happens when the answer to
         // the push that created the list was lost, and the device sends it again.

@@ -75,7 +75,7 @@ struct ChangeHistory {
     /// - Parameter subject: only changes of this item or member. Nil for all changes.
     func changes(of subject: EntryID? = nil) -> [Change] {
         operations.filter { operation in
-            operation.key.collection != .shops
+            operation.key.collection != .shops && !operation.key.collection.isBookkeeping
                 && (subject == nil || (operation.key != .head && operation.key.id == subject))
         }.flatMap { changes(by: $0) }
     }
@@ -140,11 +140,10 @@ struct ChangeHistory {
     /// here.
     private func replaced(by operation: LoggedOperation) -> (known: Fields, any: Bool) {
         let others = operation.delta.replaced
-        var known = Fields()
-        for dot in others.dots(limit: ReadPayload.historyMax) ?? [] {
-            if let fields = fields[dot] { known.merge(fields) }
+        let known = (others.dots(limit: ReadPayload.historyMax) ?? []).compactMap { dot in
+            fields[dot].map { Version(dot: dot, fields: $0) }
         }
-        return (known, !others.isEmpty)
+        return (Entry(versions: known).shown, !others.isEmpty)
     }
 
     private func change(

@@ -7,6 +7,7 @@ struct DocumentEdit {
     private(set) var delta: Delta
     let life: ReplicaLife
     let now: UInt64
+    private var observed = Stamp.zero
 
     init(_ id: DocumentID, _ reading: DocumentReading, life: ReplicaLife, now: UInt64) {
         self.id = id
@@ -39,6 +40,9 @@ struct DocumentEdit {
         return key
     }
 
+    /// Makes the following stamps later than this one.
+    mutating func observe(_ stamp: Stamp?) { observed = max(observed, stamp ?? .zero) }
+
     mutating func remove(_ key: EntryKey) {
         operate(key) { document, dot, _ in document.remove(key, dot: dot) }
     }
@@ -46,7 +50,8 @@ struct DocumentEdit {
     private mutating func operate(_ key: EntryKey?, _ body: (inout Document, Dot, Stamp) -> Delta) {
         let seen = key.flatMap { reading.document.entries[$0]?.shown.latestStamp }
         let known = reading.context.highest(of: life.replica)
-        let (dot, stamp) = life.mint(on: id, after: seen, known: known, now: now)
+        let (dot, stamp) = life.mint(
+            on: id, after: max(observed, seen ?? .zero), known: known, now: now)
         delta.merge(body(&reading.document, dot, stamp))
     }
 }

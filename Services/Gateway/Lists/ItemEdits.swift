@@ -5,26 +5,28 @@ internal import PlainText
 /// What the requests that add and change items do to a list.
 extension DocumentEdit {
     /// Returns the entry of the first item.
-    mutating func add(_ body: NewItemBody) throws -> EntryKey {
-        let today = try ItemPlan.day(body.today, now: now)
-        let drafts = try body.drafts(in: document, today: today)
+    mutating func add(_ body: NewItemBody, by user: UserID) throws -> EntryKey {
+        let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
+        let drafts = try body.drafts(in: document, today: hand.today)
         let order = ItemOrder(document)
         var gap = try order.gap(after: body.after)
         // A name is taken literally, and always makes an entry.
         let adding = body.text.map { _ in
-            Adding(drafts, to: document.list.items.map(Wish.init), today: today)
+            let wishes = document.list.items.map(Wish.init)
+            return Adding(Aisles.sorting(drafts, beside: wishes), to: wishes, by: hand)
         }
         let fresh = adding?.fresh ?? drafts.map { ($0, nil) }
-        let replaced = adding?.edits.count { $0.changes == nil } ?? 0
+        let replaced = adding?.edits.count { $0.removesItem } ?? 0
         try order.requireRoom(for: fresh.count - replaced)
         let made = fresh.map { draft, old in
             let kept = body.after == nil ? old.flatMap { document.item($0)?.position } : nil
             return add(to: .items) { dot in
                 if kept == nil { gap.left = Position.between(gap.left, gap.right, dot: dot) }
-                return draft.changes + [.set(.position, .bytes(kept ?? gap.left ?? []))]
+                return draft.changes(for: hand) + [.set(.position, .bytes(kept ?? gap.left ?? []))]
             }
         }
         apply(adding?.edits ?? [])
+        apply(Mending.forgetting(in: document))
         switch adding?.results.first?.place ?? .fresh(0) {
         case .entry(let id): return EntryKey(.items, id)
         case .fresh(let index): return made[index]
@@ -32,26 +34,24 @@ extension DocumentEdit {
     }
 
     /// - Parameter ids: the item, and then the other wishes of its row that the caller has named.
-    mutating func change(_ ids: [EntryID], _ body: ItemChanges) throws {
+    mutating func change(_ ids: [EntryID], _ body: ItemChanges, by user: UserID) throws {
         let details = try body.details(in: document)
-        let today = try ItemPlan.day(body.today, now: now)
-        if let line = try body.line() { apply(row(ids)?.retyping(line) ?? []) }
-        if let row = row(ids) {
-            let amount = row.amending(
-                target: try body.checkedTarget(), unit: body.unit.map(\.value))
-            apply(row.setting(details, with: amount))
+        let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
+        func perform(_ action: RowAction, on ids: [EntryID]) {
+            apply(row(ids)?.edits(action, by: hand) ?? [])
         }
-        if let count = try body.checkedAcquire() { apply(row(ids)?.taking(count) ?? []) }
+        if let line = try body.line() { perform(.retype(line), on: ids) }
+        let amount = NewAmount.stored(
+            target: try body.checkedTarget(), unit: body.unit.map(\.value))
+        perform(.change(amount: amount, details: details), on: ids)
+        if let count = try body.checkedAcquire() { perform(.take(count), on: ids) }
         if let after = body.after { try move(row(ids)?.wishes.map(\.id) ?? [], after: after) }
-        guard let checked = body.checked, let row = row(ids) else { return }
+        guard let checked = body.checked else { return }
         // A date that was sent along is not taken back.
-        apply(
-            row.each { draft in
-                checked
-                    ? draft.ticking(on: today)
-                    : draft.checked || body.plan.due == nil
-                        ? draft.unticking(on: today, anew: false) : []
-            })
+        let reached = ids.filter {
+            checked || body.plan.due == nil || document.item($0)?.checked == true
+        }
+        perform(checked ? .tick : .untick(anew: false), on: reached)
     }
 
     private mutating func move(_ ids: [EntryID], after: Given<String>) throws {
@@ -69,10 +69,23 @@ extension DocumentEdit {
         ItemRow(seen: ids.compactMap(document.item).map(Wish.init))
     }
 
-    private mutating func apply(_ edits: [EntryEdit]) {
+    mutating func apply(_ edits: [EntryEdit]) {
         for edit in edits {
-            let key = EntryKey(.items, edit.id)
-            if let changes = edit.changes { change(key, changes) } else { remove(key) }
+            observe(edit.source.flatMap { document.entries[$0] }?.shown.latestStamp)
+            if let changes = edit.changes(reading: { document.entries[$0] }) {
+                change(edit.key, changes)
+            } else {
+                remove(edit.key)
+            }
         }
+    }
+}
+
+extension ItemDraft {
+    /// The id of a gateway's entry does not tell who has added it.
+    func changes(for hand: Hand) -> [FieldChange] {
+        var draft = self
+        draft.author = hand.person
+        return draft.changes
     }
 }

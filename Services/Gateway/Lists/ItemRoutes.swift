@@ -1,3 +1,4 @@
+internal import Accounts
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
@@ -40,7 +41,7 @@ struct ItemRoutes: Sendable {
             once: request, list, at: place, reading: .whole, by: caller
         ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
-            return try edit.add(item)
+            return try edit.add(item, by: caller.user)
         }
         guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
         // A repeated request has read only its first entry.
@@ -63,21 +64,33 @@ struct ItemRoutes: Sendable {
     ) async throws -> ItemAnswer {
         let key = EntryKey(.items, item)
         let ids = try changes.entries(with: item)
+        let keys = ids.map { EntryKey(.items, $0) }
         let what: ReadPayload.What =
             changes.after == nil && changes.shops == nil
-            ? .entries(ids.map { EntryKey(.items, $0) }) : .whole
+            ? .entries(keys) : .whole
         let edited = try await handler.edit(
-            once: request, list, at: key, reading: what, by: caller
+            once: request, list, at: key, and: keys, reading: what, by: caller
         ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
-            // The others go on without it. A new amount leaves only the first.
-            let first =
-                ids.map { EntryKey(.items, $0) }.first { edit.document.entries[$0] != nil } ?? key
-            try require(first, edit.reading)
-            try edit.change(ids, changes)
-            return edit.document.entries[key] == nil ? first : key
+            // The others go on without it.
+            func first(in list: Document) -> EntryKey {
+                ([key] + keys).first { list.entries[$0] != nil } ?? key
+            }
+            try require(first(in: edit.document), edit.reading)
+            try edit.change(ids, changes, by: caller.user)
+            return first(in: edit.document)
         }
-        return try answer(edited.key, edited.reading, caller)
+        var result = try answer(edited.key, edited.reading, caller)
+        guard ids.count > 1, changes.target != nil || changes.unit != nil || changes.text != nil
+        else { return result }
+        // Who gives a row an amount is answered with that of the row.
+        let reading =
+            request == nil
+            ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
+        if let sum = ItemRow(seen: ids.compactMap(reading.document.item).map(Wish.init))?.counted {
+            (result.quantity, result.unit) = (ItemAnswer.Quantity(sum), sum.unit)
+        }
+        return result
     }
 
     private func remove(_ item: EntryID, of list: DocumentID, by caller: Caller) async throws {

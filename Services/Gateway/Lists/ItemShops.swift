@@ -20,7 +20,7 @@ struct ItemShops: Sendable {
         guard !named.isEmpty else { return nil }
         let list = document.list
         let ids = try named.flatMap { text in
-            let meant = list.allShops.filter { $0.id.hex == text } + list.shops(named: text)
+            let meant = list.allShops.filter { $0.id.hex == text } + list.allShops.named(text)
             guard !meant.isEmpty else {
                 throw APIError(
                     .invalidField,

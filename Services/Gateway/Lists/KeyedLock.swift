@@ -24,10 +24,20 @@ package final class KeyedLock: Sendable {
     package func withLock<Output>(_ key: Key, _ body: () async throws -> Output) async throws
         -> Output
     {
-        guard await enter(key) else {
-            throw APIError(.busy, "Too many edit this at this moment. Try again in a moment.")
+        try await withLocks([key], body)
+    }
+
+    /// The keys are of one document. All callers take them in the same order, so none waits forever.
+    func withLocks<Output>(_ keys: [Key], _ body: () async throws -> Output) async throws -> Output
+    {
+        var held: [Key] = []
+        defer { for key in held { leave(key) } }
+        for key in keys.sorted(by: { $0.entry < $1.entry }) where key != held.last {
+            guard await enter(key) else {
+                throw APIError(.busy, "Too many edit this at this moment. Try again in a moment.")
+            }
+            held.append(key)
         }
-        defer { leave(key) }
         return try await body()
     }
 

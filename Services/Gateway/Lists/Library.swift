@@ -56,15 +56,18 @@ package struct Library: Sendable {
     /// Reads what an edit needs, lets `change` make the edit, and writes it. Returns the document
     /// as it is after two of its three shards have committed the edit.
     ///
-    /// - Parameter key: the edited entry. Edits of the same entry run one after the other.
+    /// - Parameter key: the edited entry, like `others`. Edits of the same entry run one after the other.
     /// - Parameter beforeWriting: the last step that may refuse the edit.
     func edit(
         _ id: DocumentID, _ kind: DocumentKind = .list, at key: EntryKey,
+        and others: [EntryKey] = [],
         reading what: ReadPayload.What,
         by caller: Caller, _ change: (inout DocumentEdit) throws -> Void,
         beforeWriting: (DocumentEdit) async throws -> Void = { _ in }
     ) async throws -> DocumentReading {
-        try await entryLocks.withLock(KeyedLock.Key(document: id, entry: key)) {
+        try await entryLocks.withLocks(
+            ([key] + others).map { KeyedLock.Key(document: id, entry: $0) }
+        ) {
             let reading = try await read(id, kind, what, trace: caller.trace)
             var edit = DocumentEdit(id, reading, life: replica.current(), now: now())
             try change(&edit)

@@ -32,11 +32,11 @@ struct ListAnswer: Encodable, Sendable {
 struct ListSummaryAnswer: Encodable, Sendable {
     let id, name, role: String
     let trashed, archived, template: Bool
-    let openCount, itemCount: Int
+    let openCount, itemCount, openRowCount, rowCount: Int
     let updatedAt: String
 
     /// - Parameter place: what the person's shelf says about the list.
-    init(_ id: DocumentID, _ document: Document, role: Role, place: Fields) {
+    init(_ id: DocumentID, _ document: Document, role: Role, place: Fields, today: CivilDate) {
         let view = document.list
         self.id = id.hex
         name = view.name
@@ -46,6 +46,8 @@ struct ListSummaryAnswer: Encodable, Sendable {
         template = place[.template]?.truth ?? false
         itemCount = view.items.count
         openCount = view.items.count { !$0.checked }
+        let rows = ItemRow.all(view.items.map(Wish.init), today: today)
+        (rowCount, openRowCount) = (rows.count, rows.count { $0.state == .open })
         let stamps = document.entries.values.compactMap { $0.shown.latestStamp?.milliseconds }
         updatedAt = timeText(stamps.max() ?? 0)
     }
@@ -58,7 +60,7 @@ struct ItemAnswer: Encodable, Sendable {
 
     let id, name: String
     let checked: Bool
-    let quantity: Quantity?
+    var quantity: Quantity?
     /// The unit of the quantity, such as “kg”.
     @Nullable var unit: String?
     @Nullable var note: String?
@@ -90,6 +92,12 @@ struct ItemAnswer: Encodable, Sendable {
         shops = item.shops?.ids.map(\.hex) ?? []
         _lastEditor = Nullable(wrappedValue: lastEditor)
         updatedAt = timeText(item.updated.milliseconds)
+    }
+}
+
+extension ItemAnswer.Quantity {
+    init(_ sum: Counted) {
+        self.init(target: sum.target, acquired: sum.acquired, remaining: sum.remaining)
     }
 }
 

@@ -18,6 +18,7 @@ extension ListHandler {
     /// - Parameter change: returns the entry that the answer is about.
     func edit(
         once request: KeyedRequest?, _ list: DocumentID, at lock: EntryKey,
+        and others: [EntryKey] = [],
         reading what: ReadPayload.What = .access, by caller: Caller,
         _ change: (inout DocumentEdit) throws -> EntryKey
     ) async throws -> Edited {
@@ -31,7 +32,8 @@ extension ListHandler {
         var isClaimed = false
         let reading: DocumentReading
         do {
-            reading = try await library.edit(list, at: lock, reading: what, by: caller) { edit in
+            reading = try await library.edit(list, at: lock, and: others, reading: what, by: caller)
+            { edit in
                 made = KeyedRequests.Edit(list: list, key: try change(&edit))
             } beforeWriting: { edit in
                 guard let request else { return }

@@ -84,7 +84,9 @@ struct ListRoutes: Sendable {
             let reading = try await handler.library.whole(list, trace: caller.trace)
             return .success(
                 reading.document.role(of: caller.user).map {
-                    ListSummaryAnswer(list, reading.document, role: $0, place: place)
+                    ListSummaryAnswer(
+                        list, reading.document, role: $0, place: place,
+                        today: CivilDate(milliseconds: handler.library.now()))
                 })
         } catch { return .failure(APIError(error)) }
     }

@@ -12,6 +12,8 @@ struct RowAnswer: Encodable, Sendable {
     let id, name, text: String
     let wishes: [String]
     let amounts: [Said]
+    /// What is still wanted, if a part was taken.
+    @Nullable var remaining: Said?
     let checked, resting: Bool
     @Nullable var note: String?
     @Nullable var category: String?
@@ -26,6 +28,13 @@ struct RowAnswer: Encodable, Sendable {
         amounts = row.amounts.map(\.said).map {
             Said(number: $0.number.string, unit: $0.unit.nonEmpty?.string)
         }
+        let rest = row.counted.flatMap {
+            $0.acquired > 0 ? Amount($0.remaining, $0.unit).said : nil
+        }
+        _remaining = Nullable(
+            wrappedValue: rest.map {
+                Said(number: $0.number.string, unit: $0.unit.nonEmpty?.string)
+            })
         (checked, resting) = (row.state == .checked, row.state == .resting)
         _note = Nullable(wrappedValue: row.details.note)
         _category = Nullable(wrappedValue: row.details.category)

@@ -1,5 +1,4 @@
 internal import Accounts
-internal import Crypto
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
@@ -33,8 +32,9 @@ struct TransferRoutes: Sendable {
     ) async throws -> Transferred {
         let (target, library) = (try body.target(from: source), handler.library)
         try caller.requireScope(covering: target)
-        let today = try ItemPlan.day(body.today, now: library.now())
-        var parcel = Parcel(try body.entries(), of: source, today: today, isCopy: body.copy)
+        let hand = Hand(caller.user, on: try ItemPlan.day(body.today, now: library.now()))
+        let parcel = Parcel(
+            ids: try body.entries(), source: source, target: target, isCopy: body.copy, hand: hand)
         let before = try await library.whole(source, trace: caller.trace)
         _ =
             try body.copy
@@ -46,10 +46,12 @@ struct TransferRoutes: Sendable {
             return try edit.receive(parcel, from: before.document)
         }
         // A repeated request has read only its first entry.
-        parcel.mark = edited.key.id.high
         let there =
             request == nil ? edited.reading : try await library.whole(target, trace: caller.trace)
-        let items = there.document.list.items.filter { $0.id.high == parcel.mark }
+        let moved = Set(parcel.ids.map(parcel.transfer(before.document, there.document).id))
+        let items = there.document.list.items.filter {
+            body.copy ? $0.id.high == edited.key.id.high : moved.contains($0.id)
+        }
         let stayed =
             body.copy ? [] : try await remove(parcel, from: source, there.document, by: caller)
         return Transferred(
@@ -66,11 +68,7 @@ struct TransferRoutes: Sendable {
             let after = try await handler.edit(source, at: parcel.lock, reading: .whole, by: caller)
             { edit in
                 try ListHandler.editor(caller, in: edit.reading)
-                guard target.trashed == nil else { return }
-                for (row, copies) in parcel.rows(in: edit.document, for: target)
-                where copies.allSatisfy({ target.entries[$0.key] != nil }) {
-                    for wish in row.wishes { edit.remove(EntryKey(.items, wish.id)) }
-                }
+                if target.trashed == nil { edit.release(parcel, to: target) }
             }
             return parcel.ids.filter { after.document.item($0) != nil }
         } catch let error as APIError {
@@ -116,72 +114,5 @@ private struct TransferBody: Decodable, Sendable {
             )
         }
         return ids
-    }
-}
-
-/// The entries that a request names, and the ids of their copies.
-///
-/// The first half of such an id marks the request, and the second is derived from the versions that
-/// were copied. So a repeated move finds its copies, and an entry that has changed since has none.
-private struct Parcel {
-    typealias Copy = (key: EntryKey, draft: ItemDraft)
-
-    let ids: [EntryID]
-    var mark: UInt64
-    private let today: CivilDate
-
-    init(_ ids: [EntryID], of source: DocumentID, today: CivilDate, isCopy: Bool) {
-        (self.ids, self.today) = (ids, today)
-        let number = isCopy ? .random(in: .min ... .max) : Self.digest([source] + ids.sorted())
-        // Devices tell who added an entry by this half of its id.
-        mark = number | ReplicaID.ofServers.lowerBound
-    }
-
-    var lock: EntryKey { EntryKey(.items, EntryID(high: mark, low: 0)) }
-
-    /// The rows of those entries that the list still has.
-    func rows(in source: Document, for target: Document) -> [(row: ItemRow, copies: [Copy])] {
-        let (named, list) = (Set(ids), source.list)
-        let wishes = list.items.filter { named.contains($0.id) }.map(Wish.init)
-        let transfer = Transfer(from: list, to: target.list)
-        return ItemRow.all(wishes, today: today).map { row in
-            let versions = row.wishes.flatMap {
-                source.entries[EntryKey(.items, $0.id)]?.versions ?? []
-            }
-            let first = Self.digest(versions.map { Identifier(dot: $0.dot) }) >> 16
-            let copies = zip(first..., transfer.drafts(of: row)).map { number, draft in
-                (key: EntryKey(.items, EntryID(high: mark, low: number)), draft: draft)
-            }
-            return (row, copies)
-        }
-    }
-
-    private static func digest(_ ids: [Identifier]) -> UInt64 {
-        SHA256.hash(data: ids.flatMap(\.bytes)).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
-    }
-}
-
-extension DocumentEdit {
-    /// Adds those copies at the end that are not there yet. Returns the first of all.
-    fileprivate mutating func receive(_ parcel: Parcel, from source: Document) throws -> EntryKey {
-        guard document.trashed == nil else {
-            throw APIError(.invalidField, "The field `to` names a list that is in the trash.")
-        }
-        let copies = parcel.rows(in: source, for: document).flatMap(\.copies)
-        guard let first = copies.first, parcel.ids.allSatisfy({ source.item($0) != nil }) else {
-            throw APIError(.itemNotFound, "There is no such item on this list.")
-        }
-        let fresh = copies.filter { document.entries[$0.key] == nil }
-        let order = ItemOrder(document)
-        try order.requireRoom(for: fresh.count)
-        var last = try order.gap(after: nil).left
-        for (key, draft) in fresh {
-            change(key) { dot in
-                let position = Position.between(last, nil, dot: dot)
-                last = position
-                return draft.changes + [.set(.position, .bytes(position))]
-            }
-        }
-        return first.key
     }
 }

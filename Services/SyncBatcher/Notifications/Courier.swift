@@ -1,4 +1,5 @@
 import Bus
+import ItemRules
 import JobQueue
 import ListCRDT
 import Logging
@@ -34,6 +35,11 @@ struct Courier: Sendable {
         guard document.role(of: user) != nil, document.trashed == nil,
             let notice = Notice(message, document.list, for: to, today: to.clock(at: now).day)
         else { return count(.needless) }
+        if message.occasion == .due,
+            !Agenda.includes(document.list, place: try await documents.place(of: list, for: user))
+        {
+            return count(.needless)
+        }
         let answer = try await client.post(
             notice, to: to, seconds: (message.untilMilliseconds - now) / 1_000,
             isUrgent: message.occasion == .shopping)

@@ -1,3 +1,4 @@
+import ItemRules
 import ListCRDT
 package import Ring
 package import WebPush
@@ -34,7 +35,11 @@ package struct ItemNews: Sendable {
             guard sender == nil || sender == version.dot.replica else { return [] }
             sender = version.dot.replica
             guard key.collection == .items else { continue }
-            if entry.replaced.isEmpty { note(key.id, nil) }
+            if entry.replaced.isEmpty,
+                !Wish(ItemView(key.id, Entry(versions: [version]))).draft.isSeconding
+            {
+                note(key.id, nil)
+            }
             // Of several joined operations, any may have assigned it.
             if let register = version.fields.register(.assignee), let user = register.value.user,
                 register.stamp.replica == sender,

@@ -1,3 +1,4 @@
+import ItemRules
 package import ListCRDT
 package import WebPush
 
@@ -26,14 +27,13 @@ package struct Notice: Encodable, Sendable {
     package init?(_ message: Message, _ list: ListView, for to: Subscription, today: CivilDate) {
         let reader = UserID(hex: message.user)
         let named = Set(message.deeds.compactMap(\.item))
+        let due = message.occasion == .due ? Self.due(in: list, on: today, for: reader) : []
         let items = list.items.filter { item in
             guard !item.checked else { return false }
             return switch message.occasion {
             case .added: named.contains(item.id.hex)
             case .assigned: named.contains(item.id.hex) && item.assignee == reader
-            case .due:
-                item.due == today
-                    && (item.assignee == reader || list.name(of: item.assignee) == nil)
+            case .due: due.contains(item.id)
             case .shopping: false
             }
         }
@@ -48,6 +48,18 @@ package struct Notice: Encodable, Sendable {
             title: Self.name(list.name), body: Self.cut(body, to: Self.bodyMax),
             navigate: "\(to.appURL)list/\(message.list)", lang: words.language.rawValue,
             dir: words.language == .ar ? "rtl" : "ltr", tag: message.tag)
+    }
+
+    /// The first wish of each row.
+    private static func due(in list: ListView, on day: CivilDate, for reader: UserID?) -> Set<
+        EntryID
+    > {
+        let members = list.members.map(\.user)
+        let rows = ItemRow.all(list.items.map(Wish.init), today: day).filter {
+            Agenda.date(of: $0.details) == day
+                && Agenda.concerns($0.details, reader, members: members)
+        }
+        return Set(rows.map(\.id))
     }
 
     private static func distinct(_ texts: [String]) -> [String] {

@@ -18,8 +18,19 @@ struct RingDocuments: UnloggedDocuments {
     }
 
     func list(_ id: DocumentID, _ what: ReadPayload.What) async throws -> Document {
+        try await require(id, ReadPayload(.list, what))
+    }
+
+    /// What a person's shelf says about a list.
+    func place(of list: DocumentID, for user: UserID) async throws -> Fields? {
+        let key = EntryKey(.items, list)
+        return try await require(.shelfDocument(user), ReadPayload(.shelf, .entries([key])))
+            .entries[key]?.shown
+    }
+
+    private func require(_ id: DocumentID, _ question: ReadPayload) async throws -> Document {
         let found = await ring.document(
-            id, ReadPayload(.list, what), patienceMilliseconds: Self.patience)
+            id, question, patienceMilliseconds: Self.patience)
         guard let found else { throw NotificationFailure("too few shards have answered") }
         return found
     }

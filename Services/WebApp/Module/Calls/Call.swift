@@ -44,6 +44,10 @@ extension JSON {
     var date: CivilDate? { string.flatMap { CivilDate($0) } }
     var identifier: Identifier? { string.flatMap { Identifier(hex: $0) } }
 
+    var replica: ReplicaID? { string.flatMap { ReplicaID(hex: $0) } }
+    /// That of a stamp, in 16 hexadecimal digits.
+    var time: UInt64 { replica?.rawValue ?? 0 }
+
     init(words: Text) { self = words.isEmpty ? .null : .string(words) }
 
     var draft: ItemDraft {
@@ -53,12 +57,21 @@ extension JSON {
         (draft.acquired, draft.checked) = (self["acquired"].integer ?? 0, self["checked"].isTrue)
         (draft.assignee, draft.due) = (self["assignee"].identifier, self["due"].date)
         draft.repetition = self["repeat"].string.flatMap { Repetition($0) }
-        (draft.series, draft.origin) = (self["series"].string, self["origin"].string)
+        (draft.series, draft.origin) = (self["series"].string, self["origin"].identifier)
+        (draft.within, draft.amendedBy) = (self["within"].identifier, self["amendedBy"].string)
+        draft.author = self["author"].replica
         draft.shops = self["shops"].string.flatMap { ShopSet($0) }
         return draft
     }
 
-    var wishes: [Wish] { all.map { Wish(id: $0["id"].identifier ?? .zero, $0.draft) } }
+    var wish: Wish? {
+        guard self["name"].text != nil else { return nil }
+        var wish = Wish(id: self["id"].identifier ?? .zero, draft)
+        (wish.arrived, wish.isReconciled) = (self["arrived"].time, self["isReconciled"].isTrue)
+        return wish
+    }
+
+    var wishes: [Wish] { all.compactMap { $0.wish } }
 
     init(draft: ItemDraft, and more: [Member] = []) {
         let members: [Member] = [
@@ -68,7 +81,8 @@ extension JSON {
             ("note", JSON(draft.note)), ("category", JSON(draft.category)),
             ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
             ("repeat", JSON(draft.repetition?.text)), ("series", JSON(draft.series)),
-            ("origin", JSON(draft.origin)), ("shops", JSON(draft.shops?.text)),
+            ("origin", JSON(draft.origin?.hex)), ("within", JSON(draft.within?.hex)),
+            ("shops", JSON(draft.shops?.text)),
         ]
         self.init(members: members + more)
     }

@@ -24,7 +24,7 @@ func ruleAnswer(to request: JSON) -> JSON? {
     case "stepped": return JSON(counted: amount.stepped(up: isUp))
     case "next": return JSON(number: amount.next(up: isUp))
     case "things": return .array(request["names"].all.map(thing))
-    case "tick", "take", "rename", "recount", "reword": return edits(request)
+    case "agenda": return agenda(request)
     default: return request["today"].date.flatMap { answer(to: request, today: $0) }
     }
 }
@@ -36,36 +36,32 @@ private func answer(to request: JSON, today: CivilDate) -> JSON? {
     case "lines": return .array(ItemDraft.all(typed: text, today: today).map { JSON(draft: $0) })
     case "rows": return .array(ItemRow.all(wishes, today: today).map(JSON.init(row:)))
     case "summed":
-        return .array(
-            ItemRow.all(wishes, today: today).flatMap({ $0.summed }).map { JSON(draft: $0.draft) })
-    case "add":
-        return JSON(
-            adding: Adding(request["drafts"].all.map({ $0.draft }), to: wishes, today: today))
-    default: return nil
+        let summed =
+            request["afresh"].isTrue
+            ? Transfer.afresh(wishes, today: today)
+            : ItemRow.all(wishes, today: today).flatMap { $0.summed }
+        return .array(summed.map { JSON(draft: $0.draft) })
+    default:
+        return editAnswer(to: request, by: Hand(request["person"].identifier ?? .zero, on: today))
     }
 }
 
-private func edits(_ request: JSON) -> JSON? {
-    guard let row = ItemRow(seen: request["wishes"].wishes) else { return .array([]) }
-    let name = request["name"].text
-    switch request["call"].text ?? "" {
-    case "tick":
-        guard let today = request["today"].date else { return nil }
-        let isTick = request["checked"].isTrue
-        return JSON(
-            edits: row.each { isTick ? $0.ticking(on: today) : $0.unticking(on: today, anew: true) }
-        )
-    case "take": return request["amount"].integer.map { JSON(edits: row.taking($0)) }
-    case "rename": return name.map { JSON(edits: row.renaming($0)) }
-    case "recount": return JSON(edits: row.recounting(request.counted))
-    default:
-        let text = (request["text"].text ?? "").trimmed
-        let amount = Amount(field: text, unit: request["unit"].text ?? "")
-        guard !text.isEmpty else {
-            return JSON(edits: row.recounting(Counted(0, request["unit"].string), name: name))
-        }
-        return amount == nil ? .null : JSON(edits: row.rewording(amount, name: name))
-    }
+private func agenda(_ request: JSON) -> JSON {
+    guard
+        Agenda.includes(
+            trashed: request["trashed"].isTrue, archived: request["archived"].isTrue,
+            template: request["template"].isTrue)
+    else { return .array([]) }
+    let (reader, members) = (
+        request["person"].identifier, request["members"].all.compactMap { $0.identifier }
+    )
+    return .array(
+        request["wishes"].wishes.map {
+            JSON(members: [
+                ("id", JSON($0.id.hex)), ("date", JSON(Agenda.date(of: $0.draft)?.text)),
+                ("isForMe", .bool(Agenda.concerns($0.draft, reader, members: members))),
+            ])
+        })
 }
 
 private func thing(_ name: JSON) -> JSON {
@@ -98,7 +94,7 @@ extension JSON {
         let counted = row.counted
         (draft.name, draft.target) = (row.name.string, counted?.target)
         draft.acquired = counted?.acquired ?? 0
-        if row.wishes.count > 1 { (draft.unit, draft.origin) = (counted?.unit, nil) }
+        if row.wishes.count > 1 { draft.unit = counted?.unit }
         self.init(
             draft: draft,
             and: [
@@ -106,55 +102,5 @@ extension JSON {
                 ("amounts", .array(row.amounts.map { JSON(members: said($0)) })),
                 ("resting", JSON(flag: row.state == .resting)),
             ])
-    }
-
-    fileprivate init(edits: [EntryEdit]) {
-        self = .array(
-            edits.map { edit in
-                let changes = edit.changes.map { JSON.array($0.map(JSON.init(change:))) }
-                let members: [Member] = [("id", JSON(edit.id.hex)), ("changes", changes ?? .null)]
-                return .object(members)
-            })
-    }
-
-    private init(change: FieldChange) {
-        let (field, member): (Field, Member) =
-            switch change {
-            case .set(let field, .bool(let truth)): (field, ("set", .bool(truth)))
-            case .set(let field, .bytes(let id)): (field, ("hex", JSON(UserID(bytes: id)?.hex)))
-            case .set(let field, let value): (field, ("set", JSON(value.text)))
-            case .setTarget(let field, let target): (field, ("target", JSON(number: target)))
-            case .add(let field, let amount): (field, ("amount", JSON(number: amount)))
-            }
-        let number: Member = ("field", JSON(number: Int64(field.rawValue)))
-        self = .object([number, member])
-    }
-
-    fileprivate init(adding: Adding) {
-        let fresh = adding.fresh.map {
-            JSON(members: [
-                ("draft", JSON(draft: $0.draft)), ("inPlaceOf", JSON($0.inPlaceOf?.hex)),
-            ])
-        }
-        let results = adding.results.map { result in
-            let word: Text =
-                switch result.outcome {
-                case .added: "added"
-                case .joined: "joined"
-                case .reopened: "reopened"
-                case .there: "there"
-                }
-            let place: Member =
-                switch result.place {
-                case .entry(let id): ("id", JSON(id.hex))
-                case .fresh(let index): ("fresh", JSON(number: Int64(index)))
-                }
-            let outcome: Member = ("outcome", .string(word))
-            return JSON.object([outcome, place])
-        }
-        self.init(members: [
-            ("fresh", .array(fresh)), ("edits", JSON(edits: adding.edits)),
-            ("results", .array(results)),
-        ])
     }
 }

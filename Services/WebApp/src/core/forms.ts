@@ -4,13 +4,17 @@ import { Reader, Writer } from "./bytes";
 
 export type Kind = 0 | 1 | 2;
 export const kinds = { list: 0, shelf: 1, account: 2 } as const;
-export const collections = { head: 0, items: 1, members: 2, shops: 3 } as const;
+export const collections = { head: 0, items: 1, members: 2, shops: 3, retired: 4, moved: 5 } as const;
 export const fields = {
     name: 1, note: 2, category: 3, checked: 4, position: 5, quantity: 6, unit: 7, assignee: 8, due: 9, repeat: 10, aisles: 11,
     series: 12, origin: 13, shops: 14,
     trashed: 16, createdMilliseconds: 17, pinned: 18, archived: 19, template: 20,
     role: 32, memberName: 33, invitationRole: 34, expiresMilliseconds: 35, invitedBy: 36,
 } as const;
+
+/** Fields that only the rules read; see Field.swift. */
+export const bookkeeping = { within: 15, author: 22, amendedBy: 23, reconciled: 28, adopted: 29, arrived: 30, movedTo: 31 } as const;
+export const isBookkeeping = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
 
 export const fieldNames: ReadonlyMap<number, string> = new Map(Object.entries(fields).map(([name, number]) => [number, name]));
 
@@ -29,7 +33,10 @@ export interface Dot {
  * position or an id.
  */
 export type Value = null | boolean | number | bigint | string | Uint8Array;
-export type Change = { field: number; set: Value } | { field: number; target: number } | { field: number; amount: number };
+export type Setting = { field: number; set: Value };
+/** As `FieldChange`. An entry is adopted as it is stored, but for the values `translated`. */
+export type Change = Setting | { field: number; target: number; keepsCount?: boolean } | { field: number; amount: number }
+    | { field: number; adopt: Uint8Array; translated: readonly Setting[] };
 /** What an operation is meant to do to an entry. Null removes the entry. */
 export type Intent = readonly Change[] | null;
 
@@ -163,8 +170,12 @@ export function encodeIntent(intent: Intent): Uint8Array {
     const writer = new Writer().varint(intent.length);
     for (const change of intent) {
         if ("set" in change) writeValue(writer.byte(0).varint(change.field), change.set);
-        else if ("target" in change) writer.byte(1).varint(change.field).signed(change.target);
-        else writer.byte(2).varint(change.field).signed(change.amount);
+        else if ("target" in change) writer.byte(change.keepsCount ? 3 : 1).varint(change.field).signed(change.target);
+        else if ("amount" in change) writer.byte(2).varint(change.field).signed(change.amount);
+        else {
+            writer.byte(4).varint(change.field).counted(change.adopt).varint(change.translated.length);
+            for (const { field, set } of change.translated) writeValue(writer.byte(field), set);
+        }
     }
     return writer.done();
 }
@@ -185,16 +196,9 @@ export function decodeIntent(intent: Uint8Array): Change[] {
         const form = reader.byte();
         const field = reader.number();
         if (form === 0) return { field, set: readValue(reader) };
-        return form === 1 ? { field, target: reader.signed() } : { field, amount: reader.signed() };
+        if (form === 4) return { field, adopt: reader.counted(), translated: reader.list(() => ({ field: reader.byte(), set: readValue(reader) })) };
+        return form === 2 ? { field, amount: reader.signed() } : { field, target: reader.signed(), ...form === 3 && { keepsCount: true } };
     });
-}
-
-/** The changes that create an entry with these fields. */
-export function asChanges(of: Fields): Change[] {
-    const set = [...of.registers].map(([field, { value }]): Change => ({ field, set: value }));
-    const counted = [...of.counters].flatMap(([field, { target, acquired }]): Change[] =>
-        acquired === 0 ? [{ field, target }] : [{ field, target }, { field, amount: acquired }]);
-    return [...set, ...counted];
 }
 
 /** The digits with which the ids of a person's replicas begin; see ReplicaID.swift. */

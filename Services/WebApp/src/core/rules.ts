@@ -1,5 +1,5 @@
 // The rules for items (Shared/ItemRules), which the command line and the gateway follow too: how a
-// line is read, which wishes make a row, and what adding and ticking change.
+// line is read, and which wishes make a row. edits.ts has what changes them.
 import { JSONModule } from "./jsonModule";
 
 /** An item as it is stored, without its id. Answers leave out what is empty, false or 0. */
@@ -16,14 +16,21 @@ export interface Draft {
     assignee?: string | null;
     due?: string | null;
     repeat?: string | null;
-    /** The texts of the fields `series` and `origin`. Only the rules read them. */
+    /** Only the rules read these three. */
     series?: string | null;
     origin?: string | null;
+    within?: string | null;
 }
 
 /** One entry of a list: what one person added. */
 export interface Wish extends Draft {
     id: string;
+    /** A replica of the person who added it, if the id does not begin with one. */
+    author?: string;
+    /** Only the rules read these three. */
+    amendedBy?: string;
+    arrived?: string;
+    isReconciled?: boolean;
 }
 
 /** An amount as people say it: "1.5" and "l" for 1500 ml, or "1½", or "2–3". */
@@ -42,27 +49,6 @@ export interface Row extends Wish {
     amounts: Said[];
     /** It repeats, was ticked, and is not due again yet. It looks done, but is not `checked`. */
     resting?: boolean;
-}
-
-/** As `Change` in forms.ts, except that bytes are hexadecimal. */
-export type RuleChange =
-    | { field: number; set: string | boolean | null }
-    | { field: number; hex: string }
-    | { field: number; target: number }
-    | { field: number; amount: number };
-
-/** Null removes the entry. */
-export interface Edit {
-    id: string;
-    changes: RuleChange[] | null;
-}
-
-export interface Adding {
-    /** New entries. They go to the end, unless they take the position of the entry `inPlaceOf`. */
-    fresh: { draft: Draft; inPlaceOf?: string }[];
-    edits: Edit[];
-    /** For each draft: the entry that stands for it, which is an old one or one of `fresh`. */
-    results: { outcome: "added" | "joined" | "reopened" | "there"; id?: string; fresh?: number }[];
 }
 
 export interface Counted {
@@ -108,19 +94,9 @@ export const rules = {
     things: (names: readonly string[]): { thing: string; hasAmount?: boolean }[] => call("things", { names }),
     /** Takes wishes in the order of their list. A wish by itself, without `hasAmount` and `series`, is its own row. */
     rows: (wishes: readonly Wish[], today: string): Row[] => call("rows", { wishes, today }),
-    /** The fewest drafts that say what the rows of these wishes say, for copies and templates. */
-    summed: (wishes: readonly Wish[], today: string): Draft[] => call("summed", { wishes, today }),
-    /** `wishes` are at least those of the list that are for the same things as the drafts. */
-    add: (wishes: readonly Wish[], drafts: readonly Draft[], today: string): Adding => call("add", { wishes, drafts, today }),
-
-    // These take the wishes of one row.
-
-    tick: (wishes: readonly Wish[], checked: boolean, today: string): Edit[] => call("tick", { wishes, checked, today }),
-    /** Counts `amount` of the row's unit as acquired, or puts it back. It neither ticks nor stops at the target. */
-    take: (wishes: readonly Wish[], amount: number): Edit[] => call("take", { wishes, amount }),
-    rename: (wishes: readonly Wish[], name: string): Edit[] => call("rename", { wishes, name }),
-    /** Makes one wish of them, with this amount. A target of 0 is none. */
-    recount: (wishes: readonly Wish[], amount: Counted): Edit[] => call("recount", { wishes, ...amount }),
-    /** The same for an amount as `amount` reads it, or "" for none, and perhaps a new name. Null if it is no amount. */
-    reword: (wishes: readonly Wish[], text: string, unit: string | null, name?: string): Edit[] | null => call("reword", { wishes, text, unit, name }),
+    /** The fewest drafts that say what the rows of these wishes say. With `afresh` all is wanted again. */
+    summed: (wishes: readonly Wish[], today: string, afresh: boolean): Draft[] => call("summed", { wishes, today, afresh }),
+    /** What of a list counts for a person's agenda. `wishes` are its rows that have a date; one that is done gets none. */
+    agenda: (list: { trashed: boolean; archived: boolean; template: boolean; members: readonly string[] }, wishes: readonly Wish[], person: string):
+        { id: string; date?: string; isForMe: boolean }[] => call("agenda", { ...list, wishes, person }),
 };

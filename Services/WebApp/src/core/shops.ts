@@ -18,9 +18,3 @@ export function isForElsewhere({ shops: text }: { shops: string | null }, { shop
     const meant = shopsIn(text, shops);
     return meant.length > 0 && !meant.some(({ id }) => id === shop.id);
 }
-
-/** The shops of the same names on another list. */
-export function carriedShops(text: string | null | undefined, source: readonly Named[], target: readonly Named[]): string | null {
-    const names = shopsIn(text, source).map(({ name }) => name?.toLowerCase());
-    return shopsText(target.filter(({ name }) => name && names.includes(name.toLowerCase())));
-}

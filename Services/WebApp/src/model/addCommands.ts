@@ -1,10 +1,8 @@
 // The commands that add items to a list. The rules say what is new and what is there already.
-import { today } from "../core/dates";
+import { edits } from "../core/edits";
 import { fields } from "../core/forms";
-import { rules } from "../core/rules";
-import { carriedShops } from "../core/shops";
 import { learnThings, shownName, thingOf } from "../core/things";
-import { changesOfNew, counted, draftsOf, limits, tooManyItems } from "./deeds";
+import { changesOfNew, counted, limits, tooManyItems } from "./deeds";
 import type { Steps } from "./steps";
 import type { ID, ItemDraft } from "./types";
 
@@ -22,11 +20,8 @@ export class AddCommands {
     }
 
     async addItemsOf(source: ID, list: ID): Promise<void> {
-        const { library } = this.steps;
-        const open = new Set(library.items(list).filter(({ checked }) => !checked).map(({ thing }) => thing));
-        const drafts = draftsOf(library.wishes(source).filter(({ name }) => !open.has(thingOf(name))));
-        const [from, to] = [library.shops(source), library.shops(list)];
-        if (drafts.length > 0) await this.addItems(list, drafts.map((draft) => ({ category: null, ...draft, shops: carriedShops(draft.shops, from, to) })));
+        const drafts = edits.template(this.steps.way(source, list), this.steps.library.wishes(source));
+        if (drafts.length > 0) await this.addItems(list, drafts.map((draft) => ({ category: null, ...draft })));
     }
 
     private async addNext(list: ID, given: readonly ItemDraft[]): Promise<readonly ID[]> {
@@ -39,9 +34,9 @@ export class AddCommands {
         const guess = this.steps.categoriser(list);
         const drafts = given.map((draft) => draft.category !== undefined ? draft
             : { ...draft, category: categories.get(thingOf(draft.name)) ?? guess(shownName(draft)) });
-        const { fresh, edits, results } = rules.add(there, drafts, today());
+        const { fresh, edits: others, results } = edits.add(there, drafts, library.device.user);
         const all = library.wishes(list);
-        if (all.length + fresh.length - edits.filter(({ changes }) => !changes).length > limits.items) throw tooManyItems();
+        if (all.length + fresh.length - others.filter(({ changes }) => !changes).length > limits.items) throw tooManyItems();
         const entries = fresh.map(({ draft, inPlaceOf }) => ({ changes: changesOfNew(draft), position: inPlaceOf && library.position(list, inPlaceOf) }));
         const end = library.position(list, all.at(-1)?.id ?? "");
         const step = { kind: "add", params: counted(drafts.length, drafts[0] && shownName(drafts[0])), list } as const;
@@ -52,7 +47,8 @@ export class AddCommands {
                 if (!position) last = await writer.position(list, last, new Uint8Array());
                 ids.push(await writer.add(list, [...changes, { field: fields.position, set: position || last }]));
             }
-            await writer.apply(list, edits);
+            await writer.apply(list, others);
+            await this.steps.forget(writer, list);
             this.steps.noteHabits(writer, list, given);
             return ids;
         });

@@ -1,5 +1,4 @@
 // What the screens can do: the accounts of this browser, and the commands of a replica.
-import type { Counted } from "../core/rules";
 import type { History } from "./history";
 import type { StorageStatus, SyncPolicy, SyncStatus } from "./status";
 import type {
@@ -87,8 +86,8 @@ export interface Model {
      */
     addItems(list: ID, drafts: readonly ItemDraft[]): Promise<readonly ID[]>;
     /**
-     * Adds the items of another list, such as a template. Those that are on the list and open stay
-     * as they are.
+     * Adds the items of another list, such as a template. A row that asks for as much already stays
+     * as it is.
      */
     addItemsOf(source: ID, list: ID): Promise<void>;
     editItem(list: ID, item: ID, patch: RowPatch): Promise<void>;
@@ -98,11 +97,8 @@ export interface Model {
     editWish(list: ID, wish: ID, patch: ItemPatch): Promise<void>;
     /** Ticks items or unticks them. One that repeats rests until its next date. */
     setChecked(list: ID, items: readonly ID[], checked: boolean): Promise<void>;
-    /**
-     * Changes the amount to buy. `change` gets the amount as the changes before have left it, so that
-     * quick taps add up.
-     */
-    changeAmount(list: ID, item: ID, change: (now: Counted) => Counted): Promise<void>;
+    /** A press of plus or minus. Quick ones add up. */
+    step(list: ID, item: ID, by: 1 | -1): Promise<void>;
     /**
      * Adds `amount` to what is acquired, within 0 and the target. It may be negative. An item of which
      * everything is acquired is ticked in the same step.

@@ -1,18 +1,19 @@
 // Turns commands such as "add these items" into operations on entries, and determines
 // what undoes them.
-import { fromHex } from "../core/bytes";
+import { equalBytes, fromHex } from "../core/bytes";
 import { isDate, parseRepeat, today } from "../core/dates";
-import { asChanges, collections, fields, idOfDot, replicasOf, type Change, type Fields, type Intent, type Key, type Kind } from "../core/forms";
+import { edits, type Edit, type RowAction } from "../core/edits";
+import { bookkeeping, collections, fields, idOfDot, isBookkeeping, replicasOf, type Change, type Fields, type Intent, type Key, type Kind } from "../core/forms";
 import { randomHex } from "../core/random";
-import { rules, type Edit } from "../core/rules";
+import { rules } from "../core/rules";
 import type { Transaction } from "./database";
-import { headKey, type ReplicaWriter } from "./replicaWriter";
-import type { DocumentRow, EntryRow, HabitRow } from "./rows";
+import { headKey, type ReplicaWriter, type Write } from "./replicaWriter";
+import { bytes, type DocumentRow, type HabitRow } from "./rows";
 import {
     ModelError, type Conflict, type ID, type InvitationLink, type ItemDraft, type ItemPatch, type ListDraft, type Wish,
 } from "./types";
 import type { Deed } from "./undo";
-import { changeOf, wishOf } from "./wishes";
+import { intentOf, wishIn } from "./wishes";
 
 const ownerRole = 1;
 export const limits = { name: 500, note: 10_000, category: 100, unit: 40, items: 20_000 } as const;
@@ -29,7 +30,8 @@ export const newListId = (user: ID): ID => `${randomHex(8)}${replicasOf(user)}6c
 
 /** Performs the operations of one command within a transaction, and notes those that undo it. */
 export class DeedWriter {
-    private readonly inverses: Deed[] = [];
+    readonly inverses: Deed[] = [];
+    private readonly items = new Map<ID, Map<ID, Write>>();
     /** What undoes the command, if it is not `inverse`. */
     takeBack: Deed[] | null = null;
     /** To be remembered for suggestions once the transaction is committed. */
@@ -47,9 +49,26 @@ export class DeedWriter {
     }
 
     async do(document: ID, kind: Kind, key: Key, intent: Intent, isNew = false): Promise<void> {
-        const before = await this.writer.operate(document, kind, key, intent, isNew);
-        if (before === undefined) return;
-        this.inverses.push({ document, kind, key, intent: inverse(intent, before) });
+        const write = await this.writer.operate(document, kind, key, intent, isNew);
+        if (!write || isBookkeeping(key.collection)) return;
+        if (kind !== 0 || key.collection !== collections.items) {
+            return void this.inverses.push({ document, kind, key, intent: inverse(intent, write.before?.view?.fields) });
+        }
+        const items = this.items.get(document) ?? new Map<ID, Write>();
+        if (items.size === 0) this.inverses.push({ document, kind, items });
+        this.items.set(document, items.set(key.id, { before: (items.get(key.id) ?? write).before, after: write.after }));
+    }
+
+    /** The rules take back all but positions. */
+    async undo(list: ID, writes: ReadonlyMap<ID, Write>, isRedo: boolean): Promise<void> {
+        const now = new Map((await this.wishes(list, [...writes.keys()])).map((wish) => [wish.id, wish]));
+        const items = [...writes].map(([id, { before, after }]) => ({ before: wishIn(before), after: wishIn(after), now: now.get(id) }));
+        for (const edit of edits.undo(items, isRedo)) await this.edit(list, edit, intentOf(edit, edit.source && writes.get(edit.id)?.before));
+        for (const [id, { before, after }] of writes) {
+            const set = bytes(before?.view, fields.position);
+            const hasMoved = before?.view && after?.view && !equalBytes(set, bytes(after.view, fields.position));
+            if (hasMoved && now.has(id)) await this.edit(list, item(id), [{ field: fields.position, set }]);
+        }
     }
 
     /**
@@ -64,14 +83,23 @@ export class DeedWriter {
     }
 
     /** Carries out what the rules have said. */
-    async apply(list: ID, edits: readonly Edit[]): Promise<void> {
-        for (const { id, changes } of edits) if (changes?.length !== 0) await this.edit(list, item(id), changes && changes.map(changeOf));
+    async apply(list: ID, made: readonly Edit[]): Promise<void> {
+        for (const edit of made) {
+            await this.edit(list, edit, intentOf(edit, edit.source && await this.writer.entry(list, edit.source.id, edit.source.collection)));
+        }
+    }
+
+    /** Reads the wishes of a row again, so that the second of two quick taps finds what the first has done. */
+    async act(list: ID, ids: readonly ID[], action: RowAction): Promise<readonly Edit[]> {
+        const made = edits.act(await this.wishes(list, ids), action, this.writer.device.user) ?? [];
+        await this.apply(list, made);
+        return made;
     }
 
     /** Those of these wishes that are still there, as the commands before this one have left them. */
     async wishes(list: ID, ids: readonly ID[]): Promise<Wish[]> {
-        const entries = await Promise.all(ids.map((id) => this.transaction.get<EntryRow>("entry", [list, collections.items, id])));
-        return entries.flatMap((entry) => entry?.view ? [wishOf(entry.id, entry.view)] : []);
+        const entries = await Promise.all(ids.map((id) => this.writer.entry(list, id)));
+        return entries.flatMap((entry) => wishIn(entry) ?? []);
     }
 
     /** A position between two others, for the next operation on the list. */
@@ -136,21 +164,10 @@ export class DeedWriter {
     }
 }
 
-/** What undoes an operation. `before` is what the entry showed before; null if there was none. */
-function inverse(intent: Intent, before: Fields | null): Intent {
+/** What undoes an operation on an entry that is no item. `before` is what the entry showed. */
+function inverse(intent: Intent, before: Fields | undefined): Intent {
     if (!before) return intent ? null : [];
-    if (!intent) return asChanges(before);
-    const restarted = new Set(intent.flatMap((change) => "target" in change ? [change.field] : []));
-    return intent.flatMap((change): Change[] => {
-        const { field } = change;
-        if ("amount" in change && restarted.has(field)) return []; // undone with the target
-        if ("set" in change) return [{ field, set: before.registers.get(field)?.value ?? null }];
-        if ("amount" in change) return [{ field, amount: -change.amount }];
-        const counter = before.counters.get(field);
-        if (!counter) return [{ field, target: 0 }];
-        const { target, acquired } = counter;
-        return acquired === 0 ? [{ field, target }] : [{ field, target }, { field, amount: acquired }];
-    });
+    return (intent?.map(({ field }) => field) ?? [...before.registers.keys()]).map((field) => ({ field, set: before.registers.get(field)?.value ?? null }));
 }
 
 export function checked(value: string, what: "name" | "note" | "category" | "unit"): string {
@@ -181,7 +198,8 @@ export function changesOf(patch: ItemPatch & { checked?: boolean; acquired?: num
 
 /** The changes for a new item. Empty fields are left out instead of being set to nothing. */
 export function changesOfNew(draft: ItemDraft): Change[] {
-    const opaque = (["series", "origin"] as const).flatMap((what) => draft[what] ? [{ field: fields[what], set: draft[what]! }] : []);
+    const opaque = ([[fields.series, draft.series], [fields.origin, draft.origin], [bookkeeping.within, draft.within]] as const)
+        .flatMap(([field, set]) => set ? [{ field, set }] : []);
     return [...changesOf(Object.fromEntries(Object.entries(draft).filter(([what, value]) => what === "name" || value))), ...opaque];
 }
 
@@ -190,9 +208,7 @@ export function changesOfNew(draft: ItemDraft): Change[] {
  * set. Those for a template have no dates, because it is for later.
  */
 export const draftsOf = (wishes: readonly Wish[], { keepProgress = false, template = false } = {}): ItemDraft[] =>
-    rules.summed(wishes.map((wish) => ({
-        ...wish, ...(template && { due: null }), ...(!keepProgress && { checked: false, acquired: 0, series: null }),
-    })), today());
+    rules.summed(template ? wishes.map((wish) => ({ ...wish, due: null })) : wishes, today(), !keepProgress);
 
 export const counted = (count: number, name: string | undefined): { count: number; name: string } => ({ count, name: name ?? "" });
 

@@ -1,50 +1,37 @@
 // Items that are on their way to another list. The server takes or refuses each list's changes by
 // themselves, so a moved entry is at first only hidden. It is removed when its copies are durable.
 // `Transfers` in Shared/ReplicaStore does the same for the command line.
+import { edits, type Edit } from "../core/edits";
 import { collections, fields } from "../core/forms";
 import { headKey, type ReplicaWriter } from "./replicaWriter";
-import { isRefused, replays, statuses, text, troubles, truth, type AsideRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
+import { isRefused, replays, statuses, text, troubles, truth, type AsideRow, type DocumentRow, type EntryRow } from "./rows";
+import { intentOf } from "./wishes";
 
-const entryOf = (writer: ReplicaWriter, list: string, id: string): Promise<EntryRow | undefined> =>
-    writer.transaction.get("entry", [list, collections.items, id]);
-
-const remove = (writer: ReplicaWriter, { document, collection, id }: EntryRow): Promise<unknown> =>
-    writer.operate(document, 0, { collection, id }, null);
-
-/** Shows a hidden entry again. Returns false if the list has no such entry. */
-export async function stay(writer: ReplicaWriter, list: string, id: string): Promise<boolean> {
-    const entry = await entryOf(writer, list, id);
+/** Shows a hidden entry again. */
+async function stay(writer: ReplicaWriter, list: string, id: string): Promise<void> {
+    const entry = await writer.entry(list, id);
     if (entry?.away) writer.putEntry({ ...entry, view: entry.away.view, away: undefined });
-    return Boolean(entry?.away ?? entry?.view);
 }
 
-/**
- * Hides entries until the operations on `target` that follow the sequence number `since` are
- * durable. Returns what they showed.
- */
-export async function depart(
-    writer: ReplicaWriter, source: string, ids: readonly string[], target: string, since: number,
-): Promise<Map<string, EntryView>> {
-    const copies = [];
-    for (let sequence = since + 1; sequence <= writer.device.sequence; sequence += 1) {
-        const { replica, counter } = (await writer.transaction.get<OperationRow>("operation", [target, sequence]))!;
-        copies.push({ sequence, replica, counter });
+/** Makes the edit of `target` that adopts an entry, and hides the entry until that is durable. One that only follows has no position. */
+export async function depart(writer: ReplicaWriter, entry: EntryRow, target: string, edit: Edit, position?: Uint8Array): Promise<void> {
+    // If it is on its way from there, that move is over.
+    if ((await writer.entry(target, edit.id))?.away) {
+        const { arrivals = [] } = await writer.open(entry.document, 0);
+        for (const arrival of arrivals) if (arrival.source === target) arrival.ids = arrival.ids.filter((id) => id !== edit.id);
+        await stay(writer, target, edit.id);
     }
-    const shown = new Map<string, EntryView>();
-    for (const id of ids) {
-        const entry = await entryOf(writer, source, id);
-        if (!entry?.view) continue;
-        shown.set(id, entry.view);
-        if (copies.length > 0) writer.putEntry({ ...entry, view: null, away: { view: entry.view, since } });
-        else await remove(writer, entry);
-    }
-    if (copies.length > 0) ((await writer.open(target, 0)).arrivals ??= []).push({ source, ids, since, copies });
-    return shown;
+    const [since, dot] = [writer.device.sequence, await writer.nextDot(target)];
+    await writer.operate(target, 0, edit, [...intentOf(edit, entry)!, ...position ? [{ field: fields.position, set: position }] : []]);
+    writer.putEntry({ ...entry, view: null, away: { view: entry.view!, since } });
+    ((await writer.open(target, 0)).arrivals ??= []).push({
+        source: entry.document, ids: [entry.id], since, copies: [{ sequence: since + 1, ...dot }], follows: !position,
+    });
 }
 
 /**
  * Removes the entries whose copies on this list are durable, and shows those again whose copies will
- * not be. Returns the lists from which it has removed some.
+ * not be. Returns the lists that it has edited.
  */
 export async function settle(writer: ReplicaWriter, row: DocumentRow): Promise<string[]> {
     if (!row.arrivals?.length) return [];
@@ -54,25 +41,26 @@ export async function settle(writer: ReplicaWriter, row: DocumentRow): Promise<s
     row.arrivals = row.arrivals.filter((arrival) => !due.has(arrival));
     const nameOf = async (list: string): Promise<string> => await writer.textOf(list, headKey.collection, headKey.id) ?? "";
     const sources: string[] = [];
-    for (const { source, ids, since, copies } of due) {
+    for (const { source, ids, since, copies, follows = false } of due) {
         const isTaken = writer.module.holds(row.acknowledged, copies).every(Boolean);
         const isThere = isTaken && !truth(head, fields.trashed);
-        const mayLeave = isThere && await writer.mayEdit(source) && (await writer.row(source))?.trouble !== statuses.forbidden;
+        const mayEdit = await writer.mayEdit(source) && (await writer.row(source))?.trouble !== statuses.forbidden;
         for (const id of ids) {
-            const entry = await entryOf(writer, source, id);
-            if (entry?.away?.since !== since) continue;
-            if (mayLeave) {
-                await remove(writer, entry);
+            const entry = await writer.entry(source, id);
+            const away = entry?.away?.since === since ? entry.away : undefined;
+            if (away && isThere && mayEdit && !away.hasChanged) await writer.operate(source, 0, { collection: collections.items, id }, null);
+            else if (away) await stay(writer, source, id);
+            if (mayEdit) {
+                for (const note of edits.note(id, row.id, isThere, follows)) await writer.operate(source, 0, note, intentOf(note));
                 sources.push(source);
-                continue;
             }
-            await stay(writer, source, id);
+            if (!away || isThere && mayEdit) continue;
             // If the copy was set aside, this takes its place.
             const { sequence } = copies[0];
             const refused = await writer.transaction.get<AsideRow>("aside", sequence);
             const list = isThere ? source : row.id;
             const aside: AsideRow = {
-                sequence, list, listName: await nameOf(list), itemName: text(entry.away.view, fields.name), changes: [],
+                sequence, list, listName: await nameOf(list), itemName: text(away.view, fields.name), changes: [],
                 reason: refused?.reason ?? troubles[row.trouble ?? 0] ?? "forbidden", atMilliseconds: writer.now,
                 isTrashed: isTaken && !isThere, staysOn: await nameOf(source),
             };

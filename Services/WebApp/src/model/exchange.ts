@@ -1,8 +1,9 @@
 // One exchange with the server: packs a request, and carries out what the answer means for each
 // document. `Outbox` and `SyncApplying` in Shared/ReplicaStore do the same for the command line.
-import { collections, consequences, decodeIntent, fieldNames, fields, returns, type Kind, type Operation, type RequestPart, type SentPart } from "../core/forms";
+import { collections, consequences, decodeIntent, fieldNames, fields, isBookkeeping, returns, type Kind, type Operation, type RequestPart, type SentPart } from "../core/forms";
 import { ListError } from "../core/listModule";
 import { settle } from "./departures";
+import { mend } from "./mending";
 import { notTheServer } from "./gateway";
 import { ReplicaWriter, randomReplica } from "./replicaWriter";
 import { isOffered, isRefused, replays, statuses, troubles, type AsideRow, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
@@ -169,6 +170,7 @@ export async function apply(writer: ReplicaWriter, packed: PackedRequest, answer
     for (const { id, sent } of answers) {
         for (const source of await settle(writer, await writer.open(id, sent.kind))) if (!applied.more.includes(source)) applied.more.push(source);
     }
+    for (const list of await mend(writer)) if (!applied.more.includes(list)) applied.more.push(list);
     // A document that may need a new replica id waits until all others have been sent. If nothing
     // else is left to do at once, it is asked for again later.
     const isPatient = async (id: string): Promise<boolean> =>
@@ -336,6 +338,7 @@ async function setAside(writer: ReplicaWriter, row: DocumentRow, portions: Porti
     const operations = (await writer.pending(row.id)).slice(0, count);
     const reason = troubles[row.trouble ?? 0] ?? "invalid";
     for (const operation of operations) {
+        if (isBookkeeping(operation.collection)) continue;
         const isItem = operation.collection === collections.items;
         const of = (field?: number) => isItem ? writer.textOf(row.id, operation.collection, operation.entry, field) : null;
         const aside: AsideRow = {
@@ -350,6 +353,7 @@ async function setAside(writer: ReplicaWriter, row: DocumentRow, portions: Porti
 /** What an operation was meant to change, for people to read; null if it removed the entry. */
 function told(intent: Uint8Array): SetAside["changes"] {
     return intent.length === 0 ? null : decodeIntent(intent).flatMap((change) => {
+        if ("adopt" in change) return [];
         const field = fieldNames.get(change.field);
         const to = "set" in change ? change.set : "target" in change ? change.target : change.amount < 0 ? `${change.amount}` : `+${change.amount}`;
         return field && !(to instanceof Uint8Array) && typeof to !== "bigint" ? [{ field, to }] : [];

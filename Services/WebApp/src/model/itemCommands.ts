@@ -1,14 +1,13 @@
 // The commands that change, move and remove the items of a list. Each acts on the wishes that a row
 // had when it was called, and on none that arrive later.
 import { fromHex } from "../core/bytes";
-import { today } from "../core/dates";
+import { edits, type Edit } from "../core/edits";
 import { fields, type Change } from "../core/forms";
-import { rules, type Counted, type Edit } from "../core/rules";
-import { changesOf, checked, counted, disputedFields, item, type DeedWriter } from "./deeds";
+import { changesOf, checked, counted, disputedFields, item } from "./deeds";
 import { noteTick } from "./shopCommands";
 import type { Steps } from "./steps";
 import { isClearable, ModelError, type Conflict, type ID, type Item, type ItemPatch, type RowPatch, type UndoStep, type Wish } from "./types";
-import { changeOf } from "./wishes";
+import { intentOf } from "./wishes";
 
 const idsOf = ({ wishes }: Item): ID[] => wishes.map(({ wish }) => wish.id);
 const stepOf = (kind: UndoStep["kind"], list: ID, rows: readonly Item[]): Omit<UndoStep, "id"> =>
@@ -35,11 +34,10 @@ export class ItemCommands {
             for (const row of rows) {
                 const wishes = await writer.wishes(list, idsOf(row));
                 // One operation for each wish, because conflicts are found in the last one.
-                const worded = new Map(wordingOf(wishes, name, amount).map(({ id, changes }) => [id, changes]));
+                const worded = new Map(wordingOf(wishes, name, amount, this.steps.library.device.user).map((edit) => [edit.id, intentOf(edit)]));
                 for (const wish of wishes) {
-                    const changes = [...(worded.get(wish.id) ?? []).map(changeOf), ...changesOf(differing(wish, rest))];
-                    if (worded.get(wish.id) === null) await writer.edit(list, item(wish.id), null);
-                    else if (changes.length > 0) await writer.edit(list, item(wish.id), changes);
+                    const changes = [...worded.get(wish.id) ?? [], ...changesOf(differing(wish, rest))];
+                    if (changes.length > 0) await writer.edit(list, item(wish.id), changes);
                 }
             }
             this.steps.noteCategory(writer, list, rows.map((row) => name ?? row.name), rest.category);
@@ -49,9 +47,9 @@ export class ItemCommands {
     async editWish(list: ID, id: ID, patch: ItemPatch): Promise<void> {
         await this.steps.perform(stepOf("edit", list, this.rows(list, [id])), async (writer) => {
             for (const wish of await writer.wishes(list, [id])) {
-                const edit = differing(wish, patch);
-                // A new amount would forget what was taken so far.
-                const changes = changesOf({ ...edit, acquired: edit.unit === undefined ? wish.acquired : 0 });
+                const { target = wish.target, unit = wish.unit, ...rest } = differing(wish, patch);
+                if (target !== wish.target || unit !== wish.unit) await writer.act(list, [id], { amount: { text: "", target, unit } });
+                const changes = changesOf(rest);
                 if (changes.length > 0) await writer.edit(list, item(id), changes);
             }
         });
@@ -62,7 +60,7 @@ export class ItemCommands {
         const due = isChecked && rows.length === 1 ? nextDate(rows[0]!) : undefined;
         const step = stepOf(due ? "repeat" : isChecked ? "check" : "uncheck", list, rows);
         await this.steps.perform({ ...step, params: { ...step.params, due } }, async (writer) => {
-            for (const row of rows) await tick(writer, list, row, isChecked);
+            for (const row of rows) await writer.act(list, idsOf(row), { checked: isChecked });
             if (isChecked && rows.length === 1) await noteTick(writer, list, this.steps.library.shop(list), rows[0]!);
         });
     }
@@ -71,24 +69,15 @@ export class ItemCommands {
         const [row] = this.rows(list, [id]);
         if (!row) return;
         await this.steps.perform(stepOf("take", list, [row]), async (writer) => {
-            const wishes = await writer.wishes(list, idsOf(row));
-            const { target, acquired } = amountOf(wishes);
-            const now = Math.max(0, Math.min(target, acquired + amount));
-            if (now === acquired) return;
-            await writer.apply(list, rules.take(wishes, now - acquired));
-            if (amount < 0 || now < target) return;
-            await tick(writer, list, row, true);
-            await noteTick(writer, list, this.steps.library.shop(list), row);
+            const changes = (await writer.act(list, idsOf(row), { pick: amount })).flatMap(({ changes }) => changes ?? []);
+            const isDone = changes.some(({ field }) => field === fields.checked || field === fields.due);
+            if (isDone) await noteTick(writer, list, this.steps.library.shop(list), row);
         });
     }
 
-    async changeAmount(list: ID, id: ID, change: (now: Counted) => Counted): Promise<void> {
+    async step(list: ID, id: ID, by: 1 | -1): Promise<void> {
         const [row] = this.rows(list, [id]);
-        if (!row) return;
-        await this.steps.perform(stepOf("edit", list, [row]), async (writer) => {
-            const wishes = await writer.wishes(list, idsOf(row));
-            if (wishes.length > 0) await writer.apply(list, rules.recount(wishes, change(amountOf(wishes))));
-        });
+        if (row) await this.steps.perform(stepOf("edit", list, [row]), (writer) => writer.act(list, idsOf(row), { step: by }));
     }
 
     async removeItems(list: ID, ids: readonly ID[]): Promise<void> {
@@ -106,7 +95,7 @@ export class ItemCommands {
     private async remove(kind: "remove" | "clear", list: ID, ids: readonly ID[]): Promise<void> {
         const rows = this.rows(list, ids);
         await this.steps.perform(stepOf(kind, list, rows), async (writer) => {
-            for (const id of rows.flatMap(idsOf)) await writer.edit(list, item(id), null);
+            await writer.act(list, rows.flatMap(idsOf), { remove: true });
         });
     }
 
@@ -135,42 +124,35 @@ export class ItemCommands {
         });
     }
 
-    async resolveConflict(list: ID, { field, wishes }: Conflict, value: string | boolean | number | null): Promise<void> {
+    async resolveConflict(list: ID, { field, wishes, unit }: Conflict, value: string | boolean | number | null): Promise<void> {
         const name = this.rows(list, wishes)[0]?.name ?? "";
         const number = disputedFields[field];
         const set = field === "assignee" && typeof value === "string" ? fromHex(value) : value;
-        const change: Change = typeof set === "number" ? { field: number, target: set } : { field: number, set };
+        const change: Change = typeof set === "number" ? { field: number, target: set, keepsCount: true } : { field: number, set };
         await this.steps.perform({ kind: "resolve", params: { name }, list }, async (writer) => {
-            for (const id of wishes) await writer.edit(list, item(id), [change]);
+            for (const id of wishes) {
+                const made = typeof set === "number" ? await writer.act(list, [id], { amount: { text: "", target: set, unit } }) : [];
+                if (made.length === 0) await writer.edit(list, item(id), [change]);
+            }
         });
     }
 }
 
-/** Reads the wishes again, so that the second of two quick taps finds what the first has done. */
-async function tick(writer: DeedWriter, list: ID, row: Item, isChecked: boolean): Promise<void> {
-    await writer.apply(list, rules.tick(await writer.wishes(list, idsOf(row)), isChecked, today()));
-}
-
 /** The date to which a tick moves a row that repeats. */
 function nextDate({ repeat, wishes }: Item): string | undefined {
-    const edits = repeat ? rules.tick(wishes.map(({ wish }) => wish), true, today()) : [];
-    const change = edits.flatMap(({ changes }) => changes ?? []).find(({ field }) => field === fields.due);
+    const made = repeat ? edits.act(wishes.map(({ wish }) => wish), { checked: true }, "") : null;
+    const change = made?.flatMap(({ changes }) => changes ?? []).find(({ field }) => field === fields.due);
     return change && "set" in change && typeof change.set === "string" ? change.set : undefined;
 }
 
-function amountOf(wishes: readonly Wish[]): Required<Counted> {
-    const [row] = rules.rows(wishes, today());
-    return { target: row?.target ?? 0, acquired: row?.acquired ?? 0, unit: row?.unit ?? null };
-}
-
 /** What a new name and a new amount change in the wishes of a row. */
-function wordingOf(wishes: readonly Wish[], name: string | undefined, amount: RowPatch["amount"]): Edit[] {
+function wordingOf(wishes: readonly Wish[], name: string | undefined, amount: RowPatch["amount"], person: ID): Edit[] {
     const isReplaced = ({ id }: Wish): boolean => amount !== undefined && (amount.wishes?.includes(id) ?? true);
     const replaced = wishes.some(isReplaced) || !amount ? wishes.filter(isReplaced) : wishes;
     const others = wishes.filter((wish) => !replaced.includes(wish));
-    const reworded = amount && replaced.length > 0 ? rules.reword(replaced, amount.text, amount.unit, name) : [];
+    const reworded = amount && replaced.length > 0 ? edits.act(replaced, { name, amount }, person) : [];
     if (!reworded) throw new ModelError("invalid", `“${amount?.text}” is no amount.`);
-    return [...reworded, ...name === undefined || others.length === 0 ? [] : rules.rename(others, name)];
+    return [...reworded, ...name === undefined || others.length === 0 ? [] : edits.act(others, { name }, person)!];
 }
 
 /** The fields of a patch that the wish does not have already. */

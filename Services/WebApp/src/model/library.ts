@@ -3,6 +3,7 @@
 import { toHex } from "../core/bytes";
 import { today } from "../core/dates";
 import { collections, fields, keyText, replicasOf } from "../core/forms";
+import { rules } from "../core/rules";
 import { ListRows } from "./listRows";
 import { bytes, integer, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./rows";
 import { Cell } from "./stores";
@@ -191,6 +192,11 @@ export class Library {
         return this.documents.get(list)?.rows.update(this.day, this.device.username);
     }
 
+    /** The ids of a collection, by their last change. */
+    oldestFirst(list: string, collection: number): string[] {
+        return [...this.documents.get(list)?.in(collection) ?? []].sort(([, left], [, right]) => left.updated - right.updated).map(([id]) => id);
+    }
+
     position(list: string, item: string): Uint8Array {
         return bytes(this.view(list, collections.items, item), fields.position);
     }
@@ -291,21 +297,20 @@ export class Library {
         if (!shown || shown.row.kind !== 0 || !shelf && shown.pending === 0) return null;
         const head = shown.views.get(headText);
         let [itemCount, openCount, updated] = [0, 0, head?.updated ?? 0];
-        const due: ListSummary["due"][number][] = [];
+        const dated: Wish[] = [];
         this.rows(id)!.forEach((item) => {
             itemCount += 1;
             if (!item.checked) openCount += 1;
-            // What nobody in the list has taken on is for everybody.
-            const isForMe = item.assignee === this.device.user || item.assigneeName === null;
-            if (item.due && (!item.checked || item.resting)) due.push({ date: item.due, isForMe });
+            if (item.due) dated.push({ id: item.id, name: "", due: item.due, assignee: item.assignee, checked: item.checked && !item.resting });
             updated = Math.max(updated, item.updatedMilliseconds);
         });
         const members = [...shown.in(collections.members)].filter(([, view]) => integer(view, fields.role) !== null);
         const others = members.filter(([user]) => user !== this.device.user).map(([, view]) => text(view, fields.memberName) ?? "");
+        const place = { archived: truth(shelf, fields.archived), template: truth(shelf, fields.template), trashed: truth(head, fields.trashed) };
+        const due = dated.length > 0 ? rules.agenda({ ...place, members: members.map(([user]) => user) }, dated, this.device.user) : [];
         return {
             id, name: this.name(id), role: this.role(id), itemCount, openCount, due, memberCount: members.length, others,
-            pinned: truth(shelf, fields.pinned),
-            archived: truth(shelf, fields.archived), template: truth(shelf, fields.template), trashed: truth(head, fields.trashed),
+            pinned: truth(shelf, fields.pinned), ...place,
             updatedMilliseconds: updated || null, pending: shown.pending, trouble: troubleOf(shown),
         };
     }

@@ -4,6 +4,7 @@ import { fromBase64, toBase64 } from "../core/bytes";
 import { collections } from "../core/forms";
 import type { Gateway } from "./gateway";
 import { liveAddress } from "./liveAddress";
+import { mend } from "./mending";
 import type { Replica } from "./replica";
 import { statuses } from "./rows";
 import type { RemoteChange } from "./types";
@@ -286,6 +287,7 @@ export class Live {
                 const kind = list === library.device.shelf ? 1 : 0;
                 await writer.join(list, kind, parts.length === 1 ? parts[0]!.delta : module.join(parts.map(({ delta }) => delta)));
             }
+            await mend(writer);
         }, remote);
         this.follow();
     }

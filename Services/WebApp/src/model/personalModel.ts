@@ -83,7 +83,7 @@ export class PersonalModel implements Model {
     readonly editItems: Model["editItems"] = (...given) => this.itemCommands.editItems(...given);
     readonly editWish: Model["editWish"] = (...given) => this.itemCommands.editWish(...given);
     readonly setChecked: Model["setChecked"] = (...given) => this.itemCommands.setChecked(...given);
-    readonly changeAmount: Model["changeAmount"] = (...given) => this.itemCommands.changeAmount(...given);
+    readonly step: Model["step"] = (...given) => this.itemCommands.step(...given);
     readonly take: Model["take"] = (...given) => this.itemCommands.take(...given);
     readonly removeItems: Model["removeItems"] = (...given) => this.itemCommands.removeItems(...given);
     readonly removeWish: Model["removeWish"] = (...given) => this.itemCommands.removeWish(...given);

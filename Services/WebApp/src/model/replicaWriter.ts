@@ -2,14 +2,14 @@
 // the entries, and fills the outbox. `ReplicaWriter` in Shared/ReplicaStore does the same for
 // the command line.
 import {
-    collections, decodeIntent, encodeIntent, fields, keyText, replicasOf, type Dot, type EntryState, type Fields, type Intent, type Key,
+    bookkeeping, collections, decodeIntent, encodeIntent, fields, isBookkeeping, keyText, replicasOf, type Dot, type EntryState, type Intent, type Key,
     type Kind,
 } from "../core/forms";
 import { ListError, type Handle, type ListModule } from "../core/listModule";
 import { equalBytes } from "../core/bytes";
 import { randomHex } from "../core/random";
 import type { Transaction } from "./database";
-import { integer, replays, text, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
+import { integer, replays, text, truth, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
 import { viewOf } from "./views";
 import { wishOf } from "./wishes";
 
@@ -25,6 +25,12 @@ export interface Changed {
     waiting: Map<string, Map<string, number>>;
 }
 
+/** An entry before an operation, and after it. */
+export interface Write {
+    before?: EntryRow;
+    after?: EntryRow;
+}
+
 export const randomReplica = (user: string): string => replicasOf(user) + randomHex(4);
 
 export const headKey: Key = { collection: collections.head, id: "0".repeat(32) };
@@ -38,6 +44,8 @@ export class ReplicaWriter {
      * by the server's.
      */
     readonly now: number;
+    /** The lists and ids of the entries that may need mending now. */
+    readonly suspects: [list: string, id: string][] = [];
     private readonly rows = new Map<string, DocumentRow>();
 
     private constructor(readonly module: ListModule, readonly transaction: Transaction, readonly device: DeviceRow) {
@@ -119,6 +127,10 @@ export class ReplicaWriter {
         this.changed.entries.set(document, keys.add(keyText(key)));
     }
 
+    entry(document: string, id: string, collection: number = collections.items): Promise<EntryRow | undefined> {
+        return this.transaction.get("entry", [document, collection, id]);
+    }
+
     putEntry(row: EntryRow): void {
         this.touch(row.document, row);
         this.transaction.put("entry", row);
@@ -143,11 +155,11 @@ export class ReplicaWriter {
     }
 
     /**
-     * Performs an operation under a new dot. Returns what the entry showed before, null if there
-     * was none, and undefined if nothing was done because the item is gone. `isNew` says that there
+     * Performs an operation under a new dot. Returns undefined
+     * if nothing was done because the item is gone. `isNew` says that there
      * can be no such entry yet, and saves reading it.
      */
-    async operate(id: string, kind: Kind, key: Key, intent: Intent, isNew = false): Promise<Fields | null | undefined> {
+    async operate(id: string, kind: Kind, key: Key, intent: Intent, isNew = false): Promise<Write | undefined> {
         const row = await this.open(id, kind);
         const old = isNew ? undefined : await this.transaction.get<EntryRow>("entry", [id, key.collection, key.id]);
         const handle = this.module.open(kind, row.context, old ? [old] : []);
@@ -160,8 +172,8 @@ export class ReplicaWriter {
             row.counter = dot.counter;
             row.context = this.module.context(handle);
             this.record(id, { ...dot, ...key, intent: encoded, delta, time, at: this.now });
-            await this.keep(id, kind, handle, [key], new Map(old ? [[keyText(key), old]] : []));
-            return (old?.view ?? old?.away?.view)?.fields ?? null;
+            const [after] = await this.keep(id, kind, handle, [key], new Map(old ? [[keyText(key), old]] : []));
+            return { before: old, after };
         } catch (error) {
             if (error instanceof ListError && error.code === -9) return undefined;
             throw error;
@@ -215,7 +227,7 @@ export class ReplicaWriter {
     }
 
     /** Writes the entries whose state has changed. `earlier` also has those that were deleted to be replaced. */
-    private async keep(id: string, kind: Kind, handle: Handle, keys: readonly Key[], known: Map<string, EntryRow>, earlier = known): Promise<void> {
+    private async keep(id: string, kind: Kind, handle: Handle, keys: readonly Key[], known: Map<string, EntryRow>, earlier = known): Promise<EntryRow[]> {
         const states = new Map(this.module.entries(handle).map((entry) => [keyText(entry), entry.state]));
         const shown = new Map(this.module.shown(handle).map((entry) => [keyText(entry), entry]));
         const changed = keys.filter((key) => {
@@ -223,6 +235,7 @@ export class ReplicaWriter {
             return before && after ? !equalBytes(before, after) : before !== after;
         });
         const ours = changed.some((key) => (shown.get(keyText(key))?.versions ?? 0) > 1) ? await this.pending(id) : [];
+        const [document, written] = [await this.open(id, kind), [] as EntryRow[]];
         for (const key of changed) {
             this.touch(id, key);
             const name = keyText(key);
@@ -236,11 +249,16 @@ export class ReplicaWriter {
             const isOurs = (field: number, by: string): boolean => by === this.device.replica && set.has(field);
             const view = entry ? viewOf(this.module, handle, entry, known.get(name)?.view ?? null, isOurs) : null;
             const row: EntryRow = { document: id, collection: key.collection, id: key.id, state, view };
-            // An item that is on its way to another list shows again if it is changed: an edit outlives a removal.
-            const away = earlier.get(name)?.away;
-            this.transaction.put("entry", away && view && said(view) === said(away.view) ? { ...row, view: null, away: { ...away, view } } : row);
+            written.push(row);
+            // What reaches an item on its way to another list follows it later.
+            const old = earlier.get(name);
+            const away = view && old?.away && { ...old.away, view, hasChanged: old.away.hasChanged || !equalBytes(old.state, state) };
+            this.transaction.put("entry", away && said(away.view) === said(old.away!.view) ? { ...row, view: null, away } : row);
+            if (isBookkeeping(key.collection)) document.hasTraces = true;
+            if (document.hasTraces && (!old?.view || isBookkeeping(key.collection)) || truth(view, bookkeeping.reconciled)) this.suspects.push([id, key.id]);
         }
         if (kind === 1) await this.shelve(id, changed.map((key) => [key, shown.has(keyText(key))]));
+        return written;
     }
 
     /** Creates a document for each list that is on the shelf. */

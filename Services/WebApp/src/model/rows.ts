@@ -42,6 +42,8 @@ export interface DeviceRow {
     /** See `SyncStatus.returned`. */
     returned?: number;
     returnedSince?: number;
+    /** Items that have moved to a list where this device has not found them; see mending.ts. */
+    strays?: [list: string, id: string][];
     /** The latest invitation link of each list, by the list's id; see `Model.link`. */
     links?: Record<string, InvitationLink>;
 }
@@ -71,12 +73,16 @@ export interface DocumentRow {
     trip?: Tick[];
     /** Of a list: the items that were moved here, and are still hidden on their own list. */
     arrivals?: Arrival[];
+    /** Of a list: whether it has ever remembered a retired or moved item. */
+    hasTraces?: boolean;
 }
 
 /** The entries of one row on another list, and the operations that make their copies. */
 export interface Arrival {
     source: string;
     ids: readonly string[];
+    /** Whether it is a late edit of what has moved before. */
+    follows?: boolean;
     /** Tells this move from a later one of the same entries. */
     since: number;
     copies: Pick<OperationRow, "sequence" | "replica" | "counter">[];
@@ -107,7 +113,7 @@ export interface EntryRow {
      */
     view: EntryView | null;
     /** Takes the place of `view` while the item is on its way to another list; see departures.ts. */
-    away?: { view: EntryView; since: number };
+    away?: { view: EntryView; since: number; hasChanged?: boolean };
 }
 
 /**

@@ -1,8 +1,11 @@
 // Performs the commands of this page. Each is one transaction, and one step that can be undone.
+import { edits, type Side, type Way } from "../core/edits";
+import { collections } from "../core/forms";
 import { learnThings, shownName } from "../core/things";
 import { DeedWriter } from "./deeds";
 import * as habits from "./habits";
 import type { Library } from "./library";
+import { mend } from "./mending";
 import type { Replica } from "./replica";
 import { statuses, type HabitRow } from "./rows";
 import { ModelError, type ID, type ItemDraft, type Store, type UndoStep } from "./types";
@@ -45,6 +48,16 @@ export class Steps {
         return this.replica.write((writer) => body(new DeedWriter(writer)));
     }
 
+    way(from: ID, to: ID): Way {
+        const side = (id: ID): Side => ({ id, shops: this.library.shops(id), members: this.library.oldestFirst(id, collections.members) });
+        return { from: side(from), to: side(to) };
+    }
+
+    /** Keeps what a list remembers of retired and moved items within its limit. */
+    forget(writer: DeedWriter, list: ID): Promise<void> {
+        return writer.apply(list, edits.forget(this.library.oldestFirst(list, collections.retired), this.library.oldestFirst(list, collections.moved)));
+    }
+
     /** Tells the category that an item of a name gets on the list if none is given. */
     categoriser(list: ID): (name: string) => string | null {
         return habits.categoriser(this.replica, list);
@@ -65,17 +78,21 @@ export class Steps {
     }
 
     undo(): Promise<void> {
-        return this.history.undo((deeds) => this.carryOut(deeds));
+        return this.history.undo((deeds) => this.carryOut(deeds, false));
     }
 
     redo(): Promise<void> {
-        return this.history.redo((deeds) => this.carryOut(deeds));
+        return this.history.redo((deeds) => this.carryOut(deeds, true));
     }
 
-    private async carryOut(deeds: readonly Deed[]): Promise<Deed[]> {
+    private async carryOut(deeds: readonly Deed[], isRedo: boolean): Promise<Deed[]> {
         for (const deed of deeds) if ("kind" in deed && deed.kind === 0) this.require(deed.document, "edit");
         return this.write(async (writer) => {
-            for (const deed of deeds) await ("kind" in deed ? writer.do(deed.document, deed.kind, deed.key, deed.intent) : deed(writer));
+            for (const deed of deeds) {
+                if ("items" in deed) await writer.undo(deed.document, deed.items, isRedo);
+                else await ("kind" in deed ? writer.do(deed.document, deed.kind, deed.key, deed.intent) : deed(writer));
+            }
+            await mend(writer.replica);
             return writer.takeBack ?? writer.inverse;
         });
     }

@@ -161,8 +161,8 @@ export interface ListSummary {
     role: Role | null;
     itemCount: number;
     openCount: number;
-    /** The open and the resting items that have a date. */
-    due: readonly { date: string; isForMe: boolean }[];
+    /** Its items on the person's agenda. Those that are done for good have no `date`. */
+    due: readonly { id: ID; date?: string; isForMe: boolean }[];
     pinned: boolean;
     archived: boolean;
     template: boolean;

@@ -1,13 +1,15 @@
 // The steps made on this page that can be undone and redone.
 import type { Intent, Key, Kind } from "../core/forms";
 import type { DeedWriter } from "./deeds";
+import type { Write } from "./replicaWriter";
 import { Cell } from "./stores";
 import { ModelError, type UndoStep } from "./types";
 
 const stepsMax = 100;
 
-/** One operation to perform, and the entry to perform it on; or a function, if that depends on what it finds. */
-export type Deed = { document: string; kind: Kind; key: Key; intent: Intent } | ((writer: DeedWriter) => Promise<void>);
+/** One operation to perform; or the writes to a list's items, for the rules to take back; or a function. */
+export type Deed = { document: string; kind: Kind; key: Key; intent: Intent } | { document: string; kind: 0; items: ReadonlyMap<string, Write> }
+    | ((writer: DeedWriter) => Promise<void>);
 
 interface Kept {
     step: UndoStep;

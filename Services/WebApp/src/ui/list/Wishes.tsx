@@ -13,7 +13,9 @@ export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) =
         <ul className="wishes" aria-label={t("list.wishesOf", { name: cut(item.name) })}>
             {item.wishes.map(({ wish, by }) => {
                 const { name, amount } = rules.said(wish);
-                const [who, what] = [by ?? t("list.somebody"), amount ? formatSaid(amount) : cut(name)];
+                // Beside an amount, only a wording that says more than the row: "onions, chopped".
+                const words = amount && name.length <= item.name.length ? "" : cut(name);
+                const [who, what] = [by ?? t("list.somebody"), [amount && formatSaid(amount), words].filter(Boolean).join(" ")];
                 return (
                     <li key={wish.id}>
                         <Avatar name={by ?? "?"} size={28} />

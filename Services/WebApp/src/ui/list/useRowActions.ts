@@ -1,7 +1,6 @@
 // The commands of rows. They are one object that never changes, so that rows do not render
 // again because of it.
 import { useMemo, useRef } from "react";
-import { rules } from "../../core/rules";
 import { t } from "../../i18n/i18n";
 import type { Item, ListContent, Model } from "../../model/types";
 import { announce } from "../kit";
@@ -35,7 +34,7 @@ export function useRowActions(around: Around): RowActions {
         const list = () => now().content.id;
         return {
             toggle: (item) => void run(now().model.setChecked(list(), [item.id], !item.checked)),
-            step: (item, by) => void run(now().model.changeAmount(list(), item.id, (amount) => rules.stepped(amount, by))),
+            step: (item, by) => void run(now().model.step(list(), item.id, by)),
             count: (item) => now().count(item),
             edit: (item) => now().editing.edit(item),
             select: (item, range) => now().selection.toggle(item.id, range),

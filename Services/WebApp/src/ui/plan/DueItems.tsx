@@ -60,10 +60,11 @@ export function DueItems({ model }: { model: Model }) {
 
 /** Everything that has a date, the earliest first. */
 function dueIn(model: Model, lists: readonly ListSummary[]): Due[] {
-    const used = lists.filter(({ archived, template, trashed }) => !archived && !template && !trashed);
-    return used.flatMap((list) => (model.peek(list.id)?.items ?? []).filter(({ due }) => due).map((item) => ({
-        item, list, isForMe: item.assigneeName === null || item.assignee === model.account.user,
-    }))).sort((a, b) => a.item.due! < b.item.due! ? -1 : a.item.due === b.item.due ? 0 : 1);
+    return lists.flatMap((list) => {
+        const mine = new Map(list.due.map(({ id, isForMe }) => [id, isForMe]));
+        const items = mine.size > 0 ? model.peek(list.id)?.items ?? [] : [];
+        return items.filter(({ id, due }) => due && mine.has(id)).map((item) => ({ item, list, isForMe: mine.get(item.id)! }));
+    }).sort((a, b) => a.item.due! < b.item.due! ? -1 : a.item.due === b.item.due ? 0 : 1);
 }
 
 function groupsOf(all: readonly Due[], now: string): [string, Due[]][] {

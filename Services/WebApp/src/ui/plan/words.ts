@@ -52,6 +52,6 @@ export const isPutOff = ({ checked, due, repeat }: Item): boolean => !checked &&
  * done by the end of today.
  */
 export function dueNow(lists: readonly ListSummary[], now = today()): { any: boolean; count: number } {
-    const due = lists.filter(({ archived, template, trashed }) => !archived && !template && !trashed).flatMap((list) => list.due);
-    return { any: due.length > 0, count: due.filter(({ date, isForMe }) => isForMe && date <= now).length };
+    const due = lists.flatMap((list) => list.due).filter(({ date }) => date);
+    return { any: due.length > 0, count: due.filter(({ date, isForMe }) => isForMe && date! <= now).length };
 }

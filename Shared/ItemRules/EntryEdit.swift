@@ -1,0 +1,41 @@
+package import ListCRDT
+
+/// What is to be done to one entry. Only the rules make these.
+package struct EntryEdit: Sendable {
+    package let key: EntryKey
+    /// Nil removes it.
+    package var changes: [FieldChange]?
+    /// The entry that it adopts first, and the values that are different here.
+    package private(set) var source: EntryKey?
+    package private(set) var translated: [FieldChange] = []
+
+    package var id: EntryID { key.id }
+    package var removesItem: Bool { changes == nil && key.collection == .items }
+
+    init(id: EntryID, in collection: DocumentCollection = .items, changes: [FieldChange]?) {
+        (key, self.changes) = (EntryKey(collection, id), changes)
+    }
+
+    init(_ key: EntryKey, adopting source: EntryKey, translated: [FieldChange] = []) {
+        (self.key, self.source, self.translated, changes) = (key, source, translated, [])
+    }
+
+    /// All changes of the operation. Nil removes the entry.
+    package func changes<Failure>(reading entry: (EntryKey) throws(Failure) -> Entry?)
+        throws(Failure) -> [FieldChange]?
+    {
+        guard let source, var fields = try entry(source)?.shown else { return changes }
+        for case .set(let field, let value) in translated { fields.replace(field, by: value) }
+        return [.adopt(fields)] + (changes ?? [])
+    }
+}
+
+extension FieldChange {
+    static func text(_ field: Field, _ text: String?) -> FieldChange {
+        .set(field, text.map { .string($0) } ?? .null)
+    }
+
+    static func assignee(_ user: UserID?) -> FieldChange {
+        .set(.assignee, user.map { .bytes($0.bytes) } ?? .null)
+    }
+}

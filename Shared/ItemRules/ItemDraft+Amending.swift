@@ -1,0 +1,59 @@
+internal import ListCRDT
+internal import PlainText
+
+/// How the name and amount of one wish are written, so that `Fields.reconcile` can merge them.
+extension ItemDraft {
+    private static let signaturesMax = 12
+
+    var storedUnit: ItemUnit { ItemUnit(stored: said.amount?.unit ?? Text(unit ?? "")) }
+    var signatures: [Text] { Text(amendedBy ?? "").words }
+    private var isUneven: Bool { (target ?? 0) <= 0 && said.amount != nil }
+
+    mutating func rename(_ words: Text) {
+        name = [(isUneven ? said.amount?.words : nil) ?? "", words].phrase.string
+    }
+
+    mutating func sign(_ hand: Hand) {
+        let number = (Text(amendedBy ?? "") + (said.amount?.words ?? "")).bytes.reduce(
+            hand.person.rawValue
+        ) {
+            ($0 ^ $0 >> 32 ^ UInt64($1)).scattered
+        }
+        var words = signatures + [Text(number: Int64(number.scattered >> 48))]
+        if words.count > Self.signaturesMax { words.removeFirst() }
+        amendedBy = words.phrase.string
+    }
+
+    /// - Parameter acquired: begins a new count with so many. Nil keeps the count if it can.
+    func amending(to new: ItemDraft, acquired: Int64? = nil, isUndo: Bool = false) -> [FieldChange]
+    {
+        var changes: [FieldChange] = []
+        if Text(name) != Text(new.name) { changes.append(.text(.name, new.name)) }
+        if within != new.within { changes.append(.text(.within, new.within?.hex)) }
+        let (isConverted, target) = (unit.words != new.unit.words, new.target ?? 0)
+        let isAmended = isConverted || said.amount != new.said.amount
+        let (from, to) = (storedUnit, new.storedUnit)
+        let scale: Int64? =
+            from.dimension != to.dimension
+            ? nil : from.size >= to.size ? from.size / to.size : -(to.size / from.size)
+        if isConverted { changes += [.text(.unit, new.unit), .text(.formerUnit, unit)] }
+        if isConverted || isAmended && (isUneven || new.isUneven) {
+            changes.append(.set(.scale, (new.isUneven ? 0 : scale).map { .int($0) } ?? .null))
+        }
+        if isAmended {
+            changes += [.text(.amendedBy, new.amendedBy), .add(.amendments, isUndo ? -1 : 1)]
+        }
+        guard acquired != nil || target != self.target ?? 0 else { return changes }
+        let isDropped = new.said.amount == nil && !new.isSeconding
+        if acquired == nil, scale == 1, !isDropped { return changes + [.moveTarget(target)] }
+        let converted = scale.map { $0 < 0 ? self.acquired / -$0 : self.acquired.times($0) }
+        let kept = acquired ?? (isDropped ? nil : converted) ?? 0
+        return changes + [.setTarget(.quantity, target)]
+            + (kept == 0 ? [] : [.add(.quantity, kept)])
+    }
+}
+
+extension UInt64 {
+    /// Fibonacci hashing: near numbers end far apart.
+    var scattered: UInt64 { self &* 0x9E37_79B9_7F4A_7C15 }
+}

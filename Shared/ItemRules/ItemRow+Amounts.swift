@@ -1,0 +1,88 @@
+internal import ListCRDT
+internal import PlainText
+
+package enum NewAmount: Sendable {
+    /// 0 is none. What was acquired stays, if the units convert.
+    case typed(Amount)
+    /// The fields as programs set them. Nil leaves one as it is, and a target counts anew.
+    case stored(target: Int64?, unit: String??)
+
+    var countsAnew: Bool {
+        if case .stored(.some, _) = self { true } else { false }
+    }
+}
+
+/// A row gets a new amount by changing its wishes by the difference. No wish is removed for that,
+/// since a concurrent edit would bring it back with its old amount.
+extension ItemRow {
+    /// What each wish says afterwards.
+    func drafts(for amount: NewAmount?) -> [ItemDraft] {
+        switch amount {
+        case nil, .stored(nil, nil): return wishes.map { $0.draft }
+        case .typed(let amount): return drafts(amount)
+        case .stored(let target, let unit):
+            guard wishes.count == 1 else {
+                return drafts(
+                    Amount(
+                        target ?? counted?.target ?? 0,
+                        unit ?? counted?.unit ?? amounts.first?.unit.string))
+            }
+            var draft = details
+            if let target {
+                draft.unit = amounts.first?.unit.nonEmpty?.string ?? draft.unit
+                (draft.name, draft.target) = (name.string, target)
+            }
+            if let unit { draft.unit = unit }
+            return [draft]
+        }
+    }
+
+    /// The last wishes change first, on every device. Plus and minus begin with the person's own,
+    /// which nobody else's undo takes away.
+    func drafts(_ amount: Amount, preferring hand: Hand? = nil) -> [ItemDraft] {
+        var (drafts, finest) = (wishes.map { $0.draft }, Sum(amount))
+        var terms = terms.filter { $0.amount.high > 0 }
+        if terms.isEmpty { terms = [plainTerm] }
+        var fitting = terms.filter { $0.unit.dimension == finest.unit.dimension && $0.size != nil }
+        func isOwn(_ term: Sum) -> Bool { term.members.contains { hand?.owns(wishes[$0]) == true } }
+        fitting = fitting.filter { !isOwn($0) } + fitting.filter(isOwn)
+        var shares = [(term: fitting.first ?? terms[0], amount: amount)]
+        if var rest = finest.size, fitting.count > 1, rest >= fitting[0].size ?? 0 {
+            for term in fitting { finest.add(term) }
+            shares = []
+            for (index, term) in fitting.enumerated() where rest > 0 {
+                let size = index == fitting.count - 1 ? rest : min(rest, term.size ?? 0)
+                shares.append((term, size == term.size ? term.amount : finest.amount(of: size)))
+                rest -= size
+            }
+        }
+        var given = [Amount?](repeating: nil, count: wishes.count)
+        for (term, amount) in shares { for member in term.members { given[member] = amount } }
+        let host = wishes[shares[0].term.members[0]].identity
+        for index in drafts.indices {
+            let (name, before) = drafts[index].said
+            if let share = given[index] {
+                guard share != before else { continue }
+                drafts[index].say(name, share)
+                if share.high == 0 { drafts[index].unit = share.unit.nonEmpty?.string }
+                if before == nil, share.high > 0 { drafts[index].within = nil }
+            } else {
+                if before != nil { (drafts[index].name, drafts[index].target) = (name.string, 0) }
+                if wishes[index].identity != host { drafts[index].within = host }
+            }
+        }
+        return drafts
+    }
+
+    /// The wish that gets the first amount of a row. It has to have the row's note and dates.
+    private var plainTerm: Sum {
+        let complete = wishes.indices.filter {
+            let draft = wishes[$0].draft
+            return draft.note.words == details.note.words && draft.due == details.due
+                && draft.repetition == details.repetition
+        }
+        var term = Sum(Amount(0, nil))
+        term.members = [complete.first ?? 0]
+        return term
+    }
+}

@@ -1,0 +1,98 @@
+package import ListCRDT
+
+/// What a device does after a sync about an entry that a late edit has reached. An edit outlives a
+/// removal, so it brings back an item that was only replaced or moved. The list remembers those for
+/// a while, and the two are merged again. Devices that do so at once agree.
+package enum Mending: Sendable {
+    /// Ask again, with what that list has under this id at the end of the trail.
+    case look(DocumentID, EntryID)
+    case edit([EntryEdit])
+    /// The wish follows its move to that list, by `Transfer.following`.
+    case follow(DocumentID)
+
+    /// What a list has under one id. It is empty if the person cannot edit that list.
+    package struct Trace: Sendable {
+        package let list: DocumentID
+        package var wish, retired: Wish?
+        package var movedTo: DocumentID?
+        /// The time of that note's stamp. A wish that has arrived later has come back, and stays.
+        package var moved: UInt64 = 0
+
+        package init(on list: DocumentID) { self.list = list }
+
+        package init<Failure>(
+            of id: EntryID, on list: DocumentID, reading entry: (EntryKey) throws(Failure) -> Entry?
+        ) throws(Failure) {
+            self.list = list
+            wish = try entry(EntryKey(.items, id)).map { Wish(ItemView(id, $0)) }
+            retired = try entry(EntryKey(.retired, id)).map { Wish(ItemView(id, $0)) }
+            let note = try entry(EntryKey(.moved, id))?.shown.register(.movedTo)
+            (movedTo, moved) = (
+                note?.value.text.flatMap { DocumentID(hex: $0) }, note?.stamp.time ?? 0
+            )
+        }
+    }
+
+    /// How many retired items a list remembers, and how many moved ones.
+    package static let rememberedMax = 200
+    private static let movesMax = 8
+
+    /// Nil if all is well. That is so unless an id is in two collections, or its item `isReconciled`.
+    ///
+    /// - Parameter trail: begins with the list that is mended.
+    package init?(_ trail: [Trace]) {
+        guard let here = trail.first, let last = trail.last, let own = here.wish ?? here.retired
+        else { return nil }
+        let arrived = (last.wish ?? last.retired)?.arrived ?? 0
+        // Of two that point to each other, the later arrival stays.
+        let hasMoved =
+            trail.count > 1 && arrived > 0
+            && (arrived > last.moved || (arrived, last.list) > (own.arrived, here.list))
+        if here.retired != nil, here.wish != nil || hasMoved {
+            self = .edit([
+                EntryEdit(EntryKey(.items, own.id), adopting: EntryKey(.retired, own.id)),
+                EntryEdit(id: own.id, in: .retired, changes: nil),
+            ])
+        } else if hasMoved {
+            self = .follow(last.list)
+        } else if let next = last.movedTo, last.moved >= own.arrived, trail.count <= Self.movesMax,
+            !trail.contains(where: { $0.list == next })
+        {
+            self = .look(next, own.id.moved(from: here.list, to: next))
+        } else if here.wish?.isReconciled == true {
+            self = .edit([Self.rewriting(own.id)])
+        } else {
+            return nil
+        }
+    }
+
+    /// Removes the oldest entries of `retired` or `moved`, which are given with the newest last.
+    package static func forgetting(_ ids: [EntryID], in collection: DocumentCollection)
+        -> [EntryEdit]
+    {
+        ids.dropLast(rememberedMax).map { EntryEdit(id: $0, in: collection, changes: nil) }
+    }
+
+    package static func forgetting(in document: Document) -> [EntryEdit] {
+        [DocumentCollection.retired, .moved].flatMap { collection -> [EntryEdit] in
+            let entries = document.entries.filter { $0.key.collection == collection }
+            guard entries.count > rememberedMax else { return [] }
+            let aged = entries.map { ($0.value.shown.latestStamp ?? .zero, $0.key.id) }
+            return forgetting(aged.sorted(by: <).map { $0.1 }, in: collection)
+        }
+    }
+
+    static func retiring(_ wishes: [Wish]) -> [EntryEdit] {
+        wishes.flatMap {
+            [
+                EntryEdit(EntryKey(.retired, $0.id), adopting: EntryKey(.items, $0.id)),
+                EntryEdit(id: $0.id, changes: nil),
+            ]
+        }
+    }
+
+    /// One version says the same to every release.
+    static func rewriting(_ id: EntryID) -> EntryEdit {
+        EntryEdit(EntryKey(.items, id), adopting: EntryKey(.items, id))
+    }
+}

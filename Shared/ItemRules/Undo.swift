@@ -1,0 +1,157 @@
+internal import ListCRDT
+internal import PlainText
+
+/// Takes back one's own step, and leaves what others have done since.
+package enum Undo {
+    /// An item before the step, after it, and now. Nil where it is not on the list.
+    package struct Item: Sendable {
+        let before, after, now: Wish?
+
+        package init(before: Wish?, after: Wish?, now: Wish?) {
+            (self.before, self.after, self.now) = (before, after, now)
+        }
+    }
+
+    /// An edit with a `source` adopts the entry as it was before the step. `Mending` follows.
+    ///
+    /// - Parameter isRedo: whether the step was an undo.
+    package static func edits(_ items: [Item], isRedo: Bool) -> [EntryEdit] {
+        // What has happened to a wish has also happened to the open one that it replaced.
+        var overtaken: [EntryID: Int] = [:]
+        for (index, item) in items.enumerated() where item.before == nil {
+            if let after = item.after, after.draft.changes != item.now?.draft.changes {
+                overtaken[after.identity] = index
+            }
+        }
+        var edits = items.map { undoing($0, isRedo: isRedo) }
+        let hasRepeated = items.contains {
+            $0.after != nil && $0.before != nil && $0.after?.draft.due != $0.before?.draft.due
+        }
+        for (index, item) in items.enumerated() where item.after == nil {
+            // It was ticked before it was retired.
+            if hasRepeated, item.before?.draft.checked == false {
+                edits[index][0].changes = [.set(.checked, .bool(false))]
+            }
+            if let old = item.before, !old.draft.checked, let new = overtaken[old.identity] {
+                (edits[index], edits[new]) = ([], [])
+            }
+        }
+        return edits.flatMap { $0 }
+    }
+
+    private static func undoing(_ item: Item, isRedo: Bool) -> [EntryEdit] {
+        guard let after = item.after else {
+            return item.before.map { [Mending.rewriting($0.id)] } ?? []
+        }
+        guard let now = item.now?.draft else { return [] }
+        let changes: [FieldChange]?
+        if let before = item.before?.draft {
+            changes =
+                amount(before, after.draft, now, isRedo: isRedo) + details(before, after.draft, now)
+                + tick(before, after.draft, now)
+        } else {
+            changes = withdrawing(after.draft, now)
+        }
+        return changes?.isEmpty == true ? [] : [EntryEdit(id: after.id, changes: changes)]
+    }
+
+    /// What others have raised a wish by, or made of it, stays.
+    private static func withdrawing(_ added: ItemDraft, _ now: ItemDraft) -> [FieldChange]? {
+        guard Sameness.thing(added.said.name) == Sameness.thing(now.said.name) else { return [] }
+        guard let more = excess(now.said.amount, over: added.said.amount) else { return [] }
+        guard more.high > 0 else { return nil }
+        var rest = now
+        rest.say(now.said.name, more)
+        return now.amending(to: rest, isUndo: true)
+    }
+
+    private static func amount(
+        _ before: ItemDraft, _ after: ItemDraft, _ now: ItemDraft, isRedo: Bool
+    )
+        -> [FieldChange]
+    {
+        var (draft, acquired): (ItemDraft, Int64?) = (now, nil)
+        let (was, made, has) = (before.said.amount, after.said.amount, now.said.amount)
+        let isAmended = was != made || before.unit.words != after.unit.words
+        if isAmended, has == made, now.signatures == after.signatures {
+            (draft.name, draft.target, draft.unit) = (before.name, before.target, before.unit)
+            draft.amendedBy = before.amendedBy
+            if before.acquired != after.acquired, now.acquired == after.acquired {
+                acquired = before.acquired
+            }
+        } else if isAmended, let own = after.signatures.last, now.signatures.contains(own),
+            !before.signatures.contains(own),
+            let rest = rest(was, made, has, isLast: now.signatures.last == own)
+        {
+            draft.say(now.said.name, rest)
+            draft.amendedBy = now.signatures.filter { $0 != own }.phrase.string
+        }
+        if now.within == after.within, draft.said.amount == was { draft.within = before.within }
+        let name = now.said.name == after.said.name ? before.said.name : now.said.name
+        if name != draft.said.name { draft.rename(name) }
+        let changes = now.amending(to: draft, acquired: acquired, isUndo: !isRedo)
+        guard !isAmended, now.storedUnit.size == after.storedUnit.size else { return changes }
+        // An outgrown tick has counted as taking all that it saw.
+        let isOutgrown = !before.checked && after.checked && !now.checked && has != made
+        let taken = (isOutgrown ? after.target ?? 0 : after.acquired).plus(
+            before.acquired.times(-1))
+        let back =
+            taken > 0
+            ? -min(taken, max(0, now.acquired.plus(max(0, before.acquired.times(-1)))))
+            : min(
+                taken.times(-1),
+                max(0, max(before.acquired, now.target ?? 0).plus(now.acquired.times(-1))))
+        return changes + (back == 0 ? [] : [.add(.quantity, back)])
+    }
+
+    /// The amount without one's own change, after others have changed it too. Nil leaves it.
+    private static func rest(_ was: Amount?, _ made: Amount?, _ has: Amount?, isLast: Bool)
+        -> Amount?
+    {
+        guard let raise = excess(made, over: was), isLast || excess(made, over: has)?.high == 0
+        else { return nil }
+        if raise.high == 0 { return excess(was, over: has)?.high ?? 0 > 0 ? was : nil }
+        return excess(has, over: raise).flatMap { $0.high > 0 ? $0 : nil }
+    }
+
+    private static func details(_ before: ItemDraft, _ after: ItemDraft, _ now: ItemDraft)
+        -> [FieldChange]
+    {
+        var changes: [FieldChange] = []
+        let (made, has) = (after.texts, now.texts)
+        for (index, (field, text)) in before.texts.enumerated()
+        where field != .name && field != .unit && field != .within {
+            if text.words != made[index].text.words, has[index].text.words == made[index].text.words
+            {
+                changes.append(.text(field, text))
+            }
+        }
+        if before.assignee != after.assignee, now.assignee == after.assignee {
+            changes.append(.assignee(before.assignee))
+        }
+        return changes
+    }
+
+    private static func tick(_ before: ItemDraft, _ after: ItemDraft, _ now: ItemDraft)
+        -> [FieldChange]
+    {
+        let isRaised = excess(now.said.amount, over: after.said.amount)?.high != 0
+        guard before.checked != after.checked,
+            before.checked ? !now.checked && !isRaised : now.checked || isRaised
+        else { return [] }
+        return [.set(.checked, .bool(before.checked))]
+    }
+
+    /// By how much one amount is greater, at least 0. Nil if they cannot be compared.
+    private static func excess(_ amount: Amount?, over other: Amount?) -> Amount? {
+        guard let amount, amount != other else { return Amount(0, nil) }
+        guard let other else { return amount }
+        var finest = ItemRow.Sum(amount)
+        let less = ItemRow.Sum(other)
+        guard finest.unit.dimension == less.unit.dimension, let size = finest.size,
+            let taken = less.size
+        else { return nil }
+        finest.add(less)
+        return finest.amount(of: max(0, size - taken))
+    }
+}

@@ -1,0 +1,54 @@
+package import ListCRDT
+internal import PlainText
+
+/// An entry among the items of a list: what one person added.
+package struct Wish: Sendable {
+    package var id: EntryID
+    package var draft: ItemDraft
+    package var updatedMilliseconds: UInt64 = 0
+    /// These two are as in `ItemView`.
+    package var arrived: UInt64 = 0
+    package var isReconciled = false
+
+    package init(id: EntryID = .zero, _ draft: ItemDraft) { (self.id, self.draft) = (id, draft) }
+
+    package init(_ item: ItemView) {
+        var draft = ItemDraft(
+            name: item.name, target: item.quantity?.target, unit: item.unit, note: item.note,
+            category: item.category)
+        (draft.acquired, draft.checked) = (item.quantity?.acquired ?? 0, item.checked)
+        (draft.assignee, draft.due, draft.repetition) = (item.assignee, item.due, item.repetition)
+        (draft.series, draft.shops, draft.amendedBy) = (item.series, item.shops, item.amendedBy)
+        draft.origin = item.origin.flatMap { EntryID(hex: $0) }
+        draft.within = item.within.flatMap { EntryID(hex: $0) }
+        draft.author = item.author.flatMap { ReplicaID(hex: $0) }
+        self.init(id: item.id, draft)
+        updatedMilliseconds = item.updated.milliseconds
+        (arrived, isReconciled) = (item.arrived, item.isReconciled)
+    }
+
+    /// The device or gateway that added it.
+    var replica: ReplicaID { ReplicaID(rawValue: id.high) }
+
+    package var author: ReplicaID { draft.author ?? replica }
+
+    /// The same for twins.
+    var identity: EntryID { draft.origin ?? id }
+}
+
+/// Who acts, and the date where they are.
+package struct Hand: Sendable {
+    /// Any replica of the person.
+    package let person: ReplicaID
+    package let today: CivilDate
+
+    package init(_ person: ReplicaID, on today: CivilDate) {
+        (self.person, self.today) = (person, today)
+    }
+
+    package init(_ user: UserID, on today: CivilDate) {
+        self.init(ReplicaID(of: user, random: 0), on: today)
+    }
+
+    func owns(_ wish: Wish) -> Bool { person.hasOwner(of: wish.author) }
+}

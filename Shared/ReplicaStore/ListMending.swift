@@ -1,0 +1,101 @@
+internal import GRDB
+internal import ItemRules
+internal import ListCRDT
+internal import SyncProtocol
+
+extension ReplicaStore {
+    /// Ends the moves that are durable, and carries out `Mending`.
+    func settle() async throws -> ReplicaWriter.Settled {
+        let isDue = try await read { db in
+            try db.row("SELECT 1 FROM departure LIMIT 1") != nil || !db.unmended().isEmpty
+                || !db.crowded().isEmpty
+        }
+        guard isDue else { return ReplicaWriter.Settled() }
+        return try await edit { writer in
+            var settled = try writer.settleDepartures()
+            try writer.mend(&settled)
+            return settled
+        }
+    }
+}
+
+extension ReplicaWriter {
+    func mayEdit(_ list: DocumentID) throws -> Bool {
+        try row(list).map { $0.role?.canEdit == true && $0.trouble != .forbidden } ?? false
+    }
+
+    private func isMendable(_ list: DocumentID) throws -> Bool {
+        try mayEdit(list)
+            && row(list).map { $0.shelved && !$0.trashed && $0.trouble == nil } == true
+    }
+
+    fileprivate mutating func mend(_ settled: inout Settled) throws {
+        for (list, id) in try db.unmended() where try isMendable(list) {
+            var trail = [try trace(id, on: list)]
+            while case .look(let next, let id) = Mending(trail) {
+                trail.append(try isMendable(next) ? trace(id, on: next) : Mending.Trace(on: next))
+                if try isMendable(next) { settled.sought.insert(next) }
+            }
+            switch (Mending(trail), trail[0].wish) {
+            case (.edit(let edits), _):
+                try apply(edits, to: list)
+                settled.changed.insert(list)
+            case (.follow(let target), let wish?):
+                try send(
+                    wish, from: list, to: target,
+                    by: transfer(from: list, to: target).following(wish), follows: true)
+                settled.changed.insert(target)
+            default: break
+            }
+        }
+        for list in try db.crowded() where try isMendable(list) {
+            try apply(Mending.forgetting(in: db.view(of: require(list))), to: list)
+            settled.changed.insert(list)
+        }
+    }
+
+    private func trace(_ id: EntryID, on list: DocumentID) throws -> Mending.Trace {
+        let isAway =
+            try db.row(
+                "SELECT 1 FROM departure WHERE source = ? AND entry = ?", [list.blob, id.blob])
+            != nil
+        return try Mending.Trace(of: id, on: list) { key in
+            try EntryRow.load(db, list, key).flatMap { $0.isVisible && !isAway ? $0 : nil }
+        }
+    }
+}
+
+extension Database {
+    private static let (items, retired, moved) = (
+        DocumentCollection.items.rawValue, DocumentCollection.retired.rawValue,
+        DocumentCollection.moved.rawValue
+    )
+
+    /// The ids that are in two collections, and the items that are reconciled. The second byte of an
+    /// encoded entry counts its versions twice.
+    fileprivate func unmended() throws -> [(list: DocumentID, id: EntryID)] {
+        try rows(
+            """
+            SELECT document, id, max(collection) AS collection, state FROM entry AS one
+            WHERE collection = \(Self.items) AND substr(state, 2, 1) > x'03'
+                OR collection IN (\(Self.retired), \(Self.moved)) AND EXISTS (
+                    SELECT 1 FROM entry WHERE document = one.document AND id = one.id
+                        AND collection IN (\(Self.items), \(Self.retired)) AND collection < one.collection)
+            GROUP BY document, id ORDER BY document, id
+            """
+        ).filter { row in
+            try row.decode(UInt8.self, forColumn: "collection") != Self.items
+                || Entry(decoding: row.bytes("state")).shown[.reconciled] != nil
+        }.map { (try $0.identifier("document"), try $0.identifier("id")) }
+    }
+
+    /// The lists that remember too much.
+    fileprivate func crowded() throws -> [DocumentID] {
+        try rows(
+            """
+            SELECT DISTINCT document FROM entry WHERE collection IN (\(Self.retired), \(Self.moved))
+            GROUP BY document, collection HAVING count(*) > \(Mending.rememberedMax) ORDER BY document
+            """
+        ).map { try $0.identifier("document") }
+    }
+}

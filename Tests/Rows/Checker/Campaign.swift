@@ -1,0 +1,190 @@
+import ListCRDT
+package import RowLaws
+
+/// Plays many histories, and keeps the shortest for each kind of violation.
+package struct Campaign: Sendable {
+    /// The lists from which histories begin. Their steps can be undone too.
+    package static let starts: [(name: String, moves: [Move])] = [
+        ("empty", []),
+        ("sum", [.act(0, .addSix), .act(1, .addSix)]),
+        ("ticked", [.act(0, .addSix), .act(0, .tick)]),
+        ("plain", [.act(0, .addPlain)]),
+        ("daily", [.act(0, .addSix), .act(0, .repeatDaily)]),
+        (
+            "alike",
+            [
+                .act(0, .addSix), .act(0, .rename), .act(0, .rename), .act(1, .addSix),
+                .act(1, .rename),
+            ]
+        ),
+    ]
+    private static let shrunkMax = 20
+
+    /// More do not fit into a `Path`.
+    package static let actionsMax = 4
+
+    package private(set) var count = 0
+    package private(set) var findings: [(violation: Violation, story: Story, count: Int)] = []
+    private let fault: Fault?
+
+    package init(fault: Fault? = nil) { self.fault = fault }
+
+    package var report: String {
+        (findings.map { "\($0.violation) (\($0.count) times)\n\($0.story.steps)" }
+            + ["\(count) histories, \(findings.reduce(0) { $0 + $1.count }) with a violation"])
+            .joined(separator: "\n")
+    }
+
+    private mutating func note(_ violation: Violation, in story: Story) {
+        guard let known = findings.firstIndex(where: { $0.violation == violation }) else {
+            return findings.append((violation, story.shrunk(for: violation), 1))
+        }
+        findings[known].count += 1
+        guard findings[known].count <= Self.shrunkMax else { return }
+        let short = story.shrunk(for: violation)
+        if short.moves.count < findings[known].story.moves.count { findings[known].story = short }
+    }
+
+    // MARK: All short histories
+
+    /// A history so far. Two are the same if each person did the same and knew as much each time.
+    private struct Path {
+        var household: Household
+        var story: Story
+        var deeds = SIMD2<UInt64>()
+    }
+
+    /// Two people, either of whose clocks is ahead, with every placing of syncs.
+    package mutating func enumerate(actions: Int, from start: [Move]) {
+        for clocks: [UInt64] in [[1_000, 9_000], [9_000, 1_000]] {
+            let first = Path(
+                household: Household(clocks: clocks, fault: fault),
+                story: Story([], clocks: clocks, fault: fault))
+            var seen: Set<SIMD2<UInt64>> = []
+            if let path = extend(first, by: start + [.meet]) { explore(path, left: actions, &seen) }
+        }
+    }
+
+    private mutating func extend(_ path: Path, by moves: [Move]) -> Path? {
+        var next = path
+        next.story.moves += moves
+        do {
+            for move in moves { try next.household.play(move) }
+            return next
+        } catch {
+            note(error, in: next.story)
+            return nil
+        }
+    }
+
+    private mutating func explore(_ path: Path, left: Int, _ seen: inout Set<SIMD2<UInt64>>) {
+        let known = path.household.people.map { $0.known }
+        let stored = path.household.stored
+        // These counts tell how far each has heard the other, and the server both.
+        let state = [known[0], known[1], stored, stored & known[0]].reduce(0) {
+            $0 << 4 | UInt64($1.nonzeroBitCount)
+        }
+        guard seen.insert(path.deeds | SIMD2(state & 0xFF | 0x100, state >> 8) &<< 52).inserted
+        else { return }
+        for who in 0..<2 {
+            for (action, row) in path.household.choices(of: who) {
+                var deeds = path.deeds
+                deeds[who] =
+                    deeds[who] << 13 | UInt64(action.rawValue + 1) << 8 | UInt64(row) << 4
+                    | UInt64(known[who].nonzeroBitCount)
+                let isNew = seen.insert(deeds).inserted
+                guard isNew || left > 1, var next = extend(path, by: [.act(who, action, row: row)])
+                else { continue }
+                next.deeds = deeds
+                if isNew {
+                    count += 1
+                    _ = extend(next, by: [.sync(1 - who), .sync(who)])
+                }
+                if left > 1 { explore(next, left: left - 1, &seen) }
+            }
+        }
+        for who in 0..<2 where known[who] != stored {
+            if let next = extend(path, by: [.sync(who)]) { explore(next, left: left, &seen) }
+        }
+    }
+
+    // MARK: Long ones
+
+    /// Three people whose clocks differ a little, with 8 to 16 actions.
+    package mutating func draw(using random: inout some RandomNumberGenerator) {
+        func below(_ count: Int) -> Int { Int.random(in: 0..<count, using: &random) }
+        var story = Story(
+            Self.starts[below(Self.starts.count)].moves + [.meet],
+            clocks: (0..<3).map { _ in UInt64(1_000 + below(60)) }, fault: fault)
+        count += 1
+        do {
+            var (household, left, syncs) = (try story.played(), 8 + below(9), 2 + below(5))
+            while left >= 0 {
+                let who = below(3)
+                var move = left == 0 || below(10) == 0 ? Move.meet : .sync(who)
+                if left == 0 {
+                    left = -1
+                } else if below(10) >= syncs {
+                    // Faults are where people act on the same row, and undo.
+                    let row = below(2) * below(max(1, household.people[who].sight.count))
+                    let choices = household.choices(of: who).filter {
+                        !$0.action.needsRow || $0.row == row
+                    }
+                    let undoes = below(12) == 0 && household.people[who].can(.undo, row: 0)
+                    (move, left) = (
+                        .act(who, undoes ? .undo : choices[below(choices.count)].action, row: row),
+                        left - 1
+                    )
+                }
+                story.moves.append(move)
+                try household.play(move)
+            }
+        } catch {
+            note(error, in: story)
+        }
+    }
+
+    // MARK: Week after week
+
+    /// Every routine of three steps, after which all is bought, must be the same in weeks three and five.
+    /// Staples are copied from the other list.
+    package mutating func repeatRoutines() {
+        let steps = [Action.addPlain, .addSix, .paste, .useTemplate, .copy, .note].flatMap {
+            [(0, $0), (1, $0)]
+        }
+        for routine in steps.flatMap({ first in
+            steps.flatMap { second in steps.map { [first, second, $0] } }
+        }) {
+            var story = Story(
+                [.act(0, .addSix), .act(0, .move), .meet], clocks: [1_000, 1_005], fault: fault)
+            count += 1
+            do throws(Violation) {
+                var (household, weeks): (Household, [[[Line]]]) = (try story.played(), [])
+                func play(_ move: Move) throws(Violation) {
+                    story.moves += [move, .meet]
+                    for each in [move, .meet] { try household.play(each) }
+                }
+                for _ in 1...5 {
+                    for (who, action) in routine {
+                        try play(
+                            .act(
+                                who, action,
+                                row: action == .copy ? household.people[who].sight.count - 1 : 0))
+                    }
+                    weeks.append(
+                        household.people[0].sight.map { [$0.line] + $0.wishes.map(\.line) })
+                    while let row = household.people[0].sight.firstIndex(where: {
+                        $0.line.state == .open && $0.line.list == 0
+                    }) {
+                        try play(.act(0, .tick, row: row))
+                    }
+                }
+                try Law.nextWeekIsAlike.require(
+                    weeks[2] == weeks[4], "the same steps give another list")
+            } catch {
+                note(error, in: story)
+                return
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+import ItemRules
+import ListCRDT
+import PlainText
+import RowLaws
+
+extension Thing {
+    init(_ name: String) {
+        self = name == "pepper" ? .pepper : name == "peppers" ? .peppers : .eggs
+    }
+}
+
+extension Device {
+    typealias Rows = [(list: Int, row: ItemRow)]
+
+    var rows: Rows {
+        lists.indices.flatMap { list in
+            let rows = ItemRow.all(wishes(list), today: hand.today)
+            return (fault?.joining(rows) ?? rows).map { (list, $0) }
+        }
+    }
+
+    func sight(of rows: Rows) -> Sight {
+        rows.map { list, row in
+            let state: Line.State =
+                row.state == .open ? .open : row.state == .checked ? .done : .resting
+            let summed = row.summed
+            var whole = Self.line(summed[0].draft, list, state)
+            for more in summed.dropFirst().map({ Self.line($0.draft, list, state).amount }) {
+                whole.amount = Measure(
+                    whole.amount.pieces + more.pieces, spoons: whole.amount.spoons + more.spoons)
+            }
+            if whole.amount.isMixed || whole.amount.isPlain { whole.taken = 0 }
+            let wishes = row.wishes.map {
+                SeenWish(
+                    key: ($0.id.high ^ Self.transfer(from: Self.ids[list], to: 0).id(of: $0.id).low)
+                        << 1 | UInt64(list), author: Int($0.author.rawValue >> 32) - 1,
+                    Self.line($0.draft, list, state))
+            }
+            return SeenRow(whole, wishes)
+        }
+    }
+
+    private static func line(_ draft: ItemDraft, _ list: Int, _ state: Line.State) -> Line {
+        var line = Line(Thing(draft.name), on: list)
+        let count = Int(draft.target ?? 0)
+        line.amount = draft.unit == nil ? Measure(count) : Measure(spoons: count)
+        (line.state, line.taken, line.repeats) = (
+            state, Int(draft.acquired), draft.repetition != nil
+        )
+        (line.note, line.due) = (
+            draft.note.flatMap { Int($0) }, draft.due.flatMap(dates.firstIndex)
+        )
+        return line
+    }
+
+    /// Devices up to 0.3.0 take the latest of each field.
+    func checkOlderDevices() throws(Violation) {
+        for list in lists {
+            for (key, entry) in list.entries
+            where key.collection == .items && entry.versions.count > 1 {
+                var fields = Fields()
+                for version in entry.versions { fields.merge(version.fields) }
+                let (old, new) = (
+                    ItemView(
+                        key.id,
+                        Entry(versions: [Version(dot: entry.versions[0].dot, fields: fields)])),
+                    ItemView(key.id, entry)
+                )
+                try Law.clientsAgree.require(
+                    (old.checked, old.quantity, old.unit) == (new.checked, new.quantity, new.unit),
+                    "an older device shows something else")
+            }
+        }
+    }
+}

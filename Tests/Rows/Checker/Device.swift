@@ -1,0 +1,192 @@
+import ItemRules
+import ListCRDT
+import RowLaws
+
+/// A device with two lists, which stores what the rules say as the app and the command line do.
+struct Device {
+    static let ids = [DocumentID(high: 11, low: 1), DocumentID(high: 12, low: 2)]
+
+    /// What a step has done to an entry.
+    struct Write {
+        let list: Int
+        let key: EntryKey
+        let before: Entry?
+        var after: Entry?
+    }
+
+    /// A moved wish is hidden until the server has it on the other list, or it changes.
+    struct Departure {
+        let list: Int
+        let wish: Wish
+        let entry: Entry?
+        let follows: Bool
+    }
+
+    let person: Int
+    let fault: Fault?
+    var lists = [Document(kind: .list), Document(kind: .list)]
+    var day = 0
+    var milliseconds: UInt64
+    var departures: [Departure] = []
+    var writes: [Write] = []
+    var moves: [Departure] = []
+    private var clock: HybridClock
+
+    init(_ person: Int, milliseconds: UInt64, fault: Fault?) {
+        (self.person, self.milliseconds, self.fault) = (person, milliseconds, fault)
+        clock = HybridClock(replica: ReplicaID(rawValue: UInt64(person + 1) << 32))
+    }
+
+    var hand: Hand { Hand(clock.replica, on: Self.dates[day]) }
+    static let dates = (0..<130).map { CivilDate(milliseconds: 1_800_000_000_000).adding(days: $0) }
+
+    func entry(_ list: Int, _ key: EntryKey) -> Entry? {
+        guard let entry = lists[list].entries[key] else { return nil }
+        return key.collection == .items && !departures.isEmpty
+            && isHidden(Wish(ItemView(key.id, entry)), on: list) ? nil : entry
+    }
+
+    func wish(_ list: Int, _ id: EntryID) -> Wish? {
+        entry(list, EntryKey(.items, id)).map { Wish(ItemView(id, $0)) }
+    }
+
+    func wishes(_ list: Int) -> [Wish] {
+        lists[list].entries.isEmpty
+            ? [] : lists[list].list.items.map(Wish.init).filter { !isHidden($0, on: list) }
+    }
+
+    private func isHidden(_ wish: Wish, on list: Int) -> Bool {
+        departures.contains {
+            $0.list == list && $0.wish.id == wish.id && $0.wish.draft == wish.draft
+                && $0.wish.arrived == wish.arrived
+        }
+    }
+
+    // MARK: Writing
+
+    private func nextDot(_ list: Int) -> Dot {
+        Dot(clock.replica, lists[list].context.highest(of: clock.replica) + 1)
+    }
+
+    mutating func write(_ list: Int, _ key: EntryKey, _ changes: [FieldChange]?) {
+        let (before, dot) = (lists[list].entries[key], nextDot(list))
+        if let changes {
+            _ = lists[list].edit(
+                key, changes.filter { fault?.drops($0) != true }, dot: dot,
+                stamp: clock.next(now: milliseconds))
+        } else if before != nil {
+            _ = lists[list].remove(key, dot: dot)
+        }
+        if let known = writes.firstIndex(where: { $0.list == list && $0.key == key }) {
+            writes[known].after = lists[list].entries[key]
+        } else {
+            writes.append(
+                Write(list: list, key: key, before: before, after: lists[list].entries[key]))
+        }
+    }
+
+    mutating func apply(_ edits: [EntryEdit], to list: Int) {
+        for edit in edits where fault?.drops(edit) != true {
+            write(list, edit.key, edit.changes { lists[list].entries[$0] })
+        }
+    }
+
+    mutating func create(_ draft: ItemDraft, on list: Int, inPlaceOf old: EntryID? = nil) {
+        let place = old.flatMap { lists[list].item($0)?.position } ?? end(of: list)
+        write(
+            list, EntryKey(.items, EntryID(dot: nextDot(list))),
+            draft.changes + [.set(.position, .bytes(place))])
+    }
+
+    private func end(of list: Int) -> [UInt8] {
+        let places = lists[list].entries.compactMap { $0.value.shown[.position]?.data }
+        return Position.between(
+            places.max { $0.lexicographicallyPrecedes($1) }, nil, dot: nextDot(list))
+    }
+
+    // MARK: Moving
+
+    static func transfer(from source: DocumentID, to list: Int) -> Transfer {
+        Transfer(
+            from: .init(source, shops: [], members: []),
+            to: .init(ids[list], shops: [], members: []))
+    }
+
+    mutating func send(_ wish: Wish, from list: Int, isFollowing: Bool = false) {
+        let (target, undoable) = (1 - list, writes)
+        let transfer = Self.transfer(from: Self.ids[list], to: target)
+        let edit = isFollowing ? transfer.following(wish) : transfer.moving(wish)
+        let changes = edit.changes { lists[list].entries[$0] } ?? []
+        departures.removeAll { $0.list == target && $0.wish.id == edit.id }
+        write(
+            target, edit.key,
+            changes + (isFollowing ? [] : [.set(.position, .bytes(end(of: target)))]))
+        let departure = Departure(
+            list: list, wish: wish, entry: lists[list].entries[EntryKey(.items, wish.id)],
+            follows: isFollowing)
+        departures.append(departure)
+        moves.append(departure)
+        writes = undoable
+    }
+
+    // MARK: Syncing
+
+    /// Returns whether it has got anything.
+    mutating func exchange(with server: inout [Document]) -> Bool {
+        var hasNews = false
+        for list in lists.indices where lists[list].context != server[list].context {
+            if server[list].context.isSubset(of: lists[list].context) {
+                server[list] = lists[list]
+                continue
+            }
+            server[list].merge(lists[list].delta(since: server[list].context))
+            (lists[list], hasNews) = (server[list], true)
+            for (_, entry) in lists[list].entries {
+                for version in entry.versions { clock.observe(version.fields.latestStamp ?? .zero) }
+            }
+        }
+        return hasNews
+    }
+
+    mutating func settle() {
+        for departure in departures {
+            let (list, id) = (departure.list, departure.wish.id)
+            if lists[list].entries[EntryKey(.items, id)] == departure.entry {
+                write(list, EntryKey(.items, id), nil)
+            }
+            apply(
+                Transfer.noting(id, movedTo: Self.ids[1 - list], follows: departure.follows),
+                to: list)
+        }
+        departures = []
+    }
+
+    mutating func mend() {
+        for list in lists.indices {
+            for (key, entry) in lists[list].entries
+            where key.collection != .items || entry.versions.count > 1 {
+                while mend(key.id, on: list) {}
+            }
+            if lists[list].entries.count > Mending.rememberedMax {
+                apply(Mending.forgetting(in: lists[list]), to: list)
+            }
+        }
+    }
+
+    private mutating func mend(_ id: EntryID, on list: Int) -> Bool {
+        var trail = [Mending.Trace(of: id, on: Self.ids[list]) { entry(list, $0) }]
+        while let mending = Mending(trail) {
+            switch mending {
+            case .look(let other, let id):
+                trail.append(Mending.Trace(of: id, on: other) { entry(1 - list, $0) })
+                continue
+            case .edit(let edits):
+                if fault == .leavesOlderDevices, edits.count == 1 { return false }
+                apply(edits, to: list)
+            case .follow: if let wish = trail[0].wish { send(wish, from: list, isFollowing: true) }
+            }
+            return true
+        }
+        return false
+    }
+}

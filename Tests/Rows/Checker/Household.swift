@@ -1,0 +1,132 @@
+import ItemRules
+import ListCRDT
+package import RowLaws
+
+package enum Move: Equatable, Sendable {
+    case act(Int, Action, row: Int = 0)
+    case sync(Int)
+    /// All are online, and mend at the same time.
+    case meet
+}
+
+/// People with a device each, their server, and the history by which they are judged.
+struct Household {
+    struct Person {
+        typealias Step = (bit: History.Knowledge, writes: [Device.Write], moves: [Device.Departure])
+
+        var device: Device
+        var rows: Device.Rows = []
+        var sight: Sight = []
+        var known: History.Knowledge = 0
+        var undos: [Step] = []
+        var redos: [Step] = []
+
+        mutating func look() {
+            rows = device.rows
+            sight = device.sight(of: rows)
+        }
+
+        func can(_ action: Action, row: Int) -> Bool {
+            switch action {
+            case .undo: !undos.isEmpty
+            case .redo: !redos.isEmpty
+            case .clear: sight.contains { $0.line.state == .done }
+            case .nextDay: sight.contains { $0.line.repeats }
+            default: !action.needsRow || row < sight.count && action.applies(to: sight[row].line)
+            }
+        }
+    }
+
+    private static let roundsMax = 12
+
+    private(set) var people: [Person]
+    private(set) var stored: History.Knowledge = 0
+    private var server = [Document(kind: .list), Document(kind: .list)]
+    private var history = History()
+
+    /// - Parameter clocks: what each device's clock says at first. An action takes 10 ms of it.
+    init(clocks: [UInt64], fault: Fault?) {
+        people = clocks.enumerated().map {
+            Person(device: Device($0, milliseconds: $1, fault: fault))
+        }
+    }
+
+    func choices(of who: Int) -> [(action: Action, row: Int)] {
+        Action.allCases.flatMap { action in
+            (0..<(action.needsRow ? people[who].sight.count : 1)).filter {
+                people[who].can(action, row: $0)
+            }.map { (action, $0) }
+        }
+    }
+
+    /// Does nothing for an action that is not possible.
+    mutating func play(_ move: Move) throws(Violation) {
+        switch move {
+        case .act(let who, let action, let row):
+            if people[who].can(action, row: row) {
+                try Self.act(&people[who], action, row, &history)
+            }
+        case .sync(let who): try sync(who..<who + 1)
+        case .meet: try sync(people.indices)
+        }
+    }
+
+    private static func act(
+        _ person: inout Person, _ action: Action, _ row: Int, _ history: inout History
+    ) throws(Violation) {
+        let before = person.sight
+        let turned =
+            action == .undo
+            ? person.undos.popLast() : action == .redo ? person.redos.popLast() : nil
+        (person.device.writes, person.device.moves) = ([], [])
+        person.device.milliseconds += 10
+        if let turned {
+            person.device.takeBack(turned.writes, turned.moves, isRedo: action == .redo)
+        } else {
+            person.device.perform(action, on: action.needsRow ? person.rows[row] : nil)
+        }
+        person.look()
+        let step = History.Step(
+            action, on: action.needsRow ? before[row] : nil, by: person.device.person,
+            day: person.device.day, saw: person.known, turned: turned?.bit ?? 0)
+        let made = (
+            bit: try history.record(step, before: before, after: person.sight),
+            writes: person.device.writes, moves: person.device.moves
+        )
+        person.known |= made.bit
+        guard !made.writes.isEmpty || !made.moves.isEmpty else { return }
+        if action == .undo { person.redos.append(made) } else { person.undos.append(made) }
+        guard turned != nil else { return person.redos = [] }
+        person.device.mend()
+        person.look()
+    }
+
+    private mutating func sync(_ online: Range<Int>) throws(Violation) {
+        var (changed, rounds) = (0, 0)
+        repeat {
+            rounds += 1
+            try Law.clientsAgree.require(rounds <= Self.roundsMax, "devices do not come to rest")
+            for _ in 0..<min(2, online.count) {
+                for who in online where people[who].device.exchange(with: &server) {
+                    changed |= 1 << who
+                }
+            }
+            for who in online
+            where changed & 1 << who != 0 || !people[who].device.departures.isEmpty {
+                people[who].device.settle()
+                people[who].device.mend()
+                changed |= 1 << who
+            }
+        } while online.contains(where: { who in
+            server.indices.contains { people[who].device.lists[$0].context != server[$0].context }
+        })
+        for who in online { stored |= people[who].known }
+        for who in online {
+            people[who].known = stored
+            guard changed & 1 << who != 0 else { continue }
+            people[who].look()
+            try history.check(people[who].sight, knowing: stored)
+            try people[who].device.checkOlderDevices()
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import RowChecker
+import RowLaws
+import TestSupport
+import Testing
+
+@Suite("The laws of rows")
+struct LawTests {
+    @Test(
+        "They hold in all histories of two actions, and of three from an empty list",
+        arguments: Campaign.starts.map(\.moves))
+    func short(start: [Move]) {
+        var campaign = Campaign()
+        campaign.enumerate(actions: start.isEmpty ? 3 : 2, from: start)
+        #expect(campaign.count > 500 && campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test("They hold in long histories of three devices, and week after week")
+    func long() {
+        var (campaign, random) = (Campaign(), SeededRandom(seed: SeededRandom.testSeed))
+        for _ in 1...5_000 { campaign.draw(using: &random) }
+        campaign.repeatRoutines()
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test(
+        "Each is found broken when devices break it, and told in a few steps",
+        arguments: Fault.allCases)
+    func broken(fault: Fault) throws {
+        var campaign = Campaign(fault: fault)
+        if fault.law == .nextWeekIsAlike { campaign.repeatRoutines() }
+        for start in Campaign.starts
+        where !campaign.findings.contains(where: { $0.violation.law == fault.law }) {
+            campaign.enumerate(actions: 2, from: start.moves)
+        }
+        let found = try #require(
+            campaign.findings.first { $0.violation.law == fault.law }, "\(campaign.report)")
+        #expect(
+            fault.law == .nextWeekIsAlike || found.story.steps.split(separator: "\n").count <= 10)
+        #expect(Fault.allCases.map(\.law) == Law.allCases)
+    }
+
+    static let six: [Move] = [.act(0, .addSix), .meet]
+    static let stories: [([Move], [String])] = [
+        (six + [.act(1, .addSix), .act(1, .plus), .meet, .act(0, .undo)], ["7 eggs"]),
+        ([.act(0, .addSix), .act(1, .addSix), .meet, .act(0, .plus), .act(1, .undo)], ["7 eggs"]),
+        (six + [.act(1, .addSix), .meet, .act(1, .note), .act(0, .plus)], ["13 eggs (note 1)"]),
+        (six + [.act(1, .addSix), .meet, .act(1, .note), .act(0, .typeFour)], ["4 eggs (note 1)"]),
+        (six + [.act(1, .tick), .act(0, .typeTwenty)], ["20 eggs (6 taken)"]),
+        (six + [.act(1, .take), .act(0, .plus)], ["7 eggs (1 taken)"]),
+        (six + [.act(0, .plus), .meet, .act(1, .plus), .meet, .act(0, .undo)], ["7 eggs"]),
+        (six + [.act(0, .plus), .act(0, .undo), .act(1, .typeTwenty)], ["20 eggs"]),
+        ([.act(0, .addPlain), .meet, .act(1, .addPlain), .meet, .act(0, .undo)], ["eggs"]),
+        (six + [.act(0, .note), .meet, .act(1, .addSix)], ["6 eggs (note 0)", "6 eggs"]),
+        (six + [.act(1, .paste), .act(1, .tick), .act(1, .addPlain)], ["6 eggs"]),
+        (six + [.act(0, .move), .act(1, .move)], ["6 eggs (other list)"]),
+        (six + [.act(0, .move), .sync(0), .act(1, .plus)], ["7 eggs (other list)"]),
+        ([.act(0, .useTemplate), .act(1, .useTemplate)], ["5 eggs"]),
+    ]
+
+    @Test("Where the laws leave a choice, these stories end as people expect", arguments: stories)
+    func story(moves: [Move], wanted: [String]) throws {
+        for clocks: [UInt64] in [[1_000, 9_000], [9_000, 1_000]] {
+            let story = Story(moves + [.meet], clocks: clocks)
+            #expect(try story.ending() == wanted, "\(story.steps)")
+        }
+    }
+}

@@ -1,0 +1,30 @@
+/// All that a person can do. Things are added to the first list.
+package enum Action: Int, CaseIterable, Sendable {
+    case addPlain, addSix, paste, useTemplate, clear, undo, redo, nextDay
+    case plus, minus, typeFour, typeTwenty, take, putBack, tick, untick
+    case rename, note, repeatDaily, remove, move, copy
+
+    package static let pasted = Measure(3, spoons: 2)
+    package static let template = Measure(5)
+
+    package var needsRow: Bool { rawValue >= Action.plus.rawValue }
+    package var typed: Int? { self == .typeFour ? 4 : self == .typeTwenty ? 20 : nil }
+    var adds: Bool { rawValue <= Action.useTemplate.rawValue }
+    var amends: Bool { typed != nil || self == .plus || self == .minus }
+    var turnsBack: Bool { self == .undo || self == .redo }
+
+    /// Whether a screen offers it for this row.
+    package func applies(to row: Line) -> Bool {
+        let counts = row.state == .open && !row.amount.isMixed
+        return switch self {
+        case .plus: counts
+        case .minus: counts && !row.amount.isPlain
+        case .take: counts && row.taken < row.amount.count
+        case .putBack: counts && 1..<max(1, row.amount.count) ~= row.taken
+        case .typeFour, .typeTwenty, .tick: row.state == .open
+        case .repeatDaily: row.state == .open && !row.repeats
+        case .untick: row.state != .open
+        default: true
+        }
+    }
+}

@@ -1,0 +1,186 @@
+/// What a device has to show after a sync, given all that it knows people to have done.
+extension History {
+    package mutating func check(_ sight: Sight, knowing known: Knowledge) throws(Violation) {
+        merges.append(known)
+        var lines = [Line?](repeating: nil, count: wishes.count)
+        for row in sight {
+            for wish in row.wishes {
+                guard let number = number(wish) else {
+                    return try Law.nothingIsInvented.require(false, "a sync has made a wish")
+                }
+                try Law.nothingIsInvented.require(
+                    lines[number]?.list != wish.line.list, "a wish is there twice")
+                try Law.movedIsOnOneList.require(lines[number] == nil, "a wish is on both lists")
+                lines[number] = wish.line
+            }
+        }
+        for (wish, line) in lines.enumerated() {
+            let life = Life(
+                deeds: deeds.filter { $0.wish == wish && $0.bit & known != 0 }, merges: merges)
+            try life.check(line)
+        }
+        try checkRows(sight)
+        try checkTypings(sight, known)
+    }
+
+    /// Two amounts that were typed into the same row end at one of them, or between.
+    private func checkTypings(_ sight: Sight, _ known: Knowledge) throws(Violation) {
+        for (index, one) in typings.enumerated() where one.bit & known != 0 {
+            for other in typings[..<index] where other.bit & known != 0 && other.row == one.row {
+                let (reached, both) = (one.row.compactMap(number), one.bit | other.bit)
+                let earlier = deeds.filter { $0.bit & both != 0 }.reduce(Knowledge.max) {
+                    $0 & $1.saw
+                }
+                let isLast = !deeds.contains {
+                    $0.bit & known & ~(earlier | both) != 0 && reached.contains($0.wish)
+                        && $0.before?.amount != $0.after?.amount
+                }
+                guard isLast, earlier != .max else { continue }
+                let sum = total(
+                    sight.flatMap { $0.wishes }.filter { reached.contains(number($0) ?? -1) })
+                try Law.nothingIsInvented.require(
+                    min(one.count, other.count)...max(one.count, other.count) ~= sum.count,
+                    "two typed amounts end beyond both")
+            }
+        }
+    }
+}
+
+/// All that was done to one wish.
+private struct Life {
+    typealias Deed = History.Deed
+    let deeds: [Deed]
+    let merges: [History.Knowledge]
+
+    func check(_ line: Line?) throws(Violation) {
+        let keeping = deeds.filter { edit in
+            edit.after != nil && !deeds.contains { $0.after == nil && $0.follows(edit) }
+        }
+        guard let line else {
+            return try Law.nothingDisappears.require(
+                keeping.allSatisfy { $0.before == $0.after }, "a wish has disappeared")
+        }
+        // Adding a ticked wish again is an edit of it too.
+        let isAskedAgain = deeds.contains { again in
+            again.retires && deeds.contains { $0.removes && !$0.follows(again) }
+        }
+        try Law.nothingIsInvented.require(
+            !keeping.isEmpty || isAskedAgain || line.state == .done, "a removed wish is back")
+        try Law.nothingIsInvented.require(
+            deeds.contains { $0.after?.amount == line.amount },
+            "a wish has an amount that nobody gave it")
+        // An edit that races a removal keeps the wish as its author saw it.
+        guard !deeds.contains(where: { $0.removes && !isUndone($0) }) else { return }
+        try Law.nothingDisappears.require(
+            stands(line) { $0.thing } && stands(line) { $0.note } && stands(line) { $0.repeats },
+            "a name, note or repetition is lost")
+        try Law.movedIsOnOneList.require(stands(line) { $0.list }, "a move is lost")
+        try checkAmount(line)
+        if deeds.contains(where: { $0.after?.repeats == true }) {
+            try Law.tickSettlesWhatWasSeen.require(
+                stands(line) { $0.due }, "a repeating wish has another date")
+        } else {
+            try checkTick(line)
+        }
+    }
+
+    private func checkAmount(_ line: Line) throws(Violation) {
+        let last = latest { $0.amount }
+        var amounts = last.compactMap { $0.after?.amount }
+        // An undo may uncover an amount that had lost against the step.
+        for undo in last where undo.action.turnsBack {
+            let all = changing { $0.amount }
+            let undone = all.filter { step in
+                all.contains { $0.turned == step.bit && $0.person == undo.person }
+            }
+            amounts += all.filter { other in
+                other.person != undo.person
+                    && undone.contains { !$0.follows(other) && !other.follows($0) }
+            }
+            .compactMap { $0.after?.amount }
+        }
+        try Law.nothingIsInvented.require(
+            amounts.contains { $0.covers(line.amount) }, "a lowered amount is back")
+        try Law.nothingDisappears.require(
+            amounts.contains { line.amount.covers($0) }, "a raised amount is lost")
+        guard last.count == 2, let undo = last.first(where: { $0.action == .undo }),
+            let other = last.first(where: { !$0.action.turnsBack }),
+            // An amount that has lost a conflict need not come back.
+            !merges.contains(where: {
+                $0 & (other.bit | undo.turned | undo.bit) == other.bit | undo.turned
+                    && other.saw & undo.turned == 0
+            }),
+            changing({ $0.amount }).allSatisfy({
+                $0.bit & (other.saw & undo.saw | other.bit | undo.bit | undo.turned) != 0
+            })
+        else { return }
+        try Law.undoIsOwn.require(
+            line.amount == other.after?.amount, "an undo has overruled another's amount")
+    }
+
+    private func checkTick(_ line: Line) throws(Violation) {
+        let (law, amended) = (Law.tickSettlesWhatWasSeen, changing { $0.amount })
+        let spent = deeds.filter { $0.retires && $0.before?.state == .open }
+        let changes =
+            changing { $0.state } + spent
+            + deeds.filter { undo in spent.contains { $0.bit == undo.turned } }
+        func saw(_ tick: Deed) -> Measure { (tick.after ?? tick.before)?.amount ?? Measure() }
+        func isOutgrown(_ tick: Deed) -> Bool {
+            amended.contains { !tick.follows($0) && !saw(tick).covers(saw($0)) }
+        }
+        let ticks = changes.filter { $0.after?.state != .open }
+        let last = changes.filter { deed in !changes.contains { $0.follows(deed) } }
+        let standing = last.filter { $0.after?.state != .open }
+        if line.state == .done {
+            let seen = standing + amended.filter { $0.after?.state == .done }
+            return try law.require(
+                seen.contains { saw($0).covers(line.amount) }, "more is ticked than a ticker saw")
+        }
+        let counts = deeds.compactMap { deed in
+            deed.before == nil && deed.action.turnsBack
+                ? nil : deed.after.map { $0.taken - (deed.before?.taken ?? 0) }
+        }
+        let settled = ticks.filter(isOutgrown).map { saw($0).count }.max() ?? 0
+        try Law.nothingDisappears.require(
+            line.taken <= counts.reduce(settled) { $0 + max(0, $1) },
+            "more counts as taken than was")
+        let isCounted = amended.allSatisfy { saw($0).pieces > 0 }
+        if ticks.isEmpty, isCounted {
+            try Law.nothingIsInvented.require(
+                line.taken == counts.reduce(0, +), "what was taken is wanted again")
+        }
+        guard standing.count == last.count else { return }
+        try law.require(standing.allSatisfy(isOutgrown), "a tick is lost")
+        if isCounted, changes.count == ticks.count + 1, !counts.contains(where: { $0 < 0 }) {
+            try law.require(
+                standing.allSatisfy { line.taken >= saw($0).count },
+                "what a tick has settled is wanted again")
+        }
+    }
+
+    /// Whether it was taken back before anybody acted on it.
+    private func isUndone(_ removal: Deed) -> Bool {
+        guard let undo = deeds.first(where: { $0.turned == removal.bit && $0.before == nil }) else {
+            return false
+        }
+        return !deeds.contains { $0.bit != undo.bit && $0.follows(removal) && !$0.follows(undo) }
+    }
+
+    /// Those that have set this part. Bringing a wish back sets none.
+    private func changing<Part: Equatable>(_ part: (Line) -> Part) -> [Deed] {
+        deeds.filter { deed in
+            guard let after = deed.after else { return false }
+            return deed.before.map { part($0) != part(after) } ?? !deed.action.turnsBack
+        }
+    }
+
+    private func latest<Part: Equatable>(_ part: (Line) -> Part) -> [Deed] {
+        let all = changing(part)
+        return all.filter { deed in !all.contains { $0.follows(deed) } }
+    }
+
+    private func stands<Part: Equatable>(_ line: Line, _ part: (Line) -> Part) -> Bool {
+        deeds.allSatisfy { part($0.after ?? line) == part(line) }
+            || latest(part).contains { $0.after.map(part) == part(line) }
+    }
+}

@@ -1,0 +1,168 @@
+/// What each person saw and did. It knows nothing of how lists are stored or merged.
+package struct History: Sendable {
+    /// A bit for each action, so a history has at most 64.
+    package typealias Knowledge = UInt64
+
+    /// What one action did to one wish, as its author saw it.
+    struct Deed {
+        let wish, person: Int
+        let action: Action
+        let bit, saw: Knowledge
+        let before, after: Line?
+        /// The action that it has undone or redone.
+        let turned: Knowledge
+
+        func follows(_ other: Deed) -> Bool { saw & other.bit != 0 }
+        /// A ticked wish gives way to a new one, or ends with the occurrence that it asked for.
+        var retires: Bool {
+            after == nil
+                && (before?.state == .done && !action.turnsBack || action == .tick
+                    || action == .take)
+                && action != .remove && action != .clear
+        }
+        var removes: Bool { after == nil && !retires }
+    }
+
+    struct Known {
+        /// Wishes that ask again for the same one count once.
+        var family: Int
+        /// Whether somebody has seen another wish's amount or details stand for it.
+        var isCovered = false
+        var isRecalled = false
+    }
+
+    struct Typed {
+        let bit: Knowledge
+        let row: [SeenWish]
+        let count: Int
+    }
+
+    static let templateFamily = -1
+
+    var deeds: [Deed] = []
+    var wishes: [Known] = []
+    /// What devices have known after their syncs.
+    var merges: [Knowledge] = []
+    var typings: [Typed] = []
+    private var numbers: [(key: UInt64, wish: Int)] = []
+    private var next: Knowledge = 1
+
+    package init() {}
+
+    package struct Step {
+        package let person, day: Int
+        package let action: Action
+        package let row: SeenRow?
+        package let saw, turned: Knowledge
+
+        package init(
+            _ action: Action, on row: SeenRow?, by person: Int, day: Int, saw: Knowledge,
+            turned: Knowledge
+        ) {
+            (self.action, self.row, self.person, self.day) = (action, row, person, day)
+            (self.saw, self.turned) = (saw, turned)
+        }
+    }
+
+    /// Checks that an action has done what it says, and returns its bit.
+    package mutating func record(_ step: Step, before: Sight, after: Sight) throws(Violation)
+        -> Knowledge
+    {
+        let (old, new, bit) = (before.flatMap { $0.wishes }, after.flatMap { $0.wishes }, next)
+        next <<= 1
+        var gone = old.filter { wish in !new.contains { $0.key == wish.key } }
+        let (vanished, start) = (gone, deeds.count)
+        func deed(_ wish: Int, _ before: Line?, _ after: Line?) -> Deed {
+            Deed(
+                wish: wish, person: step.person, action: step.action, bit: bit, saw: step.saw,
+                before: before, after: after, turned: step.turned)
+        }
+        for wish in new {
+            var was = old.first { $0.key == wish.key }
+            let known = self.number(wish)
+            if was == nil,
+                let left = gone.firstIndex(where: { $0.key ^ wish.key == 1 })
+                    ?? gone.firstIndex(where: {
+                        step.action == .move && $0.line.list != wish.line.list
+                    })
+            {
+                was = gone.remove(at: left)
+            }
+            let number =
+                if let known { known } else {
+                    try learn(wish, movedFrom: was, step, replacing: vanished, among: old)
+                }
+            // These may edit a wish that looks the same afterwards.
+            let isReached =
+                wish.line.amount.isPlain && step.action.amends
+                && step.row?.wishes.contains(wish) == true
+                || deeds.contains { $0.bit == step.turned && $0.wish == number }
+            if was?.line != wish.line || isReached {
+                deeds.append(deed(number, was?.line, wish.line))
+            }
+        }
+        for wish in gone { deeds.append(deed(number(wish) ?? 0, wish.line, nil)) }
+        if let row = step.row, step.action.amends {
+            for wish in row.wishes.compactMap(number) { wishes[wish].isCovered = true }
+            if let count = step.action.typed {
+                typings.append(Typed(bit: bit, row: row.wishes, count: count))
+            }
+        }
+        try checkEffect(of: step, deeds[start...], before: before, after: after)
+        if step.action == .nextDay { deeds.removeSubrange(start...) }
+        try checkRows(after)
+        return bit
+    }
+
+    func number(_ wish: SeenWish) -> Int? { numbers.first { $0.key == wish.key }?.wish }
+
+    private mutating func learn(
+        _ wish: SeenWish, movedFrom was: SeenWish?, _ step: Step, replacing gone: [SeenWish],
+        among old: [SeenWish]
+    ) throws(Violation) -> Int {
+        try Law.nothingDisappears.require(
+            wish.author == was?.author ?? step.person, "a wish lacks its author")
+        let number = was.flatMap(self.number) ?? wishes.count
+        numbers.append((wish.key, number))
+        guard was == nil else { return number }
+        var known = Known(family: number)
+        let amount = wish.line.amount
+        if step.action == .useTemplate, !amount.isPlain {
+            known.family = Self.templateFamily
+        } else if step.action.adds, step.action == .addPlain || amount.isPlain {
+            let listed = old.filter {
+                $0.line.state != .done && $0.line.list == 0 && $0.line.thing == wish.line.thing
+            }
+            let source = gone.first {
+                $0.line.amount == amount && ($0.line.state != .done || listed.isEmpty)
+            }
+            if let source = source.flatMap(self.number) { known = wishes[source] }
+            known.isRecalled = listed.isEmpty && !gone.isEmpty
+            if step.action == .useTemplate
+                || listed.contains(where: {
+                    $0.line.repeats || wishes[self.number($0) ?? 0].isRecalled
+                })
+            {
+                known.isCovered = true
+            }
+        }
+        wishes.append(known)
+        return number
+    }
+
+    func family(_ wish: SeenWish) -> Int? { number(wish).map { wishes[$0].family } }
+
+    /// What these wishes ask for together.
+    func total(_ seen: [SeenWish]) -> Measure {
+        var sum = Measure()
+        for (index, wish) in seen.enumerated()
+        where !seen[..<index].contains(where: { family($0) == family(wish) }) {
+            var most = wish.line.amount
+            for twin in seen[(index + 1)...] where family(twin) == family(wish) {
+                most = most.combined(twin.line.amount, max)
+            }
+            sum = sum.combined(most, +)
+        }
+        return sum
+    }
+}
