@@ -138,7 +138,7 @@ def test_a_recipe_adds_up_and_its_rows_are_edited_as_one(device, person):
     add(device, "read chapter 7", "read chapter 8")
     left = ["eggs, 4", "milk, 2–3 cups", "salt, ½ tsp", "read chapter 7", "read chapter 8"]
     expect_rows(device, *left)
-    equals(lambda: len(person.items(list_id)), len(left), "no wish is left behind")
+    equals(lambda: len(person.items(list_id)), len(left) + 2, "only eggs and milk have two wishes")
 
 
 def test_a_repeating_item_rests_until_it_is_due(device, person):
@@ -201,3 +201,20 @@ def test_escape_and_enter_belong_to_a_word_that_is_being_composed(device, grocer
     expect_kept(page.get_by_role("searchbox"))
     page.get_by_role("button", name="New list").click()
     expect_kept(page.get_by_role("dialog").get_by_label("Name of the list"))
+
+
+def test_a_row_that_joins_a_ticked_one_keeps_its_place_for_a_moment(device, person):
+    list_id = person.create_list("Shop")
+    person.add(list_id, "butter", checked=True)
+    for name in "butter", "salt":
+        person.add(list_id, name)
+    device.open_list(list_id)
+    equals(device.names, ["butter", "salt"], "the open rows are shown")
+    # Rows do not settle while the list scrolls.
+    scrolling = device.page.evaluate("setInterval(() => dispatchEvent(new Event('scroll')), 100)")
+    device.checkbox("butter").click()
+    expect(device.checkbox("butter")).to_be_checked()
+    assert device.names() == ["butter", "salt"]
+    device.page.evaluate("id => clearInterval(id)", scrolling)
+    equals(device.names, ["salt"], "it has joined the completed")
+    expect_rows(device, "salt", done=("butter",))

@@ -65,11 +65,11 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const [added, setAdded] = useState<Added | null>(wanted === null || resumed ? null : { id: wanted });
 
     const editing = useEditing(content.items);
-    const { isCompleted, completedAt, release } = usePlacement(content.items);
+    const { items, isCompleted, completedAt, release } = usePlacement(content.items);
     const sought = useDeferredValue(filter ?? "");
     const pictures = usePictures(content.items);
     const expanded = completed === "expanded" || isShopping;
-    const base = useRows(content.items, () => ({
+    const base = useRows(items, () => ({
         view, filter: sought, expanded, wanted, completedAt, aisles: aislesOf(content, content.shop, usualOrder),
         isPlacedCompleted: (item) => isCompleted(item) && (isShopping || !comesBack(item)),
     }), [content.shop.aisles.join("\n"), view, sought, expanded, isCompleted, isShopping, wanted]);
@@ -92,8 +92,9 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     };
     const show = (ids: readonly ID[]) => {
         const id = ids[ids.length - 1];
-        const there = content.items.find((item) => item.id === id);
-        if (there && !there.checked) announce(t("list.there", { name: there.name }));
+        const thing = model.peek(content.id)?.items.find((item) => item.id === id)?.thing;
+        const there = content.items.find((item) => item.thing === thing && !item.checked);
+        if (there) announce(t("list.there", { name: there.name }));
         release(ids);
         setFilter(null);
         setAdded({ id });

@@ -1,7 +1,8 @@
 // Keeps an item that was just ticked or unticked in its place for a moment, so that the rows do not
 // move under the finger.
-import { useCallback, useEffect, useReducer, useRef } from "react";
+import { useCallback, useEffect, useMemo, useReducer, useRef } from "react";
 import type { ID, Item } from "../../model/types";
+import { follow } from "./follow";
 
 const quietMilliseconds = 1000;
 const heldMillisecondsMax = 3000;
@@ -11,6 +12,8 @@ const heldMax = 30;
 const aiming = { touchstart: 2000, touchmove: 2000, pointerdown: quietMilliseconds, scroll: quietMilliseconds };
 
 export interface Placement {
+    /** Also those that were just ticked and have thereby joined a completed row. */
+    items: readonly Item[];
     /**
      * Whether an item is shown among the completed ones. This is a new function whenever
      * items have moved.
@@ -22,12 +25,14 @@ export interface Placement {
     release(items: readonly ID[]): void;
 }
 
-export function usePlacement(items: readonly Item[]): Placement {
+export function usePlacement(current: readonly Item[]): Placement {
     /** Each item as it was when it got its place. */
     const placed = useRef(new Map<ID, Item>());
     const finger = useFinger();
     const heldSince = useRef<number | null>(null);
     const [moves, move] = useReducer((count: number) => count + 1, 0);
+    const last = useRef(current);
+    const items = useMemo(() => last.current = withJoined(current, last.current, finger.pressed), [current, moves]);
 
     useEffect(() => {
         // What an undo or somebody else has made wanted again must not stay out of sight.
@@ -66,10 +71,21 @@ export function usePlacement(items: readonly Item[]): Placement {
         move();
     };
     return {
+        items,
         isCompleted: useCallback((item: Item) => (placed.current.get(item.id) ?? item).checked, [moves]),
         completedAt: (item) => placed.current.get(item.id)?.updatedMilliseconds,
         release,
     };
+}
+
+function withJoined(now: readonly Item[], before: readonly Item[], pressed: Finger["pressed"]): readonly Item[] {
+    let items = now;
+    before.forEach((item, place) => {
+        const joined = pressed.has(item.id) && follow(now, item);
+        if (!joined || !joined.checked || joined.id === item.id || !before.some(({ id }) => id === joined.id)) return;
+        items = [...items.slice(0, place), item.checked ? item : { ...item, checked: true }, ...items.slice(place)];
+    });
+    return items;
 }
 
 interface Finger {
