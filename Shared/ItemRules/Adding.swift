@@ -72,7 +72,26 @@ package struct Adding: Sendable {
         }
         var wish = draft
         wish.category = table.rows[first].details.category ?? draft.category
-        guard amount == nil else { return (.joined, make(wish)) }
+        if let amount {
+            // A template adds what its row lacks.
+            for row in open.map({ table.rows[$0] })
+            where draft.origin != nil && row.id.high != Self.unborn
+                && row.details.note.words == draft.note.words
+                && row.details.due == draft.due && row.details.repetition == draft.repetition
+            {
+                var wanted = ItemRow.Sum(amount)
+                let others = ItemRow(seen: row.wishes.filter { $0.identity != draft.origin })
+                guard
+                    let listed = others?.sums.first(where: {
+                        $0.unit.dimension == wanted.unit.dimension
+                    }),
+                    let size = wanted.size, let there = listed.size, there < size
+                else { continue }
+                wanted.add(listed)
+                wish.say(name, wanted.amount(of: size - there))
+            }
+            return (.joined, make(wish))
+        }
         wish.origin = nil
         for index in open
         where !table.isMeasured(index) && table.rows[index].details.repetition == nil {

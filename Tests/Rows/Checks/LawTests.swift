@@ -55,6 +55,10 @@ struct LawTests {
         (six + [.act(0, .move), .act(1, .move)], ["6 eggs (other list)"]),
         (six + [.act(0, .move), .sync(0), .act(1, .plus)], ["7 eggs (other list)"]),
         ([.act(0, .useTemplate), .act(1, .useTemplate)], ["5 eggs"]),
+        (
+            six + [.act(0, .typeFour), .meet, .act(0, .useTemplate), .act(1, .useTemplate)],
+            ["5 eggs"]
+        ),
     ]
 
     @Test("Where the laws leave a choice, these stories end as people expect", arguments: stories)
