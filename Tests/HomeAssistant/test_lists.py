@@ -58,7 +58,7 @@ async def test_an_edit_whose_answer_is_lost_is_repeated_and_happens_once(home, p
 async def test_what_is_done_in_home_assistant_is_in_larder(home, person, groceries, hass_ws_client):
     await home.log_in(person)
     await home.act("add_item", GROCERIES, item="1.5 l juice", description="without sugar")
-    assert (await person.facts(groceries))[2] == ("juice", False, 1500, 0, "ml", None, "without sugar")
+    assert (await person.facts(groceries))[2] == ("juice", False, 1500, 0, "ml", "Drinks", "without sugar")
     assert await home.summaries(GROCERIES) == ["milk", "2 kg apples", "1.5 l juice"]
 
     await home.act("update_item", GROCERIES, item="2 kg apples", rename="2 kg red apples", description="for the cake")
@@ -67,7 +67,7 @@ async def test_what_is_done_in_home_assistant_is_in_larder(home, person, groceri
     assert await person.facts(groceries) == [
         ("oat milk", False, None, None, None, None, None),
         ("red apples", False, 2, 0, "kg", None, "for the cake"),
-        ("juice", True, 2, 0, "l", None, None),
+        ("juice", True, 2, 0, "l", "Drinks", None),
     ]
 
     milk, apples, juice = [item["uid"] for item in await home.items(GROCERIES)]

@@ -51,7 +51,7 @@ extension Integration {
                 #expect(imported.status == 0, "\(imported)")
                 #expect(try await stack.items(of: "Groceries", as: "carla").count == 1)
                 let diary = try await stack.larder("export", "Diary", as: "carla")
-                #expect(diary.output == "Diary\n[ ] apples (0 of 2 kg) – red\n")
+                #expect(diary.output == "Diary\n[ ] apples (0 of 2 kg) #Fruit & vegetables – red\n")
 
                 // Ana is the administrator.
                 let unsure = try await stack.larder("users", "delete", "carla", as: "ana")

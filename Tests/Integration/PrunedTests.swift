@@ -56,7 +56,8 @@ extension Integration {
                 for device in ["bob", "ana", "new"] {
                     #expect(
                         try await stack.items(of: "Party", as: device) == [
-                            "✓ cake", "○ lights", "○ tea", "○ juice",
+                            "✓ cake #Bread & pastries", "○ lights #Household",
+                            "○ tea #Coffee & tea", "○ juice #Drinks",
                         ], "\(device)")
                     let status = try await stack.larder("status", as: device).output
                     #expect(status.contains("nothing waits"), "\(status)")

@@ -134,7 +134,10 @@ extension Integration {
                 try await stack.larder("add", "Trip", "tent", as: "ana")
                 try await stack.settle("ana", "bob")
                 let before = try await stack.items(of: "Party", as: "ana")
-                #expect(before == ["✓ cake", "○ lights", "○ tea"])
+                #expect(
+                    before == [
+                        "✓ cake #Bread & pastries", "○ lights #Household", "○ tea #Coffee & tea",
+                    ])
 
                 try await stack.burnDown(backup)
                 try await stack.larder("add", "Trip", "stove", "--offline", as: "ana")

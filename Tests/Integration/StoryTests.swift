@@ -64,14 +64,17 @@ extension Integration {
                 try await stack.sharedList("Groceries")
                 try await stack.larder("add", "Groceries", "milk", "bread", as: "ana")
                 try await stack.settle("bob")
-                #expect(try await stack.items(of: "Groceries", as: "bob") == ["○ milk", "○ bread"])
+                #expect(
+                    try await stack.items(of: "Groceries", as: "bob") == [
+                        "○ milk #Dairy & eggs", "○ bread #Bread & pastries",
+                    ])
                 let again = try await stack.larder(
                     "add", "Groceries", "Bread", "2 kg flour", as: "ana")
                 #expect(again.output.contains("on the list already: Bread"), "\(again.output)")
                 try await stack.settle("bob")
                 #expect(
                     try await stack.items(of: "Groceries", as: "bob").contains(
-                        "○ flour (0 of 2 kg)"))
+                        "○ flour (0 of 2 kg) #Baking"))
                 try await stack.larder("rm", "Groceries", "flour", as: "bob")
 
                 try await stack.end("gateway", SIGTERM)
@@ -88,7 +91,10 @@ extension Integration {
                 async let second = stack.larder("add", "Groceries", "pears", as: "bob")
                 _ = try await (first, second)
                 try await stack.settle("ana", "bob")
-                let expected: Set = ["✓ milk", "○ bread", "○ eggs", "○ apples", "○ pears"]
+                let expected: Set = [
+                    "✓ milk #Dairy & eggs", "○ bread #Bread & pastries", "○ eggs #Dairy & eggs",
+                    "○ apples #Fruit & vegetables", "○ pears #Fruit & vegetables",
+                ]
                 #expect(try await stack.items(of: "Groceries", as: "ana") == expected)
                 #expect(try await stack.items(of: "Groceries", as: "bob") == expected)
                 let verified = try await stack.larder("shards", "verify")
