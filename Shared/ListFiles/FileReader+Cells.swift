@@ -19,6 +19,9 @@ extension FileReader {
         let name = written.text
         var draft =
             table.columns.contains(.target) ? ItemDraft(name: name.string) : ItemDraft(line: name)
+        if let code = written.notice { notice(code, row: line.number, written.raw) }
+        let isFactor = table.isHandMade && draft.preferFactor(in: name)
+        if isFactor { notice(.itemInDoubt, row: line.number, name) }
         draft.note = table[line, .note].nonEmpty?.string
         for note in written.notes { draft.add(note: note) }
         draft.category = table[line, .category].nonEmpty?.string

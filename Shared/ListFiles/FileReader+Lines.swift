@@ -106,6 +106,13 @@ extension FileReader {
                 line.isBoxed
                 ? ItemLine.read(words, isOurs: outline.isTitled, mayBeOurs: outline.isExport)
                 : (ItemDraft(line: words), nil)
+            if !outline.isExport, let tag = draft.category {
+                notice(.headingGuessed, row: line.row, Text(tag))
+            }
+            let isFactor = !outline.isExport && words.first != "\\" && draft.preferFactor(in: words)
+            if isFactor || outline.mayBeHandMade && draft.isInDoubt, line.notice != .itemInDoubt {
+                notice(.itemInDoubt, row: line.row, line.raw)
+            }
             (draft.checked, draft.category) = (
                 line.isChecked, run?.category.string ?? draft.category
             )

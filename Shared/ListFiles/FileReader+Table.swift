@@ -19,10 +19,10 @@ struct ItemTable {
     /// Whether an amount may be left in the name, or a remark has become a unit: “1 beaten”.
     func hasDoubtfulAmount(_ draft: ItemDraft) -> Bool {
         guard isHandMade else { return false }
-        guard columns.contains(.target) else {
-            return draft.said.amount == nil && ListWords.mayHaveAmount(Text(draft.name))
-        }
-        return !columns.contains(.unit) && draft.unit.map { Amount.isUnit(Text($0)) } == false
+        if draft.isInDoubt { return true }
+        if draft.said.amount == nil, ListWords.mayHaveAmount(Text(draft.name)) { return true }
+        return columns.contains(.target) && !columns.contains(.unit)
+            && draft.unit.map { Amount.isUnit(Text($0)) } == false
     }
 
     /// Whether most rows have their words elsewhere than in the column of names.

@@ -20,6 +20,12 @@ extension Outline {
             let (line, above) = (lines[index], self[index - 1])
             if line.isHeading {
                 isInRemarks = ListWords.announcesRemarks(line.text)
+                // Among plain items, a bold line may be an important one.
+                if line.raw.after(any: ["**", "["]) != nil, !beginsBlock(index),
+                    self[index + 1]?.isPlain == true, !ListWords.isGroup(line.text)
+                {
+                    lines[index].notice = .headingGuessed
+                }
             }
             guard line.role == .item, line.notice == nil else { continue }
             let mayHead =
@@ -28,7 +34,8 @@ extension Outline {
                     || isLowerCase && ListWords.isCapitalised(line.text))
             let standsOut = line.isPlain && (hasMarks || mayHead || rare.contains { $0(line.text) })
             let isNested = above.map { $0.role == .item && line.isIndented(below: $0) } ?? false
-            if !line.isBoxed && (isInRemarks || isNested) || line.hasStraySigns
+            let isParent = self[index + 1].map { $0.isBoxed && $0.isIndented(below: line) } ?? false
+            if !line.isBoxed && (isInRemarks || isNested) || isParent || line.hasStraySigns
                 || standsOut && !ListWords.hasAmount(line.text)
             {
                 lines[index].notice = .itemInDoubt

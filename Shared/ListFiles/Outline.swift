@@ -8,6 +8,8 @@ struct Outline {
     private(set) var isExport = false
     /// Whether it is the command line's text, which begins with the bare name of the list.
     private(set) var isTitled = false
+    /// False for what can only be an export.
+    private(set) var mayBeHandMade = true
     /// Whether guesses leave out most lines.
     private(set) var isMostlyText = false
 
@@ -19,7 +21,10 @@ struct Outline {
         guard !lines.isEmpty else { return }
         findMealie()
         if findExport() {
-            if guesses { readMarkdownInExport() }
+            mayBeHandMade =
+                lines[0].raw.first == "#"
+                && !items.contains { ItemLine.isSurelyOurs(lines[$0].text) }
+            if guesses, mayBeHandMade { readMarkdownInExport() }
             return
         }
         // A single space indents if that is a habit.
@@ -104,7 +109,6 @@ struct Outline {
 
     /// A hand-made checklist may have the very form of our Markdown.
     private mutating func readMarkdownInExport() {
-        guard !items.contains(where: { ItemLine.isSurelyOurs(lines[$0].text) }) else { return }
         for index in items
         where lines[index].raw.first == "-" && ItemLine.hasMarkdown(lines[index].text) {
             lines[index].readAsides()

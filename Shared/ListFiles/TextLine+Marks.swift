@@ -9,7 +9,7 @@ extension TextLine {
         "__ ", "___ ",
     ]
     private static let ticks: Vocabulary = """
-        x ✓ ✔ ✔️ ✅ ☑ ☑️ √ done bought packed completed erledigt gekauft feito comprado تم
+        x ✓ ✔ ✔️ ✅ ☑ ☑️ ☒ √ done bought packed completed erledigt gekauft feito comprado تم
         """
     private static let ornaments: [Unicode.Scalar] = [
         "=", "-", "*", "#", "~", "_", "+", "─", "═", "━", "—", " ",
@@ -85,17 +85,21 @@ extension TextLine {
         (text, isMarked) = (rest, true)
     }
 
-    /// “tea ✓”, “tea (done)”, “tea - done”, but not “get taxes done”.
-    private mutating func readLastTick() {
+    /// “tea ✓”, “tea (done)”, “tea - done”, “tea []”, but not “get taxes done” or “fix f()”.
+    mutating func readLastTick() {
         let apart =
             text.before(")")?.cut(atLast: "(") ?? text.before("]")?.cut(atLast: "[")
-            ?? text.cut(atLast: " - ")
+            ?? text.before("}")?.cut(atLast: "{") ?? text.cut(atLast: " - ")
         guard let (head, tail) = apart ?? text.replacing("\t", with: "  ").cut(atLast: " "),
             let rest = head.trimmed.nonEmpty
         else { return }
-        if apart != nil, tail == " " {
-            text = rest
-        } else if Self.ticks.has(tail),
+        if apart != nil && tail.trimming({ $0 == " " || $0 == "_" }).isEmpty
+            || ["☐", "□", "▢", "⬜"].contains(tail)
+        {
+            let isGlued = apart != nil && tail.isEmpty && head.last?.isSpace != true
+            if isGlued, text.last != "]" { return }
+            (text, notice) = (rest, isGlued ? .markGuessed : notice)
+        } else if Self.ticks.has(tail.trimmed),
             apart != nil || tail.bytes.first == 0xE2 || tail == "DONE" || head.last == " "
         {
             (text, isChecked, notice) = (rest, true, .markGuessed)

@@ -45,6 +45,7 @@ struct TextLine {
         guard isHandMade else { return }
         let line = MarkedLine(name)
         if line.isBoxed, !line.text.isEmpty { (text, isChecked) = (line.text, line.isChecked) }
+        readLastTick()
         readAsides()
     }
 

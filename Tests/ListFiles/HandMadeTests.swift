@@ -103,6 +103,48 @@ struct HandMadeTests {
         ])
     func tables(text: String, wanted: String) { #expect(told(text, "a.csv") == wanted) }
 
+    @Test(
+        "A factor behind the name is the amount, and any second amount has a notice",
+        arguments: [
+            ("3 port hub (x2)", "3 port hub (0 of 2) !item_in_doubt"),
+            ("- [ ] 500 g rice 3x", "500 g rice (0 of 3) !item_in_doubt"),
+            ("Item\n3 port hub ×2", "3 port hub (0 of 2) !item_in_doubt"),
+            ("3 port hub (2)", "port hub (2) (0 of 3) !item_in_doubt"),
+            ("2 Poco X3", "Poco X3 (0 of 2) !item_in_doubt"),
+            ("- 2 figs and 3 limes", "figs and 3 limes (0 of 2) !item_in_doubt"),
+            ("# A\n\n- [ ] 3 port hub x2", "A: port hub x2 (0 of 3) !item_in_doubt"),
+            ("4 CH relay", "CH relay (0 of 4) !item_in_doubt"),
+            ("socks x3 for hiking", "socks x3 for hiking !item_in_doubt"),
+            ("milk 2 l if cheap", "milk 2 l if cheap !item_in_doubt"),
+            ("Item,Qty\n6 eggs,\ntea,2", "6 eggs; tea (0 of 2) !item_in_doubt"),
+            ("4 AA cells\n2 tins beans (400 g)", "AA cells (0 of 4); beans (400 g) (0 of 2 tins)"),
+        ])
+    func amounts(text: String, wanted: String) { #expect(told(text, "a.txt") == wanted) }
+
+    @Test(
+        "A box behind a name is no part of it, and one that stays has a notice",
+        arguments: [
+            (
+                "tea []\njam ☐\n2 figs ( )\nrye [_]\nfix f()",
+                "tea; jam; figs (0 of 2); rye; fix f()"
+            ),
+            ("tea[]", "tea !mark_guessed"),
+            ("tea [ x ]\njam ☒\nrye {x}", "✓tea; ✓jam; ✓rye !mark_guessed"),
+            ("Item,Qty\ntea [],2\njam [x],", "tea (0 of 2); ✓jam !mark_guessed"),
+            ("2 figs [] ripe", "figs [] ripe (0 of 2) !item_in_doubt"),
+            ("# A\n\n- [ ] jam ✓", "A: jam ✓ !item_in_doubt"),
+        ])
+    func boxes(text: String, wanted: String) { #expect(told(text, "a.txt") == wanted) }
+
+    @Test(
+        "A category that is guessed, or may be missed, has a notice",
+        arguments: [
+            ("2 figs\n**jam**\nrye", "figs (0 of 2); rye #jam !heading_guessed"),
+            ("- [ ] post it #urgent", "post it #urgent !heading_guessed"),
+            ("- [ ] Bag\n  - [ ] hat", "Bag; hat !item_in_doubt"),
+        ])
+    func categories(text: String, wanted: String) { #expect(told(text, "a.md") == wanted) }
+
     @Test("A guess that would drop most rows makes nothing, and an option decides")
     func mostRows() {
         let (table, text) = ("Item,Foo\ntea,\n,jam\n,rye", "Call the vet.\nPay the rent.\n- tea")
