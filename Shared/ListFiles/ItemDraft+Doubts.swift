@@ -20,12 +20,13 @@ extension ItemDraft {
         // A measure at the end is a size, as in “2 tins beans (400 g)”.
         if amount != nil, ItemDraft(line: name).said.amount?.unit.isEmpty == true { return true }
         return words.indices.contains { index in
-            let (word, rest) = (words[index], Array(words[index...].prefix(2)).phrase)
+            let (word, above) = (words[index], index > 0 ? words[index - 1] : "")
             guard !Self.isFactor(word.folded) else { return true }
-            guard word.first?.digit != nil, index > 0 else { return false }
-            return amount == nil
-                ? index + 2 < words.count && CellNumber.isAmount(rest.before(",") ?? rest)
-                : words[index - 1].last == "," || ["and", "&", "+"].contains(words[index - 1])
+            guard word.first?.digit != nil else { return false }
+            if amount != nil { return above.last == "," || ["and", "&", "+"].contains(above) }
+            // Not “bags 30 l”, “box 2” or “call at 10:30”.
+            let rest = Array(words[index...].prefix(3)).phrase
+            return rest.contains { $0.isLetter } ? !CellNumber.isAmount(rest) : above.last == "s"
         }
     }
 

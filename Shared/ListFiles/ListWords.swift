@@ -68,7 +68,7 @@ enum ListWords {
                 return true
             }
         }
-        return titles.has(all.phrase)
+        return titles.has(all.phrase) || text.folded.hasPrefix("title: ")
     }
 
     /// “Fruit & veg”, “frozen foods”

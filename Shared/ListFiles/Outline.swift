@@ -159,6 +159,9 @@ struct Outline {
                     || next.raw.count == lines[index].raw.count
             else { continue }
             lines[index].role = next.raw.first == "=" ? .title : .heading
+            if index > 0, next.raw.first == "=" || !beginsBlock(index) {
+                lines[index].notice = .headingGuessed
+            }
         }
     }
 

@@ -117,6 +117,13 @@ extension TextLine {
         {
             let inline = InlineMarkdown(more)
             (text, notes) = (name.before(":") ?? name, [inline.text] + inline.asides)
+            if more.first?.digit != nil || ListWords.isSentence(more) { notice = .keptInNote }
+            // “**Leeks:** 2 large”
+            if more.first?.digit != nil,
+                let amount = ItemDraft(line: inline.text + " " + text).said.amount
+            {
+                text = amount.words + " " + text
+            }
         }
         readMarkdown()
         guard text.contains("://") else { return }

@@ -116,6 +116,12 @@ struct HandMadeTests {
             ("4 CH relay", "CH relay (0 of 4) !item_in_doubt"),
             ("socks x3 for hiking", "socks x3 for hiking !item_in_doubt"),
             ("milk 2 l if cheap", "milk 2 l if cheap !item_in_doubt"),
+            ("smør 2 pakker", "smør 2 pakker !item_in_doubt"),
+            ("2pk honey", "2pk honey !item_in_doubt"),
+            ("gloves 2", "gloves 2 !item_in_doubt"),
+            ("bin bags 30 l", "bin bags 30 l"),
+            ("- **Leeks:** 2 large", "Leeks (0 of 2) – 2 large !kept_in_note"),
+            ("- **Train:** 3 pm", "Train – 3 pm !kept_in_note"),
             ("Item,Qty\n6 eggs,\ntea,2", "6 eggs; tea (0 of 2) !item_in_doubt"),
             ("4 AA cells\n2 tins beans (400 g)", "AA cells (0 of 4); beans (400 g) (0 of 2 tins)"),
         ])
@@ -141,6 +147,9 @@ struct HandMadeTests {
         arguments: [
             ("2 figs\n**jam**\nrye", "figs (0 of 2); rye #jam !heading_guessed"),
             ("- [ ] post it #urgent", "post it #urgent !heading_guessed"),
+            ("- tea\n\njam\n=======\n- rye", "tea / jam: rye !heading_guessed"),
+            ("Title: Oslo\nhat", "Title: Oslo: hat !heading_guessed"),
+            ("- **Hint:** Leave at dawn.", "Hint – Leave at dawn. !kept_in_note"),
             ("- [ ] Bag\n  - [ ] hat", "Bag; hat !item_in_doubt"),
         ])
     func categories(text: String, wanted: String) { #expect(told(text, "a.md") == wanted) }
