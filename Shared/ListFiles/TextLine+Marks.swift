@@ -96,9 +96,9 @@ extension TextLine {
         if apart != nil && tail.trimming({ $0 == " " || $0 == "_" }).isEmpty
             || ["☐", "□", "▢", "⬜"].contains(tail)
         {
-            let isGlued = apart != nil && tail.isEmpty && head.last?.isSpace != true
-            if isGlued, text.last != "]" { return }
-            (text, notice) = (rest, isGlued ? .markGuessed : notice)
+            if tail.isEmpty, text.last != "]", head.last?.isSpace != true { return }
+            // Brackets with nothing between them may be meant: “return []”.
+            (text, notice) = (rest, tail.isEmpty ? .markGuessed : notice)
         } else if Self.ticks.has(tail.trimmed),
             apart != nil || tail.bytes.first == 0xE2 || tail == "DONE" || head.last == " "
         {

@@ -131,9 +131,10 @@ struct HandMadeTests {
         "A box behind a name is no part of it, and one that stays has a notice",
         arguments: [
             (
-                "tea []\njam ☐\n2 figs ( )\nrye [_]\nfix f()",
+                "tea [ ]\njam ☐\n2 figs ( )\nrye [_]\nfix f()",
                 "tea; jam; figs (0 of 2); rye; fix f()"
             ),
+            ("tea []", "tea !mark_guessed"),
             ("tea[]", "tea !mark_guessed"),
             ("tea [ x ]\njam ☒\nrye {x}", "✓tea; ✓jam; ✓rye !mark_guessed"),
             ("Item,Qty\ntea [],2\njam [x],", "tea (0 of 2); ✓jam !mark_guessed"),
