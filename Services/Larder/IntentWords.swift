@@ -20,7 +20,7 @@ enum IntentWords {
         case .set(.shops, let value): value == .null ? "for every shop" : "choose shops"
         case .set(let field, let value): "\(field.word) “\(say(value))”"
         case .setTarget(_, let target), .moveTarget(let target): "want \(target)"
-        case .adopt(let fields): fields[.name].map { "name “\(say($0))”" }
+        case .adopt(let versions): versions.last?[.name].map { "name “\(say($0))”" }
         case .add(.amendments, _): nil
         case .add(_, let amount): "take \(amount)"
         }

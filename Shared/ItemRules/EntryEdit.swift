@@ -24,9 +24,10 @@ package struct EntryEdit: Sendable {
     package func changes<Failure>(reading entry: (EntryKey) throws(Failure) -> Entry?)
         throws(Failure) -> [FieldChange]?
     {
-        guard let source, var fields = try entry(source)?.shown else { return changes }
-        for case .set(let field, let value) in translated { fields.replace(field, by: value) }
-        return [.adopt(fields)] + (changes ?? [])
+        guard let source, let adopted = try entry(source) else { return changes }
+        var values: [(Field, Value)] = []
+        for case .set(let field, let value) in translated { values.append((field, value)) }
+        return [FieldChange(adopting: adopted, but: values)] + (changes ?? [])
     }
 }
 

@@ -10,7 +10,17 @@ package enum FieldChange: Hashable, Sendable {
     /// Sets the target of `Field.quantity`. What is acquired stays, also what others acquire at the
     /// same time.
     case moveTarget(Int64)
-    /// Merges the fields of another entry with their stamps, as if they were a concurrent version.
-    /// An entry that has a position keeps it.
-    case adopt(Fields)
+    /// Merges the versions of another entry with their stamps, as if they were concurrent ones. An
+    /// entry that has a position keeps it.
+    case adopt([Fields])
+
+    /// Adopts an entry, with other values in some of the fields that it has.
+    package init(adopting entry: Entry, but values: [(Field, Value)]) {
+        self = .adopt(
+            entry.versions.map { version in
+                var fields = version.fields
+                for (field, value) in values { fields.replace(field, by: value) }
+                return fields
+            })
+    }
 }

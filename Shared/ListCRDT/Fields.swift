@@ -64,12 +64,16 @@ package struct Fields: Hashable, Sendable {
             counter.add(amount, by: stamp.replica)
             counters.put(Slot(field: field, content: counter)) { _ in false }
         case .moveTarget(let target): moveTarget(to: target, stamp: stamp)
-        case .adopt(let other): adopt(other, stamp: stamp)
+        case .adopt(let versions):
+            let adopted = versions.map { adopting($0, stamp: stamp) }
+            let all = isEmpty ? adopted : [self] + adopted
+            self = all.count == 1 ? all[0] : Fields(joining: all)
+            apply(.set(.adopted, .null), stamp: stamp)
         }
     }
 
     /// Changes a value without making it newer. A field that is not set stays so.
-    package mutating func replace(_ field: Field, by value: Value) {
+    mutating func replace(_ field: Field, by value: Value) {
         guard let index = registers.firstIndex(where: { $0.field == field }) else { return }
         registers[index].content.value = value
     }
@@ -82,7 +86,7 @@ package struct Fields: Hashable, Sendable {
         }
     }
 
-    private mutating func adopt(_ fields: Fields, stamp: Stamp) {
+    private func adopting(_ fields: Fields, stamp: Stamp) -> Fields {
         var other = fields
         // A server refuses stamps from the future, so those of a wrong clock must not travel.
         for index in other.registers.indices where other.registers[index].content.stamp > stamp {
@@ -92,8 +96,7 @@ package struct Fields: Hashable, Sendable {
             other.counters[index].content.epoch = stamp
         }
         if self[.position] != nil { other.overwrite(.position, with: nil) }
-        self = isEmpty ? other : Fields(joining: [self, other])
-        apply(.set(.adopted, .null), stamp: stamp)
+        return other
     }
 }
 

@@ -45,12 +45,13 @@ extension FieldChange {
             writer.byte(3)
             writer.varint(UInt64(Field.quantity.rawValue))
             writer.signed(target)
-        case .adopt(let fields):
+        case .adopt(let adopted):
             writer.byte(4)
             writer.varint(UInt64(Field.adopted.rawValue))
-            writer.bytes(
-                Entry(versions: [Version(dot: Dot(ReplicaID(rawValue: 1), 1), fields: fields)])
-                    .encoded())
+            let versions = adopted.indices.map {
+                Version(dot: Dot(ReplicaID(rawValue: 1), UInt64($0 + 1)), fields: adopted[$0])
+            }
+            writer.bytes(Entry(versions: versions).encoded())
             writer.varint(0)
         }
     }
@@ -66,12 +67,13 @@ extension FieldChange {
         case 3: self = .moveTarget(try reader.signed())
         case 4:
             // The app passes an entry as it is stored, and then the values that are to be different.
-            var fields = try Entry(decoding: try reader.bytes()).shown
+            let entry = try Entry(decoding: try reader.bytes())
+            var values: [(Field, Value)] = []
             for _ in 0..<(try reader.varint()) {
-                fields.replace(
-                    Field(rawValue: UInt16(try reader.byte())), by: try Value(from: &reader))
+                values.append(
+                    (Field(rawValue: UInt16(try reader.byte())), try Value(from: &reader)))
             }
-            self = .adopt(fields)
+            self.init(adopting: entry, but: values)
         default: throw .malformed(.tag)
         }
     }
