@@ -123,9 +123,8 @@ extension ReplicaWriter {
                 && departure.copies.allSatisfy(target.acknowledged.contains)
             if let wish = entry?.wish(key.id) {
                 // What has changed meanwhile follows by `mend`.
-                if leaves, wish.seen == departure.seen, entry == departure.left ?? entry {
-                    try remove(source, key)
-                }
+                let isEdited = departure.left.map { entry?.isEdited(since: $0) == true }
+                if leaves, !(isEdited ?? (wish.seen != departure.seen)) { try remove(source, key) }
                 if !leaves { settled.stayed.append(wish.draft.name) }
             }
             guard mayEdit else { continue }

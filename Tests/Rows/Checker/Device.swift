@@ -18,7 +18,7 @@ struct Device {
     struct Departure {
         let list: Int
         let wish: Wish
-        let entry: Entry?
+        let entry: Entry
         let follows: Bool
     }
 
@@ -122,7 +122,8 @@ struct Device {
             target, edit.key,
             changes + (isFollowing ? [] : [.set(.position, .bytes(end(of: target)))]))
         let departure = Departure(
-            list: list, wish: wish, entry: lists[list].entries[EntryKey(.items, wish.id)],
+            list: list, wish: wish,
+            entry: lists[list].entries[EntryKey(.items, wish.id)] ?? Entry(),
             follows: isFollowing)
         departures.append(departure)
         moves.append(departure)
@@ -151,7 +152,8 @@ struct Device {
     mutating func settle() {
         for departure in departures {
             let (list, id) = (departure.list, departure.wish.id)
-            if lists[list].entries[EntryKey(.items, id)] == departure.entry {
+            if lists[list].entries[EntryKey(.items, id)]?.isEdited(since: departure.entry) == false
+            {
                 write(list, EntryKey(.items, id), nil)
             }
             apply(

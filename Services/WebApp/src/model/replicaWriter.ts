@@ -252,7 +252,7 @@ export class ReplicaWriter {
             written.push(row);
             // What reaches an item on its way to another list follows it later.
             const old = earlier.get(name);
-            const away = view && old?.away && { ...old.away, view, hasChanged: old.away.hasChanged || !equalBytes(old.state, state) };
+            const away = view && old?.away && { ...old.away, view, hasChanged: old.away.hasChanged || this.module.isEdited(handle, old) };
             this.transaction.put("entry", away && said(away.view) === said(old.away!.view) ? { ...row, view: null, away } : row);
             if (isBookkeeping(key.collection)) document.hasTraces = true;
             if (document.hasTraces && (!old?.view || isBookkeeping(key.collection)) || truth(view, bookkeeping.reconciled)) this.suspects.push([id, key.id]);
