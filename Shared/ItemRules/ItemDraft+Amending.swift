@@ -42,6 +42,7 @@ extension ItemDraft {
         }
         if isAmended {
             changes += [.text(.amendedBy, new.amendedBy), .add(.amendments, isUndo ? -1 : 1)]
+            if isUndo { changes.append(.text(.amountUndone, new.amendedBy)) }
         }
         guard acquired != nil || target != self.target ?? 0 else { return changes }
         let isDropped = new.said.amount == nil && !new.isSeconding

@@ -19,7 +19,7 @@ package enum Undo {
         // What has happened to a wish has also happened to the open one that it replaced.
         var overtaken: [EntryID: Int] = [:]
         for (index, item) in items.enumerated() where item.before == nil {
-            if let after = item.after, after.draft.changes != item.now?.draft.changes {
+            if let after = item.after, after.draft.shown != item.now?.draft.shown {
                 overtaken[after.identity] = index
             }
         }
@@ -55,9 +55,10 @@ package enum Undo {
         return changes?.isEmpty == true ? [] : [EntryEdit(id: after.id, changes: changes)]
     }
 
-    /// What others have raised a wish by, or made of it, stays.
+    /// What others have raised a wish by, reopened, or made of it, stays.
     private static func withdrawing(_ added: ItemDraft, _ now: ItemDraft) -> [FieldChange]? {
         guard Sameness.thing(added.said.name) == Sameness.thing(now.said.name) else { return [] }
+        guard now.checked || !added.checked else { return [] }
         guard let more = excess(now.said.amount, over: added.said.amount) else { return [] }
         guard more.high > 0 else { return nil }
         var rest = now
@@ -136,10 +137,12 @@ package enum Undo {
         -> [FieldChange]
     {
         let isRaised = excess(now.said.amount, over: after.said.amount)?.high != 0
-        guard before.checked != after.checked,
-            before.checked ? !now.checked && !isRaised : now.checked || isRaised
-        else { return [] }
-        return [.set(.checked, .bool(before.checked))]
+        guard before.checked != after.checked else { return [] }
+        if now.checked == after.checked, now.checked || !isRaised {
+            return [.set(.checked, .bool(before.checked))]
+        }
+        // Unticking what is open already would overrule somebody who is ticking the raised amount.
+        return after.checked && isRaised ? [.set(.tickUndone, .null)] : []
     }
 
     /// By how much one amount is greater, at least 0. Nil if they cannot be compared.
@@ -153,5 +156,12 @@ package enum Undo {
         else { return nil }
         finest.add(less)
         return finest.amount(of: max(0, size - taken))
+    }
+}
+
+extension ItemDraft {
+    /// What people see of it. An amount that was set and undone leaves a target of 0.
+    fileprivate var shown: [FieldChange] {
+        changes.filter { $0 != .setTarget(.quantity, 0) }
     }
 }

@@ -52,6 +52,10 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let scale = Field(rawValue: 27)
     /// The target that a ticker saw, if it was lowered meanwhile. It has the stamp of that tick.
     package static let tickedTarget = Field(rawValue: 37)
+    /// Only its stamp matters: that replica has undone its earlier tick, which a raise had outgrown.
+    package static let tickUndone = Field(rawValue: 38)
+    /// What `amendedBy` was after the last undo of an amount.
+    package static let amountUndone = Field(rawValue: 39)
     /// Never stored. Shown if releases up to 0.3.0 read the entry's versions differently.
     package static let reconciled = Field(rawValue: 28)
     /// Only the stamps of these two matter: that of the last `FieldChange.adopt`, and that of the
@@ -152,8 +156,8 @@ extension Field {
 
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
-        self == .series || self == .origin || self == .within || self == .tickedTarget
-            || Field.author ... .movedTo ~= self
+        self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
+            || Field.tickedTarget ... .amountUndone ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

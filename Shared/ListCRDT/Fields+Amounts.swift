@@ -23,7 +23,7 @@ extension Fields {
     private mutating func reconcile(_ versions: [Fields]) {
         let (plain, winner) = (self, Self.amount(among: versions))
         if versions.contains(where: { !$0.hasSeenAmendments(of: plain) }) {
-            for field in [Field.unit, .formerUnit, .scale, .within, .amendedBy] {
+            for field in [Field.unit, .formerUnit, .scale, .within, .amendedBy, .amountUndone] {
                 replace(field, by: winner[field] ?? .null)
             }
             counters.put(Slot(field: .amendments, content: winner.counter(.amendments) ?? .unset)) {
@@ -64,6 +64,7 @@ extension Fields {
                 }
             }
         }
+        if left.contains(where: { !$0.isAmountUndone }) { left.removeAll { $0.isAmountUndone } }
         var latest = left[0]
         for version in left where version.quantity.epoch > latest.quantity.epoch {
             latest = version
@@ -75,7 +76,7 @@ extension Fields {
         _ versions: [Fields], against winner: Fields, in count: inout Counter
     ) {
         var (others, settled, seen) = (Fields(), Int64(0), Int64(0))
-        for version in versions {
+        for version in versions where !hasUndone(tickOf: version) {
             if version.isTicked, let part = winner.part(askedBy: version) {
                 settled = max(settled, part)
             } else {
@@ -91,6 +92,13 @@ extension Fields {
         } else if seen > count.base, let stamp = register(.checked)?.stamp {
             overwrite(.tickedTarget, with: Register(stamp: stamp, value: .int(seen)))
         }
+    }
+
+    private func hasUndone(tickOf version: Fields) -> Bool {
+        guard version.isTicked, let undo = register(.tickUndone)?.stamp,
+            let tick = version.register(.checked)?.stamp
+        else { return false }
+        return tick.replica == undo.replica && tick < undo
     }
 
     /// Whoever has unticked without seeing that the tick was outgrown takes back what it settled.
@@ -133,6 +141,7 @@ extension Fields {
     private var quantity: Counter { counter(.quantity) ?? .unset }
     private var unit: Value { self[.unit] ?? .null }
     private var isTicked: Bool { self[.checked]?.truth == true }
+    private var isAmountUndone: Bool { self[.amountUndone] == self[.amendedBy] ?? .null }
 
     private var tickedTarget: Int64 {
         let isNoted = register(.tickedTarget)?.stamp == register(.checked)?.stamp

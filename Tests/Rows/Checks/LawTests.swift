@@ -68,4 +68,46 @@ struct LawTests {
             #expect(try story.ending() == wanted, "\(story.steps)")
         }
     }
+
+    static let plain: [Move] = [.act(0, .addPlain), .meet]
+    static let turns: [([Move], [String])] = [
+        (
+            plain + [.act(0, .tick), .act(1, .typeTwenty), .meet, .act(0, .undo), .act(1, .tick)],
+            ["✓ 20 eggs"]
+        ),
+        (plain + [.act(0, .addPlain), .act(0, .plus), .act(0, .undo), .act(0, .undo)], ["eggs"]),
+        (
+            plain + [
+                .act(1, .move), .act(0, .typeFour), .act(0, .move), .act(0, .undo), .act(0, .undo),
+                .act(1, .typeTwenty),
+            ], ["20 eggs"]
+        ),
+        (
+            six + [
+                .act(1, .minus), .meet, .act(1, .undo), .sync(1), .act(0, .typeFour), .sync(0),
+                .act(0, .undo), .act(1, .typeTwenty),
+            ], ["20 eggs"]
+        ),
+        (
+            six + [
+                .act(0, .plus), .act(1, .plus), .sync(0), .act(0, .remove), .sync(1),
+                .act(1, .move), .sync(0), .act(1, .remove),
+            ], []
+        ),
+        (
+            six + [
+                .act(0, .tick), .meet, .act(0, .untick), .sync(0), .act(1, .move), .act(1, .remove),
+                .sync(1), .act(1, .undo), .act(1, .redo),
+            ], ["6 eggs"]
+        ),
+    ]
+
+    @Test("Undos and moves overrule nobody, on whichever list the wish ends", arguments: turns)
+    func turn(moves: [Move], wanted: [String]) throws {
+        for clocks: [UInt64] in [[1_000, 9_000], [9_000, 1_000]] {
+            let story = Story(moves + [.meet], clocks: clocks)
+            let ending = try story.ending().map { $0.replacing(" (other list)", with: "") }
+            #expect(ending == wanted, "\(story.steps)")
+        }
+    }
 }
