@@ -164,11 +164,16 @@ extension History {
             try law.require(line == deed.before, "a step is not taken back")
         }
         for deed in done where !isAlone || !own.contains(where: { $0.wish == deed.wish }) {
-            guard let made = own.first(where: { $0.wish == deed.wish }) else {
+            // A wish that was restored on one list may have been on the other too, until it followed.
+            let reached = own.filter { $0.wish == deed.wish }
+            guard let made = reached.first(where: { $0.before == nil }) ?? reached.first else {
                 return try law.require(false, "an undo has reached another wish")
             }
             // What was removed comes back with all that was done to it.
             guard let was = deed.before, let left = made.after else { continue }
+            try law.require(
+                deed.after != nil || left.state != .done || was.state == .done,
+                "an undo has taken a wish that another has reopened")
             let (now, first) = (deed.after?.amount ?? Measure(), made.before?.amount ?? Measure())
             let raise = left.amount.combined(first) { max(0, $0 - $1) }
             try law.require(

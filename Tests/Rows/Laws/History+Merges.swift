@@ -126,7 +126,12 @@ private struct Life {
             + deeds.filter { undo in spent.contains { $0.bit == undo.turned } }
         func saw(_ tick: Deed) -> Measure { (tick.after ?? tick.before)?.amount ?? Measure() }
         func isOutgrown(_ tick: Deed) -> Bool {
-            amended.contains { !tick.follows($0) && !saw(tick).covers(saw($0)) }
+            // An undo may uncover a greater amount than it writes, see `checkAmount`.
+            amended.contains {
+                !tick.follows($0)
+                    && !saw(tick).covers(
+                        $0.action.turnsBack ? saw($0).combined(line.amount, max) : saw($0))
+            }
         }
         let ticks = changes.filter { $0.after?.state != .open }
         let last = changes.filter { deed in !changes.contains { $0.follows(deed) } }
