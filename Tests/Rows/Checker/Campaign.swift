@@ -87,20 +87,22 @@ package struct Campaign: Sendable {
         guard seen.insert(path.deeds | SIMD2(state & 0xFF | 0x100, state >> 8) &<< 52).inserted
         else { return }
         for who in 0..<2 {
+            // The other's sync does not depend on an action that they have not heard of.
+            var synced: Path?
             for (action, row) in path.household.choices(of: who) {
                 var deeds = path.deeds
                 deeds[who] =
                     deeds[who] << 13 | UInt64(action.rawValue + 1) << 8 | UInt64(row) << 4
                     | UInt64(known[who].nonzeroBitCount)
-                let isNew = seen.insert(deeds).inserted
-                guard isNew || left > 1, var next = extend(path, by: [.act(who, action, row: row)])
-                else { continue }
-                next.deeds = deeds
-                if isNew {
+                let move = Move.act(who, action, row: row)
+                if seen.insert(deeds).inserted {
                     count += 1
-                    _ = extend(next, by: [.sync(1 - who), .sync(who)])
+                    if synced == nil { synced = extend(path, by: [.sync(1 - who)]) }
+                    if let synced { _ = extend(synced, by: [move, .sync(who)]) }
                 }
-                if left > 1 { explore(next, left: left - 1, &seen) }
+                guard left > 1, var next = extend(path, by: [move]) else { continue }
+                next.deeds = deeds
+                explore(next, left: left - 1, &seen)
             }
         }
         for who in 0..<2 where known[who] != stored {
