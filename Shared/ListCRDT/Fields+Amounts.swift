@@ -64,7 +64,11 @@ extension Fields {
                 }
             }
         }
-        if left.contains(where: { !$0.isAmountUndone }) { left.removeAll { $0.isAmountUndone } }
+        // An undo and a new change cancel out in the counts, as a change and its undo do.
+        let changed = left.filter { !$0.isAmountUndone }
+        left.removeAll { one in
+            one.isAmountUndone && changed.contains { $0.hasSeenAmendments(of: one, net: true) }
+        }
         var latest = left[0]
         for version in left where version.quantity.epoch > latest.quantity.epoch {
             latest = version
