@@ -14,14 +14,9 @@ extension FileReader {
         let cell = { (column: FileColumn) in
             table[line, column].nonEmpty.flatMap { Self.nothing.has($0) ? nil : $0 }
         }
-        // With a column for amounts, none is looked for in the name.
         let written = TextLine(name: table[line, .name].lines.phrase, isHandMade: table.isHandMade)
         let name = written.text
-        var draft =
-            table.columns.contains(.target) ? ItemDraft(name: name.string) : ItemDraft(line: name)
-        if let code = written.notice { notice(code, row: line.number, written.raw) }
-        let isFactor = table.isHandMade && draft.preferFactor(in: name)
-        if isFactor { notice(.itemInDoubt, row: line.number, name) }
+        var draft = draft(named: written, row: line.number, of: table)
         draft.note = table[line, .note].nonEmpty?.string
         for note in written.notes { draft.add(note: note) }
         draft.category = table[line, .category].nonEmpty?.string
@@ -70,6 +65,17 @@ extension FileReader {
         for column in unknown {
             keep(table[line, column], under: table.heading(column), in: &draft, row: line.number)
         }
+        return draft
+    }
+
+    /// With a column for amounts, none is looked for in the name.
+    private mutating func draft(named written: TextLine, row: Int, of table: ItemTable) -> ItemDraft
+    {
+        let name = written.text
+        var draft =
+            table.columns.contains(.target) ? ItemDraft(name: name.string) : ItemDraft(line: name)
+        if let code = written.notice { notice(code, row: row, written.raw) }
+        if table.isHandMade, draft.preferFactor(in: name) { notice(.itemInDoubt, row: row, name) }
         return draft
     }
 
