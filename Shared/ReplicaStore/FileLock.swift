@@ -25,5 +25,9 @@ package struct FileLock: ~Copyable {
         descriptor = opened
     }
 
-    deinit { close(descriptor) }
+    deinit {
+        // Closing alone keeps the lock while a child that is just starting shares the descriptor.
+        flock(descriptor, LOCK_UN)
+        close(descriptor)
+    }
 }
