@@ -35,9 +35,8 @@ extension Integration {
             let (answers, hasEnded) = try await RawHTTP.send(bytes, to: site.stack, answers: 3)
             #expect(answers.map(\.status) == [200, 400] && hasEnded)
             let lists = try await site.villain.send("GET", "/v1/lists")
-            #expect(
-                lists.status == 200
-                    && !String(decoding: lists.body, as: UTF8.self).contains("smuggled"))
+            #expect(lists.status == 200, "\(lists.json)")
+            #expect(!String(decoding: lists.body, as: UTF8.self).contains("smuggled"))
         }
 
         @Test(
