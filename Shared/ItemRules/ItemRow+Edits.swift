@@ -74,7 +74,7 @@ extension ItemRow {
         }
     }
 
-    private func taking(_ count: Int64) -> [EntryEdit] {
+    func taking(_ count: Int64) -> [EntryEdit] {
         guard count != 0 else { return [] }
         let unit = counted.map { ItemUnit(stored: Text($0.unit ?? "")) }
         let fitting = terms.filter {

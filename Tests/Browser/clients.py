@@ -302,7 +302,7 @@ class HTTP:
         return row
 
     def _change(self, row: dict, **changes: object) -> None:
-        self._send("PATCH", f"items/{row['id']}", {**changes, "wishes": row["wishes"]})
+        self._send("PATCH", f"items/{row['id']}", {**changes, "wishes": row["wishes"], "seen": row})
 
     def _send(self, method: str, route: str, body: dict) -> None:
         request = method, f"/lists/{self._list}/{route}", body

@@ -130,9 +130,8 @@ def test_a_note_that_races_a_raise_adds_nothing(home, first):
 
 
 @in_either_order
-@pytest.mark.parametrize("home", ["app", "command line"], indirect=True)
+@in_every_client
 def test_a_tick_that_races_a_raise_settles_only_what_it_saw(home, first):
-    """A request of the API cannot say which amount its sender saw; see the limits of ItemRules."""
     home.a.add("2 eggs")
     home.shows(Row("eggs", "2"))
     home.go_offline()

@@ -122,6 +122,68 @@ struct ItemTextTests {
         }
     }
 
+    @Test(
+        "A tick settles what was seen, whether it arrives before or after a new amount",
+        arguments: [
+            ("2 eggs", "12 eggs", "12 eggs", "10"),
+            ("500 g rice", "1.5 kg rice", "1.5 kg rice", "1"),
+            ("1 l milk", "1500 ml milk", "1.5 l milk", "500"),
+            ("12 eggs", "2 eggs", "✓ 2 eggs", nil), ("eggs", "6 eggs", "6 eggs", nil),
+            ("2 leeks", "2½ leeks", "2½ leeks", nil), ("2 rice", "1 kg rice", "1 kg rice", nil),
+            ("2 eggs", "2 large eggs", "✓ 2 large eggs", nil),
+        ] as [(String, String, String, String?)], [true, false])
+    func late(
+        story: (first: String, new: String, shown: String, remaining: String?), isTickFirst: Bool
+    ) async throws {
+        try await run { list in
+            try await list.add(#"{"text":"\#(story.first)"}"#)
+            let row = try await list.rows()[0]
+            let seen = try Self.seen(row)
+            let changes = [#""checked":true"#, #""text":"\#(story.new)""#]
+            for change in isTickFirst ? changes : changes.reversed() {
+                for _ in 0..<2 { try await list.change(row, "\(seen),\(change)") }
+            }
+            #expect(try await list.shown() == [story.shown])
+            let remaining = try await list.rows()[0]["remaining"] as? [String: Any]
+            #expect(remaining?["number"] as? String == story.remaining)
+        }
+    }
+
+    @Test("A tick settles the amount that is sent with it, and all if nothing was said to be seen")
+    func notLate() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"2 eggs\n2 leeks"}"#)
+            let rows = try await list.rows()
+            try await list.change(
+                rows[0], #"\#(try Self.seen(rows[0])),"target":12,"checked":true"#)
+            for change in [#""target":12"#, #""checked":true"#] {
+                try await list.change(rows[1], change)
+            }
+            #expect(try await list.shown() == ["✓ 12 eggs", "✓ 12 leeks"])
+        }
+    }
+
+    @Test(
+        "What no row has ever shown is refused as seen",
+        arguments: [
+            #"{"checked":false,"amounts":[{"number":"some"}]}"#, #"{"checked":false}"#, "2",
+        ])
+    func unseen(seen: String) async throws {
+        try await run { list in
+            let id = try await list.add(#"{"text":"2 eggs"}"#)["id"] ?? ""
+            let answer = try await list.gateway.send(
+                "PATCH", "\(list.path)/items/\(id)", #"{"checked":true,"seen":\#(seen)}"#,
+                token: list.token)
+            #expect(answer.status == 422)
+            #expect(try await list.shown() == ["2 eggs"])
+        }
+    }
+
+    private static func seen(_ row: [String: Any]) throws -> String {
+        #""seen":"#
+            + String(decoding: try JSONSerialization.data(withJSONObject: row), as: UTF8.self)
+    }
+
     @Test("What repeats rests until it is due, and comes back to the 31st")
     func resting() async throws {
         try await run { list in

@@ -87,6 +87,23 @@ async def test_a_tick_leaves_a_wish_that_it_had_not_seen(
     assert [text for text, status in await shown(home) if status == OPEN] == ["3 eggs"]
 
 
+async def test_a_tick_leaves_a_raise_that_it_had_not_seen(
+    home: Home, person: Outside, groceries: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    client = (await home.log_in(person)).runtime_data.client
+    await add(home, "2 eggs")
+    edit = client.edit
+
+    async def edit_after_somebody_else(method: str, path: str, body: Any) -> Any:
+        await person.call(method, path.removeprefix("/v1"), {"target": 12})
+        return await edit(method, path, body)
+
+    monkeypatch.setattr(client, "edit", edit_after_somebody_else)
+    await home.act("update_item", GROCERIES, item="2 eggs", status=DONE)
+    assert await shown(home) == [("12 eggs", OPEN)]
+    assert (await person.read(groceries))["rows"][2]["remaining"]["number"] == "10"
+
+
 async def test_another_text_keeps_the_amount_unless_another_one_is_written(
     home: Home, person: Outside, groceries: str
 ) -> None:

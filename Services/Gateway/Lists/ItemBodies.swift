@@ -4,7 +4,7 @@ internal import PlainText
 
 enum ItemKey: String, CodingKey {
     case name, checked, unit, note, category, assignee, due, `repeat`, target, acquire, after, today
-    case text, quantity, wishes, shops
+    case text, quantity, wishes, seen, shops
 }
 
 /// The request body that creates items.
@@ -98,6 +98,7 @@ struct ItemChanges: Decodable, Sendable {
     let name, text: String?
     /// The wishes of the item's row, as the caller saw them.
     let wishes: [String]
+    let seen: SeenRow?
     let checked: Bool?
     /// The date where the person is.
     let today: String?
@@ -113,6 +114,7 @@ struct ItemChanges: Decodable, Sendable {
         let line = try fields.present(String.self, .text)
         text = name == nil ? line : nil
         wishes = try fields.present([String].self, .wishes) ?? []
+        seen = try fields.present(SeenRow.self, .seen)
         checked = try fields.present(Bool.self, .checked)
         today = try fields.present(String.self, .today)
         unit = try fields.given(String.self, .unit)

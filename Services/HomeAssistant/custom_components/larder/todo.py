@@ -142,8 +142,10 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         return self._rows[uid]
 
     async def _change(self, uid: str, changes: dict[str, Any]) -> None:
-        """Change the wishes that the row is shown with, and none that were added since."""
-        body = changes | {"wishes": self._row(uid)["wishes"], "today": today()}
+        """Change the wishes that the row is shown with, and nothing that was added since."""
+        row = self._row(uid)
+        seen = {"amounts": row["amounts"], "checked": row["checked"]}
+        body = changes | {"wishes": row["wishes"], "seen": seen, "today": today()}
         await self._edit(("PATCH", f"{self._path}/{uid}", body))
 
     async def _edit(self, *requests: tuple[str, str, dict[str, Any] | None]) -> None:

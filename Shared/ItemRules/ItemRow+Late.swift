@@ -1,0 +1,33 @@
+internal import PlainText
+
+/// A request of the JSON API is carried out after the edits that its sender has missed, and is not
+/// merged with them. These give it the outcome that the merge has for a device.
+extension ItemRow {
+    /// The tick of somebody who saw these amounts.
+    package func ticking(having seen: [Amount], by hand: Hand) -> [EntryEdit] {
+        if wishes.allSatisfy({ $0.draft.checked }) { return [] }
+        return settling(seen) ?? edits(.tick, by: hand)
+    }
+
+    /// Opens a ticked row that somebody has raised without seeing the tick.
+    ///
+    /// - Parameter ticked: the amounts before the raise.
+    package func reopening(beyond ticked: [Amount], by hand: Hand) -> [EntryEdit] {
+        guard state == .checked, let taken = settling(ticked) else { return [] }
+        return edits(.untick(anew: false), by: hand) + taken
+    }
+
+    /// Counts these amounts as taken. Nil if they cover the row.
+    private func settling(_ amounts: [Amount]) -> [EntryEdit]? {
+        func settled(in unit: ItemUnit) -> Int64 {
+            let sum = amounts.map({ Sum($0) }).first { $0.unit.dimension == unit.dimension }
+            return sum.map { $0.amount.high.times($0.unit.size) / unit.size } ?? 0
+        }
+        guard details.repetition == nil,
+            sums.contains(where: { $0.amount.high > settled(in: $0.unit) })
+        else { return nil }
+        guard let whole = counted else { return [] }
+        let part = settled(in: ItemUnit(stored: Text(whole.unit ?? ""))) / Amount.parts
+        return taking(max(0, part.plus(whole.acquired.times(-1))))
+    }
+}
