@@ -43,6 +43,21 @@ def test_the_example_of_thirty_lines_shows_a_list_live(page: Page, person, groce
     expect(items).to_have_text("milk bread apples rice", use_inner_text=True)
 
 
+def test_the_example_makes_up_for_a_lost_change(page: Page, person, groceries):
+    def lose_changes(socket):
+        socket.connect_to_server().on_message(lambda frame: '["change",' in frame or socket.send(frame))
+
+    page.route_web_socket("**/socket.io/**", lose_changes)
+    page.reload()
+    page.locator("[name=username]").fill(person.username)
+    page.locator("[name=password]").fill(person.password)
+    page.get_by_role("button").click()
+    items = page.locator("ul")
+    expect(items).to_have_text("milk bread apples", use_inner_text=True)
+    person.add(groceries, "rice")
+    expect(items).to_have_text("milk bread apples rice", use_inner_text=True, timeout=45_000)
+
+
 @pytest.mark.parametrize("service", ["bridge", "gateway"])
 def test_a_browser_begins_with_polling_and_changes_to_a_websocket(page: Page, stack, person, groceries, service):
     """The bridge is another origin."""

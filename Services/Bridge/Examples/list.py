@@ -14,8 +14,15 @@ def ask(path):
         answer = get(path)
     answer.raise_for_status()
     return answer.json()
-show = lambda _: print(*(item["name"] for item in ask(f"/v1/lists/{wanted}")["items"]), flush=True)
+shown, showing = None, threading.Lock()
+def show(_):
+    global shown
+    with showing:
+        names = [item["name"] for item in ask(f"/v1/lists/{wanted}")["items"]]
+        if names != shown:
+            print(*(shown := names), flush=True)
 client.on("ready", lambda _: client.emit("follow", [{"list": wanted}], callback=show))
 client.on("change", show)
+client.on("digest", show)  # It comes every 20 s, and makes up for a change that was lost.
 client.connect(ask("/v1/endpoints")["live"].removesuffix("/v1/live"), auth=renew, wait_timeout=20)
 client.wait()
