@@ -96,7 +96,8 @@ struct ColumnGuess {
         }
     }
 
-    /// A kind is taken only if one column alone has it. Prices and the numbers of rows are no amounts.
+    /// A kind is taken only if one column alone has it. Prices, codes and the numbers of rows are no
+    /// amounts.
     private mutating func findValues() {
         // Some amounts are words: “a few”.
         for index in kinds.indices
@@ -108,7 +109,8 @@ struct ColumnGuess {
         for index in kinds.indices where kinds[index] == .number {
             let cents = cells(index).count(where: CellNumber.hasCents)
             let isMeasured = kinds.dropFirst(index + 1).first == .unit
-            if !isMeasured, numbersRows(index) || 2 * cents >= cells(index).count {
+            let isCode = cells(index).allSatisfy { $0.integer ?? 0 > 9_999 }
+            if !isMeasured, numbersRows(index) || isCode || 2 * cents >= cells(index).count {
                 kinds[index] = nil
             }
         }

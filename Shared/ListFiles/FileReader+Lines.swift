@@ -100,7 +100,11 @@ extension FileReader {
 
     private mutating func read(_ line: TextLine, of outline: Outline, into found: inout TextLists) {
         let run = options.layout == .lines ? nil : line.run
-        if let run { notice(.headingGuessed, row: line.row, run.category) }
+        if let run {
+            notice(
+                run.category == nil ? .markGuessed : .headingGuessed, row: line.row,
+                run.category ?? line.raw)
+        }
         for words in run?.names ?? [line.text] {
             var (draft, assignee) =
                 line.isBoxed
@@ -114,7 +118,7 @@ extension FileReader {
                 notice(.itemInDoubt, row: line.row, line.raw)
             }
             (draft.checked, draft.category) = (
-                line.isChecked, run?.category.string ?? draft.category
+                line.isChecked, run?.category?.string ?? draft.category
             )
             for note in line.notes { draft.add(note: note) }
             if let assignee { notice(.assigneeLeftOut, row: line.row, assignee) }

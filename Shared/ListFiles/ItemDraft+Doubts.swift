@@ -24,6 +24,7 @@ extension ItemDraft {
             guard !Self.isFactor(word.folded) else { return true }
             guard word.first?.digit != nil else { return false }
             if amount != nil { return above.last == "," || ["and", "&", "+"].contains(above) }
+            if [",", ";", ":", "-"].contains(above.last) { return true }
             // Not “bags 30 l”, “box 2” or “call at 10:30”.
             let rest = Array(words[index...].prefix(3)).phrase
             return rest.contains { $0.isLetter } ? !CellNumber.isAmount(rest) : above.last == "s"

@@ -33,12 +33,13 @@ enum ListWords {
         """
     private static let remarks: Vocabulary =
         "note notes tips notizen hinweise tipps notas dicas ملاحظات"
+    private static let nothing: Vocabulary = "n_a none nothing nichts keine nada nenhum لا_شيء"
     private static let totals: Vocabulary = """
         total totals subtotal sum summe gesamt gesamtsumme zwischensumme gesamtpreis insgesamt soma
         المجموع الإجمالي
         """
     private static let besideTotals: Vocabulary = """
-        grand sub estimated est approx cost price weight amount items eur euro usd kg g lb lbs oz r geral
+        grand sub estimate estimated est approx cost price weight amount items eur euro usd kg g lb lbs oz r geral
         """
 
     /// The words without the numbers, signs and emoji between them.
@@ -86,6 +87,9 @@ enum ListWords {
         totals.has(words(text.cut(at: ":")?.head ?? text).filter { !besideTotals.has($0) }.phrase)
     }
 
+    /// Whether it says that a category is empty.
+    static func isNothing(_ text: Text) -> Bool { nothing.has(words(text).phrase) }
+
     /// Whether a heading stands above advice, and not above items.
     static func announcesRemarks(_ text: Text) -> Bool { remarks.has(words(text).last ?? "") }
 
@@ -100,6 +104,7 @@ enum ListWords {
     }
 
     static func isSentence(_ text: Text) -> Bool {
+        guard text.split("; ").count < 3 else { return false }
         let count = (text.cut(at: " (")?.head ?? text).words.count
         if text.contains("。") || text.count > 80 && text.words.count > 16 { return true }
         return (count > 6 || count > 2 && (text.last == "." || text.last == "!"))

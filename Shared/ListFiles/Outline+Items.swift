@@ -51,12 +51,16 @@ extension Outline {
                 ListWords.isTotal(line.text)
             {
                 lines[index].role = .leftOut
+            } else if line.role == .item, !line.isBoxed, self[index - 1]?.isHeading == true,
+                self[index + 1]?.role != .item, ListWords.isNothing(line.text)
+            {
+                lines[index].role = .leftOut
             } else if line.role == .heading, line.raw.first != "#",
                 self[index - 1]?.isHeading == true || line.text.count > 60 || line.text.last == ".",
                 ListWords.isSentence(line.text)
             {
                 lines[index].role = .leftOut
-            } else if hasMarks, line.isPlain, !ListWords.hasAmount(line.text),
+            } else if hasMarks, line.isPlain, !ListWords.hasAmount(line.text), line.run == nil,
                 index > 0 || !ListWords.isTitle(line.text)
             {
                 let isText =
@@ -67,7 +71,13 @@ extension Outline {
                     self[index - 1]?.isHeading == true && self[index + 1]?.isPlain == false
                     && (lines[index - 1].role == .title || lines[index + 1].isMarked
                         || lines[index + 1].role == .table)
-                if above == .note || isText && above == .item && lines[index - 1].isMarked {
+                // The line above was too long, and goes on.
+                let isWrapped =
+                    above == .item && lines[index - 1].raw.count > 60
+                    && !ListWords.isCapitalised(line.text)
+                if above == .note
+                    || (isText || isWrapped) && above == .item && lines[index - 1].isMarked
+                {
                     (lines[index].role, lines[index].notice) = (.note, .keptInNote)
                 } else if isText || isLead || above == .leftOut
                     || line.raw.hasPrefix("**") && line.raw.contains(":")
@@ -130,8 +140,14 @@ extension Outline {
 }
 
 extension TextLine {
-    /// “Dairy: milk, eggs”
-    var run: (category: Text, names: [Text])? {
+    /// “Dairy: milk, eggs”, “hat; map; rope”
+    var run: (category: Text?, names: [Text])? {
+        let parts = text.split("; ").compactMap { $0.trimmed.nonEmpty }
+        if !isBoxed, parts.count > 2, !parts[0].contains(": "),
+            parts.allSatisfy({ $0.contains("(") == $0.contains(")") })
+        {
+            return (nil, parts)
+        }
         guard !isBoxed, let (label, rest) = text.cut(at: ": "), ListWords.isGroup(label),
             !rest.contains("("),
             rest.contains(where: { $0.isLetter }), !CellNumber.isAmount(rest.trimmed)

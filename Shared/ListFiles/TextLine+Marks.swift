@@ -12,7 +12,7 @@ extension TextLine {
         x ✓ ✔ ✔️ ✅ ☑ ☑️ ☒ √ done bought packed completed erledigt gekauft feito comprado تم
         """
     private static let ornaments: [Unicode.Scalar] = [
-        "=", "-", "*", "#", "~", "_", "+", "─", "═", "━", "—", " ",
+        "=", "-", "*", "#", "~", "_", "+", "─", "═", "━", "—", "–", "¯", "‾", " ",
     ]
 
     mutating func readMarks() {

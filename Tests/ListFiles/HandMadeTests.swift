@@ -21,6 +21,9 @@ struct HandMadeTests {
             ("## Soup\n### https://a.example\n- leek", "leek #Soup !row_left_out"),
             ("Dairy: milk, 6 eggs", "milk #Dairy; eggs (0 of 6) #Dairy !heading_guessed"),
             ("- tea\n\n**jam**", "tea !row_left_out"),
+            ("Kit\n¯¯¯\nhat\n\nFood\n––––\ntea", "hat #Kit; tea #Food"),
+            ("## Kit\n- N/A\n## Food\n- tea", "tea #Food !row_left_out"),
+            ("## Kit\nhat; 2 maps; rope", "hat #Kit; maps (0 of 2) #Kit; rope #Kit !mark_guessed"),
         ])
     func headings(text: String, wanted: String) { #expect(told(text, "a.txt") == wanted) }
 
@@ -154,6 +157,32 @@ struct HandMadeTests {
             ("- [ ] Bag\n  - [ ] hat", "Bag; hat !item_in_doubt"),
         ])
     func categories(text: String, wanted: String) { #expect(told(text, "a.md") == wanted) }
+
+    @Test(
+        "Code, advice and prices that stay items have a notice",
+        arguments: [
+            ("tea\nend = start + 1", "tea; end = start + 1 !item_in_doubt"),
+            ("- tea\n\n    # Sum up\n- jam", "tea / Sum up: jam !heading_guessed"),
+            ("- [x] rope, 96", "✓rope, 96 !item_in_doubt"),
+            (
+                "- tea\n- jam\n- Go early, if you can.",
+                "tea; jam; Go early, if you can. !item_in_doubt"
+            ),
+            (
+                "- tea\n- jam\n- It is all cheaper on Mondays.",
+                "tea; jam; It is all cheaper on Mondays. !item_in_doubt"
+            ),
+        ])
+    func strays(text: String, wanted: String) { #expect(told(text, "a.txt") == wanted) }
+
+    @Test("A wrapped line belongs to its item, and a column of codes is no amount")
+    func wrapped() {
+        let long = "ask the shop at the corner whether they still sell that good"
+        #expect(told("- \(long)\nrye bread", "a.txt") == "\(long) – rye bread !kept_in_note")
+        #expect(
+            told("tea,2,11783336\njam,3,7363512", "a.csv")
+                == "tea (0 of 2); jam (0 of 3) !columns_guessed !column_left_out")
+    }
 
     @Test("A guess that would drop most rows makes nothing, and an option decides")
     func mostRows() {
