@@ -82,7 +82,7 @@ enum CellNumber {
         return whole.integer != nil && cents.count == 2 && cents.integer != nil
     }
 
-    private static let currencies: Vocabulary = "$ € £ ¥ ₹ r$ eur usd chf"
+    private static let currencies: Vocabulary = "$ € £ ¥ ₹ r$ eur usd chf dollars euros"
 
     static func isAmount(_ cell: Text) -> Bool {
         Amount(field: normal(cell, .point)).map { $0.unit.isEmpty || Amount.isUnit($0.unit) }

@@ -71,7 +71,9 @@ extension FileReader {
             ListWords.isShouted(words) && !ListWords.isShouted(table[next, .name])
             || ListWords.isGroup(words)
         let isBeside = table[line, .name].isEmpty && Headings.Cell(of: words) == .words
-        guard words.last == ":" || isBeside || standsOut && next.filled.count > 1 else {
+        let isApart =
+            index > 0 && table.lines[index - 1].number + 1 < line.number && next.filled.count > 2
+        guard words.last == ":" || isBeside || isApart || standsOut && next.filled.count > 1 else {
             return nil
         }
         notice(.headingGuessed, row: line.number, words)

@@ -22,7 +22,8 @@ extension FileReader {
         let samples = candidates.map { (separator: $0, grid: Self.sample(text, $0)) }
         let headed = samples.map { ($0.separator, Headings.find(in: $0.grid)?.known ?? 0) }
             .reversed().max { $0.1 <= $1.1 }
-        let divided = samples.first { Self.isDivided($0.grid, $0.separator, isSure: isTable) }
+        let dividing = samples.filter { Self.isDivided($0.grid, $0.separator, isSure: isTable) }
+        let divided = dividing.first { isTable && $0.grid.isEven } ?? dividing.first
         let isMarked = Self.isMarked(text, isTable: isTable)
         var separator = declared ?? divided?.separator
         var found: FileOptions.Layout = .lines
@@ -72,7 +73,8 @@ extension FileReader {
         let marked = marks.count { $0.isMarked || $0.run != nil }
         guard !isTable else { return 2 * marked > lines.count }
         return marks.contains(where: { $0.isBoxed }) || 3 * marked > lines.count
-            || lines.contains(where: MarkdownTable.isRule) || lines.first?.hasPrefix("# ") == true
+            || lines.contains(where: MarkdownTable.isRule)
+            || lines.first?.after(any: ["# ", "## "]) != nil
     }
 
     /// Whether the separator divides the lines, and is not a part of “1,5 l milk” or “1 onion, diced”.
@@ -119,6 +121,11 @@ extension FileReader {
 }
 
 extension Grid {
+    /// Whether it has more cells than decimal commas would make, and as many in every row.
+    fileprivate var isEven: Bool {
+        lines.count > 2 && lines.allSatisfy { $0.cells.count == max(4, lines[0].cells.count) }
+    }
+
     /// Whether it begins with a heading such as “Item”, and nothing else.
     fileprivate var hasNameFirst: Bool {
         guard let cells = lines.first?.cells, Headings.columns(cells) == [.name] else {

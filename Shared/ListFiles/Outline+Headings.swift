@@ -45,6 +45,16 @@ extension Outline {
         }
     }
 
+    /// Several titles without headings between them may be meant as the categories of one list.
+    mutating func weighTitles() {
+        let titles = lines.indices.filter { lines[$0].role == .title }
+        guard titles.count > 1, !lines.contains(where: { $0.role == .heading }) else { return }
+        let unnamed = titles.filter { !ListWords.isTitle(lines[$0].text) }
+        let areCategories =
+            2 * unnamed.count { ListWords.isCategory(lines[$0].text) } > unnamed.count
+        for index in unnamed { lines[index].guess(areCategories ? .heading : .title) }
+    }
+
     /// Whether items have bullets or boxes as a rule, or stand in tables.
     var isMarked: Bool {
         let marked = lines.filter { $0.role == .table || $0.role == .item && $0.isMarked }

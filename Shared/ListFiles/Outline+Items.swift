@@ -51,11 +51,13 @@ extension Outline {
                 ListWords.isTotal(line.text)
             {
                 lines[index].role = .leftOut
+            } else if line.raw.hasPrefix("* = ") {
+                lines[index].role = .leftOut
             } else if line.role == .item, !line.isBoxed, self[index - 1]?.isHeading == true,
                 self[index + 1]?.role != .item, ListWords.isNothing(line.text)
             {
                 lines[index].role = .leftOut
-            } else if line.role == .heading, line.raw.first != "#",
+            } else if line.role == .heading, line.raw.first != "#" || line.text.count > 80,
                 self[index - 1]?.isHeading == true || line.text.count > 60 || line.text.last == ".",
                 ListWords.isSentence(line.text)
             {
@@ -143,10 +145,11 @@ extension TextLine {
     /// “Dairy: milk, eggs”, “hat; map; rope”
     var run: (category: Text?, names: [Text])? {
         let parts = text.split("; ").compactMap { $0.trimmed.nonEmpty }
-        if !isBoxed, parts.count > 2, !parts[0].contains(": "),
-            parts.allSatisfy({ $0.contains("(") == $0.contains(")") })
-        {
-            return (nil, parts)
+        if !isBoxed, parts.count > 2, parts.allSatisfy({ $0.contains("(") == $0.contains(")") }) {
+            guard let (label, first) = parts[0].cut(at: ": "), label.count <= 80 else {
+                return (nil, parts)
+            }
+            return (label, [first] + parts.dropFirst())
         }
         guard !isBoxed, let (label, rest) = text.cut(at: ": "), ListWords.isGroup(label),
             !rest.contains("("),

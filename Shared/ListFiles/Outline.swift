@@ -46,6 +46,7 @@ struct Outline {
         dropLineEnds()
         if guesses {
             guessHeadings()
+            weighTitles()
             findRemarks()
             findMarkedRemarks()
             isMostlyText =

@@ -6,7 +6,7 @@ internal import PlainText
 extension TextLine {
     private static let bullets: [Text] = [
         "-->", "->", "=>", "-- ", "→", "➤", "►", "▶", "➡", "★", "◆", "🔹", "🔲", "o\t", "~ ", "_ ",
-        "__ ", "___ ",
+        "__ ", "___ ", "<li>",
     ]
     private static let ticks: Vocabulary = """
         x ✓ ✔ ✔️ ✅ ☑ ☑️ ☒ √ done bought packed completed erledigt gekauft feito comprado تم
@@ -35,7 +35,8 @@ extension TextLine {
         if bare.isEmpty {
             role = .rule
         } else if role != .item {
-            if text.hasSuffix(" #") || text.hasSuffix("##") { text = bare }
+            let leads = text.hasPrefix("--") || first == "#" && bare.first?.isLetter == true
+            if text.hasSuffix(" #") || text.hasSuffix("##") || leads { text = bare }
         } else if first == "#" && bare.first?.isLetter == true
             || first == text.last && !InlineMarkdown(text).isStruck && !ListWords.isSentence(bare)
         {

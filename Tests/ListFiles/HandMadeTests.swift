@@ -23,6 +23,9 @@ struct HandMadeTests {
             ("- tea\n\n**jam**", "tea !row_left_out"),
             ("Kit\n¯¯¯\nhat\n\nFood\n––––\ntea", "hat #Kit; tea #Food"),
             ("## Kit\n- N/A\n## Food\n- tea", "tea #Food !row_left_out"),
+            ("# Oslo\n## ---Kit\n<li>hat</li>\n* = if cold", "Oslo: hat #Kit !row_left_out"),
+            ("## Oslo\nBed: mat; bag; tent", "mat #Bed; bag #Bed; tent #Bed !heading_guessed"),
+            ("#Kit:\n- hat\n\n##Food:\n- tea", "hat #Kit; tea #Food"),
             ("## Kit\nhat; 2 maps; rope", "hat #Kit; maps (0 of 2) #Kit; rope #Kit !mark_guessed"),
         ])
     func headings(text: String, wanted: String) { #expect(told(text, "a.txt") == wanted) }
@@ -152,6 +155,8 @@ struct HandMadeTests {
             ("2 figs\n**jam**\nrye", "figs (0 of 2); rye #jam !heading_guessed"),
             ("- [ ] post it #urgent", "post it #urgent !heading_guessed"),
             ("- tea\n\njam\n=======\n- rye", "tea / jam: rye !heading_guessed"),
+            ("# Fruit\nfigs\n# Dairy\nmilk", "figs #Fruit; milk #Dairy !heading_guessed"),
+            ("# Oslo\nhat\n# Rome\nmap", "Oslo: hat / Rome: map !heading_guessed"),
             ("Title: Oslo\nhat", "Title: Oslo: hat !heading_guessed"),
             ("- **Hint:** Leave at dawn.", "Hint – Leave at dawn. !kept_in_note"),
             ("- [ ] Bag\n  - [ ] hat", "Bag; hat !item_in_doubt"),
@@ -183,6 +188,24 @@ struct HandMadeTests {
             told("tea,2,11783336\njam,3,7363512", "a.csv")
                 == "tea (0 of 2); jam (0 of 3) !columns_guessed !column_left_out")
     }
+
+    @Test(
+        "Semicolons in cells, prices in words and lone names after a gap do not mislead a table",
+        arguments: [
+            (
+                "tea,2,a;b,0.50\njam,3,c;d;e,0.70\nrye,1,f,0.90",
+                "tea (0 of 2); jam (0 of 3); rye (0 of 1) !columns_guessed !column_left_out !column_left_out"
+            ),
+            (
+                "Type,Count\nFruit,30 dollars\nSnacks,20 dollars",
+                "Fruit (0 of 30 dollars); Snacks (0 of 20 dollars) !columns_guessed !item_in_doubt"
+            ),
+            (
+                "tea,2,0.50\n,,\nKiosk,,\njam,3,0.70",
+                "tea (0 of 2); jam (0 of 3) #Kiosk !columns_guessed !heading_guessed !column_left_out"
+            ),
+        ])
+    func misleading(text: String, wanted: String) { #expect(told(text, "a.csv") == wanted) }
 
     @Test("A guess that would drop most rows makes nothing, and an option decides")
     func mostRows() {
