@@ -92,7 +92,7 @@ package struct Catalogue: Sendable {
 
     /// The good that a name means; nil if that is not certain.
     package func find(_ name: Text) -> Good? {
-        let all = Folding.words(name)
+        let all = Folding.words(Self.unsized(name))
         if let whole = look(alone, all) { return good(whole) }
         for word in all { if let place = deciding[word] { return good(place) } }
 
@@ -109,6 +109,13 @@ package struct Catalogue: Sendable {
             if !ignored.contains(word) { words.append(word) }
         }
         return good(look(alone, words) ?? phrase(in: words) ?? ending(of: words.last ?? ""))
+    }
+
+    /// “bin bags” for “bin bags 30 l”.
+    private static func unsized(_ name: Text) -> Text {
+        guard let (head, unit) = name.cut(atLast: " "), head.last?.digit != nil, Amount.isUnit(unit)
+        else { return name }
+        return head
     }
 
     /// The good that has just this name, in singular or plural.

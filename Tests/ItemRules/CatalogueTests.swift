@@ -37,7 +37,9 @@ struct CatalogueTests {
                 "tomato;Cherry Tomatoes;fresh basil;apples/pears;🍎 apples"
             ),
             (.english, "Dairy & eggs", "oat milk"), (.english, "Tins & jars", "tuna in oil"),
-            (.english, "Frozen", "frozen peas"), (.english, "Sweets & snacks", "cookie"),
+            (.english, "Household", "bin bags 30 l;bin bags 30l;60 l bin liners"),
+            (.german, "Haushalt", "Müllbeutel 35 l"), (.english, "Frozen", "frozen peas"),
+            (.english, "Sweets & snacks", "cookie"),
             (.german, "Milchprodukte & Eier", "Bio-Milch;Milch 3,5 %"),
             (.german, "Obst & Gemüse", "Kirschtomate;Tomaten für Pizza;Apfel"),
             (.german, "Tiefkühlkost", "TK-Himbeeren"), (.german, "Brot & Gebäck", "Dinkelbrot"),
