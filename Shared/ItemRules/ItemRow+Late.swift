@@ -1,7 +1,7 @@
 internal import PlainText
 
-/// A request of the JSON API is carried out after the edits that its sender has missed, and is not
-/// merged with them. These give it the outcome that the merge has for a device.
+/// A request of the JSON API, or what was typed into an editor, is carried out after the edits that
+/// its author has missed, and is not merged with them. These give it the outcome of the merge.
 extension ItemRow {
     /// The tick of somebody who saw these amounts.
     package func ticking(having seen: [Amount], by hand: Hand) -> [EntryEdit] {
@@ -9,12 +9,17 @@ extension ItemRow {
         return settling(seen) ?? edits(.tick, by: hand)
     }
 
-    /// Opens a ticked row that somebody has raised without seeing the tick.
+    /// Opens the ticked wishes that somebody has raised without seeing the tick.
     ///
-    /// - Parameter ticked: the amounts before the raise.
-    package func reopening(beyond ticked: [Amount], by hand: Hand) -> [EntryEdit] {
-        guard state == .checked, let taken = settling(ticked) else { return [] }
-        return edits(.untick(anew: false), by: hand) + taken
+    /// - Parameter before: the wishes before the raise.
+    package func reopening(beyond before: [Wish], by hand: Hand) -> [EntryEdit] {
+        wishes.flatMap { wish -> [EntryEdit] in
+            guard wish.draft.checked, let row = ItemRow(seen: [wish]),
+                let ticked = ItemRow(seen: before.filter { $0.id == wish.id }),
+                let taken = row.settling(ticked.amounts)
+            else { return [] }
+            return row.edits(.untick(anew: false), by: hand) + taken
+        }
     }
 
     /// Counts these amounts as taken. Nil if they cover the row.

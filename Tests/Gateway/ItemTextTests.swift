@@ -164,6 +164,19 @@ struct ItemTextTests {
     }
 
     @Test(
+        "That is so also if another has just given the same amount",
+        arguments: [#""target":12"#, #""text":"12 eggs""#])
+    func sameRaise(raise: String) async throws {
+        try await run { list in
+            try await list.add(#"{"text":"2 eggs"}"#)
+            let row = try await list.rows()[0]
+            try await list.change(row, raise)
+            try await list.change(row, #"\#(try Self.seen(row)),\#(raise),"checked":true"#)
+            #expect(try await list.shown() == ["✓ 12 eggs"])
+        }
+    }
+
+    @Test(
         "What no row has ever shown is refused as seen",
         arguments: [
             #"{"checked":false,"amounts":[{"number":"some"}]}"#, #"{"checked":false}"#, "2",

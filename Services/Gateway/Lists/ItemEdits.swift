@@ -41,22 +41,21 @@ extension DocumentEdit {
             apply(row(ids)?.edits(action, by: hand) ?? [])
         }
         let (seen, before) = (try body.seen?.checkedAmounts(), row(ids))
-        if let line = try body.line() { perform(.retype(line), on: ids) }
+        let line = try body.line()
+        if let line { perform(.retype(line), on: ids) }
         let amount = NewAmount.stored(
             target: try body.checkedTarget(), unit: body.unit.map(\.value))
         perform(.change(amount: amount, details: details), on: ids)
         if body.seen?.checked == false, body.checked == nil {
-            for wish in before?.wishes ?? [] {
-                let ticked = ItemRow(seen: [wish])?.amounts ?? []
-                apply(row([wish.id])?.reopening(beyond: ticked, by: hand) ?? [])
-            }
+            apply(row(ids)?.reopening(beyond: before?.wishes ?? [], by: hand) ?? [])
         }
         if let count = try body.checkedAcquire() { perform(.take(count), on: ids) }
         if let after = body.after { try move(row(ids)?.wishes.map(\.id) ?? [], after: after) }
         guard let checked = body.checked else { return }
         // Who gives the row an amount has seen that one.
-        if checked, let seen, let row = row(ids), body.target == nil, row.amounts == before?.amounts
-        {
+        let givesAmount =
+            body.target != nil || line.flatMap { ItemDraft(line: $0).said.amount } != nil
+        if checked, let seen, let row = row(ids), !givesAmount, row.amounts == before?.amounts {
             return apply(row.ticking(having: seen, by: hand))
         }
         // A date that was sent along is not taken back.

@@ -13,6 +13,10 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
         return request["action"].action.map {
             JSON(edits: ItemRow(seen: wishes)?.edits($0, by: hand) ?? [])
         } ?? .null
+    case "reopen":
+        return JSON(
+            edits: ItemRow(seen: wishes)?.reopening(beyond: request["before"].wishes, by: hand)
+                ?? [])
     case "undo":
         let items = request["items"].all.map {
             Undo.Item(before: $0["before"].wish, after: $0["after"].wish, now: $0["now"].wish)

@@ -54,6 +54,8 @@ export const edits = {
     add: (wishes: readonly Wish[], drafts: readonly Draft[], person: string): Adding => ask("add", { wishes, drafts, person }),
     /** Takes the wishes of one row. Null if the text of an amount is none. */
     act: (wishes: readonly Wish[], action: RowAction, person: string, day = today()): Edit[] | null => ask("act", { wishes, action, person, today: day }),
+    /** Opens those of the wishes that were raised by somebody who did not see their tick. */
+    reopen: (wishes: readonly Wish[], before: readonly Wish[]): Edit[] => ask("reopen", { wishes, before }),
     undo: (items: readonly { before?: Wish; after?: Wish; now?: Wish }[], isRedo: boolean): Edit[] => ask("undo", { items, isRedo }),
 
     copies: (way: Way, wishes: readonly Wish[]): Draft[] => ask("copies", { ...way, wishes }),

@@ -39,6 +39,7 @@ export class ItemCommands {
                     const changes = [...worded.get(wish.id) ?? [], ...changesOf(differing(wish, rest))];
                     if (changes.length > 0) await writer.edit(list, item(wish.id), changes);
                 }
+                if (amount?.wasOpen) await writer.apply(list, edits.reopen(await writer.wishes(list, idsOf(row)), wishes));
             }
             this.steps.noteCategory(writer, list, rows.map((row) => name ?? row.name), rest.category);
         });

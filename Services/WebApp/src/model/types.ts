@@ -237,9 +237,10 @@ export interface ItemPatch extends Plan {
 export interface RowPatch extends Omit<ItemPatch, "target" | "unit"> {
     /**
      * The text of an amount, "" for none, and the unit that applies if it names none. It replaces the
-     * amounts of `wishes`, or of all. So what others add while somebody types is not lost.
+     * amounts of `wishes`, or of all. So what others add while somebody types is not lost. With `wasOpen`,
+     * a tick that has come meanwhile settles only the earlier amount.
      */
-    amount?: { text: string; unit: string | null; wishes?: readonly ID[] };
+    amount?: { text: string; unit: string | null; wishes?: readonly ID[]; wasOpen?: boolean };
 }
 
 /** A change that somebody else made, told when it arrives. */

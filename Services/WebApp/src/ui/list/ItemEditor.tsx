@@ -65,7 +65,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
         event.stopPropagation();
         give({});
     };
-    const seen = typed.seen ?? item.wishes.map(({ wish }) => wish.id);
+    const sight = { seen: typed.seen ?? item.wishes.map(({ wish }) => wish.id), wasOpen: typed.wasOpen ?? !opened.checked };
     const changedMeanwhile = typed.name !== undefined && item.name !== opened.name;
     return (
         <Dialog title={t("list.editItem", { name: cut(opened.name) })} onClose={onDone} onKeyDown={press}
@@ -83,8 +83,8 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
                     error={hasName ? null : t("error.empty_name")} {...field("name")} />
                 {changedMeanwhile && <p className="editor-say" role="status">{t("list.changedMeanwhile", { name: cut(item.name) })}</p>}
                 <AmountFields item={item} typed={typed} units={context.units()} isUnderstood={hasAmount}
-                    onType={(change) => set({ ...change, seen })} />
-                {!opened.quantity && opened.amounts.length === 0 && <UsualAmounts disabled={!hasName} onChoose={(quantity) => give({ ...typed, quantity, seen })} />}
+                    onType={(change) => set({ ...change, ...sight })} />
+                {!opened.quantity && opened.amounts.length === 0 && <UsualAmounts disabled={!hasName} onChoose={(quantity) => give({ ...typed, quantity, ...sight })} />}
                 {!gone && <Wishes item={item} onRemove={context.removeWish} />}
                 <CategoryChips categories={context.categories()} value={shownValue(item, typed, "category")} onChange={(category) => set({ category })} />
                 <ShopChips shops={context.shops()} value={typed.shops === undefined ? item.shops : typed.shops} onChange={(shops) => set({ shops })} />

@@ -10,13 +10,15 @@ export interface Typed {
     unit?: string;
     /** The wishes that the row had when its amount was first typed into. */
     seen?: readonly ID[];
+    /** Whether it was open when the editor opened. */
+    wasOpen?: boolean;
     category?: string;
     note?: string;
     shops?: string | null;
     plan?: Plan;
 }
 
-export type TypedField = Exclude<keyof Typed, "plan" | "seen" | "shops">;
+export type TypedField = Exclude<keyof Typed, "plan" | "seen" | "wasOpen" | "shops">;
 
 export function shownValue(item: Item, typed: Typed, field: TypedField): string {
     return typed[field] ?? (field === "quantity" || field === "unit" ? amountFields(item)[field] : item[field]) ?? "";
@@ -82,7 +84,9 @@ export function patchOf(item: Item, typed: Typed): RowPatch | null {
         const chosen = typed.plan?.[field];
         if (chosen !== undefined && chosen !== item[field]) patch[field] = chosen;
     }
-    if (isRetyped(item, typed) && isUnderstood(item, typed)) patch.amount = { ...textOf(item, typed), ...(typed.seen && { wishes: typed.seen }) };
+    if (isRetyped(item, typed) && isUnderstood(item, typed)) {
+        patch.amount = { ...textOf(item, typed), ...(typed.seen && { wishes: typed.seen }), ...(typed.wasOpen && { wasOpen: true }) };
+    }
     return Object.keys(patch).length > 0 ? patch : null;
 }
 
