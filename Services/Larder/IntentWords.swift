@@ -6,7 +6,7 @@ import ReplicaStore
 enum IntentWords {
     static func say(_ intent: Intent) -> String {
         switch intent {
-        case .remove: "remove"
+        case .remove, .removeAsOf: "remove"
         case .change(let changes): changes.compactMap(say).joined(separator: ", ")
         }
     }

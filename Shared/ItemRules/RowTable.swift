@@ -46,7 +46,9 @@ struct RowTable {
                 var key = reading.key
                 key.identity = wish.identity
                 hosts[key] = hosts[key]?.completed(with: reading.kind) ?? reading.kind
-                if wish.draft.isSeconding { links[key] = wish.draft.within }
+                if wish.draft.isSeconding, wish.draft.within != .zero {
+                    links[key] = wish.draft.within
+                }
             }
         }
         for (wish, reading) in zip(wishes, readings) { insert(wish, reading) }
@@ -81,7 +83,8 @@ struct RowTable {
         var (key, kind) = (reading.key, reading.kind)
         key.identity = wish.identity
         if let twins = hosts[key], twins.covers(kind) { kind = twins }
-        var within = wish.draft.within
+        // Twins go together, or one would keep a note that only the other shows.
+        var within = links[key] ?? wish.draft.within
         for _ in 0..<Self.hostsMax where !kind.isMeasured {
             key.identity = within ?? .zero
             guard let host = hosts[key], host.covers(kind) else { break }

@@ -10,6 +10,12 @@ package enum Undo {
         package init(before: Wish?, after: Wish?, now: Wish?) {
             (self.before, self.after, self.now) = (before, after, now)
         }
+
+        /// Whether the step has made it due later, as a tick does to what repeats.
+        fileprivate var isPutOff: Bool {
+            guard let before, let due = after?.draft.due else { return false }
+            return before.draft.due.map { $0 < due } ?? true
+        }
     }
 
     /// An edit with a `source` adopts the entry as it was before the step. `Mending` follows.
@@ -24,12 +30,10 @@ package enum Undo {
             }
         }
         var edits = items.map { undoing($0, isRedo: isRedo) }
-        let hasRepeated = items.contains {
-            $0.after != nil && $0.before != nil && $0.after?.draft.due != $0.before?.draft.due
-        }
+        let hasTicked = !isRedo && items.contains { $0.isPutOff }
         for (index, item) in items.enumerated() where item.after == nil {
             // It was ticked before it was retired.
-            if hasRepeated, item.before?.draft.checked == false {
+            if hasTicked, item.before?.draft.checked == false {
                 edits[index][0].changes = [.set(.checked, .bool(false))]
             }
             if let old = item.before, !old.draft.checked, let new = overtaken[old.identity] {

@@ -164,8 +164,10 @@ package struct Document: Hashable, Sendable {
         -> Delta
     {
         let standing = entries[key]
-        var fields = standing?.shown ?? Fields()
+        let before = standing?.shown ?? Fields()
+        var fields = before
         for change in changes { fields.apply(change, stamp: stamp) }
+        fields.keepTickedTarget(of: before)
         fields.overwrite(.reconciled, with: nil)
         guard !Document.needsName(key, in: kind) || fields[.name]?.text?.isEmpty == false else {
             return Delta(kind: kind)
@@ -178,6 +180,16 @@ package struct Document: Hashable, Sendable {
     /// and the delta is empty.
     package mutating func remove(_ key: EntryKey, dot: Dot) -> Delta {
         replace(key, entries[key], with: [], dot: dot)
+    }
+
+    /// Removes only the versions that the entry had `earlier`, as a removal would have done then.
+    /// The delta is empty if none of them is left.
+    package mutating func remove(_ key: EntryKey, asOf earlier: Entry, dot: Dot) -> Delta {
+        let left = (entries[key]?.versions ?? []).filter { version in
+            earlier.versions.contains { $0.dot == version.dot }
+        }
+        return left.isEmpty
+            ? Delta(kind: kind) : replace(key, Entry(versions: left), with: [], dot: dot)
     }
 
     private mutating func replace(

@@ -30,11 +30,6 @@ package struct Entry: Hashable, Sendable {
         return versions.last { $0.fields.latestStamp == stamp }
     }
 
-    /// Whether it has a version that it lacked then. Losing one to a removal is no edit.
-    package func isEdited(since earlier: Entry) -> Bool {
-        versions.contains { version in !earlier.versions.contains { $0.dot == version.dot } }
-    }
-
     /// About how much memory it takes.
     package var memoryBytes: Int {
         versions.reduce(64 + replaced.runs.count * 24) { $0 + 64 + $1.fields.memoryBytes }

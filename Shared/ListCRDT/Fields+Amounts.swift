@@ -17,6 +17,19 @@ extension Fields {
         set(Counter(epoch: stamp, base: target, shares: quantity.shares), since: countedSince)
     }
 
+    /// A tick still settles what it saw after its item's amount was lowered.
+    mutating func keepTickedTarget(of before: Fields) {
+        guard isTicked, let tick = register(.checked), tick == before.register(.checked),
+            counter(.amendments) != nil
+        else { return }
+        if unit != before.unit {
+            overwrite(.tickedTarget, with: nil)
+        } else if before.tickedTarget > tickedTarget {
+            overwrite(
+                .tickedTarget, with: Register(stamp: tick.stamp, value: .int(before.tickedTarget)))
+        }
+    }
+
     /// - The latest amount stands, but an undo yields to any other change.
     /// - What was taken adds up, unless somebody has begun to count anew.
     /// - A tick of less than that amount counts as taking so much.

@@ -54,7 +54,7 @@ struct Delivery {
         where document.context.contains(operation.dot) {
             let entry = document.entries[operation.key]
             let removed =
-                operation.intent == .remove && entry == nil
+                operation.intent.removes && entry == nil
                 && last[operation.dot.replica] == index - 1
             if removed || entry?.hasTrace(of: operation, by: .stamp) == true {
                 last[operation.dot.replica] = index

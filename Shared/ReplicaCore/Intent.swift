@@ -4,18 +4,32 @@ package import ListCRDT
 package enum Intent: Hashable, Sendable {
     case change([FieldChange])
     case remove
+    /// Removes the entry as it was earlier. What has reached it since stays.
+    case removeAsOf(Entry)
+
+    var removes: Bool { if case .change = self { false } else { true } }
 
     package func encoded() -> [UInt8] {
         var writer = ByteWriter()
-        guard case .change(let changes) = self else { return [] }
-        writer.varint(UInt64(changes.count))
-        for change in changes { change.write(to: &writer) }
+        switch self {
+        case .change(let changes):
+            writer.varint(UInt64(changes.count))
+            for change in changes { change.write(to: &writer) }
+        case .remove: break
+        case .removeAsOf(let earlier):
+            writer.varint(0)
+            writer.raw(earlier.encoded())
+        }
         return writer.bytes
     }
 
     package init(decoding bytes: [UInt8]) throws(DecodingFailure) {
         guard !bytes.isEmpty else {
             self = .remove
+            return
+        }
+        if bytes[0] == 0, bytes.count > 1 {
+            self = .removeAsOf(try Entry(decoding: Array(bytes.dropFirst())))
             return
         }
         var reader = ByteReader(bytes)

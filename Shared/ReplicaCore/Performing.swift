@@ -17,6 +17,7 @@ extension Document {
             switch intent {
             case .change(let changes): edit(key, changes, dot: dot, stamp: stamp)
             case .remove: remove(key, dot: dot)
+            case .removeAsOf(let earlier): remove(key, asOf: earlier, dot: dot)
             }
         return delta.isEmpty ? nil : (delta, stamp)
     }

@@ -164,11 +164,11 @@ private struct Again {
     /// to remove is gone already, or a concurrent edit outlives the removal.
     private func intent(of operation: PendingOperation, on entry: Entry?) -> Intent? {
         switch (operation.intent, entry) {
-        case (.remove, let entry?):
+        case (.remove, let entry?), (.removeAsOf, let entry?):
             let replaced = operation.delta.entries.first?.value.replaced ?? Context()
             let seen = replaced.union(minted)
             return entry.versions.allSatisfy { seen.contains($0.dot) } ? .remove : nil
-        case (.remove, nil):
+        case (.remove, nil), (.removeAsOf, nil):
             return nil
         case (.change(let changes), nil):
             if case .adopt = changes.first { return operation.intent }

@@ -70,8 +70,8 @@ package struct ReplicaWriter {
         try operate(id, key, .change(changes))
     }
 
-    mutating func remove(_ id: DocumentID, _ key: EntryKey) throws {
-        try operate(id, key, .remove)
+    mutating func remove(_ id: DocumentID, _ key: EntryKey, asOf earlier: Entry? = nil) throws {
+        try operate(id, key, earlier.map(Intent.removeAsOf) ?? .remove)
     }
 
     /// Applies an edit under a new dot. Nothing happens if the item to be removed no longer exists.

@@ -123,8 +123,9 @@ extension ReplicaWriter {
                 && departure.copies.allSatisfy(target.acknowledged.contains)
             if let wish = entry?.wish(key.id) {
                 // What has changed meanwhile follows by `mend`.
-                let isEdited = departure.left.map { entry?.isEdited(since: $0) == true }
-                if leaves, !(isEdited ?? (wish.seen != departure.seen)) { try remove(source, key) }
+                if leaves, departure.left != nil || wish.seen == departure.seen {
+                    try remove(source, key, asOf: departure.left)
+                }
                 if !leaves { settled.stayed.append(wish.draft.name) }
             }
             guard mayEdit else { continue }

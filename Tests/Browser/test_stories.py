@@ -8,6 +8,7 @@ import pytest
 from api import Person
 from clients import HTTP, App, Client, CommandLine, Row, SharedList
 from device import Device
+from playwright.sync_api import expect
 from waiting import equals
 
 GOODS = """
@@ -142,6 +143,20 @@ def test_a_tick_that_races_a_raise_settles_only_what_it_saw(home, first):
 
 
 @only_in_the_app
+def test_so_does_a_tick_that_arrives_while_the_raise_is_typed(home):
+    home.a.add("2 eggs")
+    home.shows(Row("eggs", "2"))
+    with home.a.device.editor("eggs") as sheet:
+        sheet.get_by_role("textbox", name="Amount").fill("12")
+        wanted = home.a.page.get_by_role("checkbox", name="eggs", checked=False, include_hidden=True)
+        expect(wanted).to_have_count(1)
+        home.b.tick("eggs")
+        expect(wanted).to_have_count(0)
+        sheet.get_by_role("button", name="Save").click()
+    home.shows(Row("eggs", "2 of 12"))
+
+
+@only_in_the_app
 def test_an_undo_leaves_the_same_plain_wish_of_the_other(home):
     home.a.add("milk")
     home.shows(Row("milk"))
@@ -213,6 +228,26 @@ def test_an_edit_that_races_a_move_follows_the_item_or_is_refused(home, first):
     home.shows()
     home.open(home.spare)
     home.shows(Row("eggs", "12", "" if is_refused else "large"))
+
+
+@only_in_the_app
+def test_a_moved_item_leaves_nothing_behind_that_outlives_both_removals(home):
+    home.a.add("12 eggs")
+    home.shows(Row("eggs", "12"))
+    home.a.go_offline()
+    home.b.write_note("eggs", "large")
+    equals(home.server.rows, [Row("eggs", "12", "large")], "the server has the note")
+    home.b.go_offline()
+    home.b.device.remove("eggs")
+    home.a.set_amount("eggs", 6)
+    home.a.move("eggs", home.spare)
+    home.a.open(home.spare)
+    home.a.device.remove("eggs")
+    home.a.open(home.groceries)
+    home.a.sync()
+    equals(home.a.rows, [Row("eggs", "12", "large")], "the note has kept the item")
+    home.sync("B syncs first")
+    home.shows()
 
 
 @in_every_client

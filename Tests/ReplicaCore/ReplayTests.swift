@@ -158,7 +158,10 @@ struct ReplayTests {
             .add(.quantity, 2), .set(.position, .bytes([1, 0, 255])),
             .set(.createdMilliseconds, .int(.min)),
         ]
-        for intent in [Intent.remove, .change(changes), .change([])] {
+        let earlier = Entry(versions: [
+            Version(dot: Dot(ReplicaID(rawValue: 1), 1), fields: Fields())
+        ])
+        for intent in [Intent.remove, .removeAsOf(earlier), .change(changes), .change([])] {
             #expect(try Intent(decoding: intent.encoded()) == intent)
         }
     }

@@ -157,6 +157,22 @@ struct TransferTests {
         #expect(item.checked && item.quantity?.target == 2)
     }
 
+    @Test("What has moved does not stay behind when a concurrent edit of it is removed")
+    func leavesWhole() async throws {
+        let other = try await Device(server)
+        try await other.sync()
+        try await other.change(milk, of: home, .set(.note, .string("cold")))
+        try await other.sync()
+        try await other.store.edit { [milk, home] in try $0.removeItem(milk, of: home) }
+        try await device.change(milk, of: home, .set(.name, .string("oat milk")))
+        try await device.transfer("oat milk", from: home, to: party)
+        try await device.store.edit { [party] in
+            try $0.perform(.remove, on: $0.rows(named: ["oat milk"], in: party)[0], of: party)
+        }
+        for each in [device, other] { try await each.sync() }
+        #expect(stored == [["bread"], []])
+    }
+
     @Test(
         "A tick that a raise has outgrown is stored as one version, which any release reads alike")
     func outgrown() async throws {

@@ -152,10 +152,7 @@ struct Device {
     mutating func settle() {
         for departure in departures {
             let (list, id) = (departure.list, departure.wish.id)
-            if lists[list].entries[EntryKey(.items, id)]?.isEdited(since: departure.entry) == false
-            {
-                write(list, EntryKey(.items, id), nil)
-            }
+            _ = lists[list].remove(EntryKey(.items, id), asOf: departure.entry, dot: nextDot(list))
             apply(
                 Transfer.noting(id, movedTo: Self.ids[1 - list], follows: departure.follows),
                 to: list)

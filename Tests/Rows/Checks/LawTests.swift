@@ -100,6 +100,18 @@ struct LawTests {
                 .sync(1), .act(1, .undo), .act(1, .redo),
             ], ["6 eggs"]
         ),
+        (
+            six + [
+                .act(0, .repeatDaily), .meet, .act(1, .tick), .act(1, .addPlain), .meet,
+                .act(1, .undo), .act(0, .tick), .act(1, .redo), .meet, .act(1, .remove),
+            ], ["✓ eggs"]
+        ),
+        (
+            six + [
+                .act(1, .rename), .sync(1), .act(1, .remove), .act(0, .minus), .act(0, .move),
+                .act(0, .remove), .sync(0),
+            ], []
+        ),
     ]
 
     @Test("Undos and moves overrule nobody, on whichever list the wish ends", arguments: turns)
@@ -109,5 +121,33 @@ struct LawTests {
             let ending = try story.ending().map { $0.replacing(" (other list)", with: "") }
             #expect(ending == wanted, "\(story.steps)")
         }
+    }
+
+    static let threes: [([Move], [String])] = [
+        (
+            [
+                .act(1, .addPlain), .act(2, .addPlain), .act(0, .paste), .meet,
+                .act(0, .plus, row: 1), .act(1, .typeTwenty, row: 1), .act(1, .addPlain),
+                .act(2, .addPlain), .act(0, .repeatDaily),
+            ], ["23 + 2 tbsp eggs (daily, day 0)", "eggs"]
+        ),
+        (
+            [
+                .act(0, .addPlain), .act(2, .addPlain), .meet, .act(2, .addPlain),
+                .act(0, .typeFour), .act(1, .addPlain), .act(1, .note),
+            ], ["4 eggs (note 1)", "eggs (note 1)"]
+        ),
+        (
+            plain + [
+                .act(0, .typeTwenty), .sync(0), .sync(2), .act(1, .typeTwenty), .act(2, .tick),
+                .sync(2), .sync(0), .act(0, .undo),
+            ], ["✓ 20 eggs"]
+        ),
+    ]
+
+    @Test("Twins stay in one row, and a tick remembers what it saw", arguments: threes)
+    func three(moves: [Move], wanted: [String]) throws {
+        let story = Story(moves + [.meet], clocks: [1_048, 1_056, 1_021])
+        #expect(try story.ending() == wanted, "\(story.steps)")
     }
 }

@@ -39,6 +39,10 @@ export type Change = Setting | { field: number; target: number; keepsCount?: boo
     | { field: number; adopt: Uint8Array; translated: readonly Setting[] };
 /** What an operation is meant to do to an entry. Null removes the entry. */
 export type Intent = readonly Change[] | null;
+/** As `Intent.removeAsOf`. */
+export interface Removal {
+    asOf: Uint8Array;
+}
 
 /** The fields of an entry by number, each with the time of the stamp that it was set with. */
 export interface Fields {
@@ -165,8 +169,9 @@ export function readOperation(reader: Reader): Operation {
 }
 
 /** Encodes an intent for the module. Removing an entry is encoded as no bytes. */
-export function encodeIntent(intent: Intent): Uint8Array {
+export function encodeIntent(intent: Intent | Removal): Uint8Array {
     if (!intent) return new Uint8Array();
+    if ("asOf" in intent) return new Writer().varint(0).raw(intent.asOf).done();
     const writer = new Writer().varint(intent.length);
     for (const change of intent) {
         if ("set" in change) writeValue(writer.byte(0).varint(change.field), change.set);
@@ -188,9 +193,11 @@ function writeValue(writer: Writer, value: Value): void {
     else writer.byte(5).counted(value);
 }
 
+export const isRemoval = (intent: Uint8Array): boolean => !intent[0] && intent.length !== 1;
+
 /** The changes of an encoded intent; none if it removes the entry. */
 export function decodeIntent(intent: Uint8Array): Change[] {
-    if (intent.length === 0) return [];
+    if (isRemoval(intent)) return [];
     const reader = new Reader(intent);
     return reader.list((): Change => {
         const form = reader.byte();

@@ -74,18 +74,6 @@ export class ListModule {
         return reader.list(() => ({ dot: readDot(reader), fields: readFields(reader) }));
     }
 
-    /** As `Entry.isEdited`: whether the list's entry has a version that `earlier` lacks. */
-    isEdited(handle: Handle, earlier: EntryState): boolean {
-        const then = this.open(0, nothing, [earlier]);
-        try {
-            const dots = (of: Handle): string[] => this.versions(of, earlier).map(({ dot }) => `${dot.replica} ${dot.counter}`);
-            const seen = dots(then);
-            return dots(handle).some((dot) => !seen.includes(dot));
-        } finally {
-            this.free(then);
-        }
-    }
-
     /**
      * Merges a delta. Returns how often equal stamps had different values, which is a sign of
      * cloned replicas, and normally 0.

@@ -25,7 +25,7 @@ export async function depart(writer: ReplicaWriter, entry: EntryRow, target: str
     await writer.operate(target, 0, edit, [...intentOf(edit, entry)!, ...position ? [{ field: fields.position, set: position }] : []]);
     writer.putEntry({ ...entry, view: null, away: { view: entry.view!, since } });
     ((await writer.open(target, 0)).arrivals ??= []).push({
-        source: entry.document, ids: [entry.id], since, copies: [{ sequence: since + 1, ...dot }], follows: !position,
+        source: entry.document, ids: [entry.id], left: entry.state, since, copies: [{ sequence: since + 1, ...dot }], follows: !position,
     });
 }
 
@@ -41,15 +41,17 @@ export async function settle(writer: ReplicaWriter, row: DocumentRow): Promise<s
     row.arrivals = row.arrivals.filter((arrival) => !due.has(arrival));
     const nameOf = async (list: string): Promise<string> => await writer.textOf(list, headKey.collection, headKey.id) ?? "";
     const sources: string[] = [];
-    for (const { source, ids, since, copies, follows = false } of due) {
+    for (const { source, ids, left, since, copies, follows = false } of due) {
         const isTaken = writer.module.holds(row.acknowledged, copies).every(Boolean);
         const isThere = isTaken && !truth(head, fields.trashed);
         const mayEdit = await writer.mayEdit(source) && (await writer.row(source))?.trouble !== statuses.forbidden;
         for (const id of ids) {
             const entry = await writer.entry(source, id);
             const away = entry?.away?.since === since ? entry.away : undefined;
-            if (away && isThere && mayEdit && !away.hasChanged) await writer.operate(source, 0, { collection: collections.items, id }, null);
-            else if (away) await stay(writer, source, id);
+            // What has changed meanwhile shows again, and follows by mending.
+            const leaves = isThere && mayEdit && (away || left && !entry?.away);
+            if (leaves) await writer.operate(source, 0, { collection: collections.items, id }, left ? { asOf: left } : null);
+            if (away) await stay(writer, source, id);
             if (mayEdit) {
                 for (const note of edits.note(id, row.id, isThere, follows)) await writer.operate(source, 0, note, intentOf(note));
                 sources.push(source);

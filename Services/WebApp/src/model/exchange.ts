@@ -1,6 +1,6 @@
 // One exchange with the server: packs a request, and carries out what the answer means for each
 // document. `Outbox` and `SyncApplying` in Shared/ReplicaStore do the same for the command line.
-import { collections, consequences, decodeIntent, fieldNames, fields, isBookkeeping, returns, type Kind, type Operation, type RequestPart, type SentPart } from "../core/forms";
+import { collections, consequences, decodeIntent, fieldNames, fields, isBookkeeping, isRemoval, returns, type Kind, type Operation, type RequestPart, type SentPart } from "../core/forms";
 import { ListError } from "../core/listModule";
 import { settle } from "./departures";
 import { mend } from "./mending";
@@ -352,7 +352,7 @@ async function setAside(writer: ReplicaWriter, row: DocumentRow, portions: Porti
 
 /** What an operation was meant to change, for people to read; null if it removed the entry. */
 function told(intent: Uint8Array): SetAside["changes"] {
-    return intent.length === 0 ? null : decodeIntent(intent).flatMap((change) => {
+    return isRemoval(intent) ? null : decodeIntent(intent).flatMap((change) => {
         if ("adopt" in change) return [];
         const field = fieldNames.get(change.field);
         const to = "set" in change ? change.set : "target" in change ? change.target : change.amount < 0 ? `${change.amount}` : `+${change.amount}`;

@@ -3,7 +3,7 @@
 // the command line.
 import {
     bookkeeping, collections, decodeIntent, encodeIntent, fields, isBookkeeping, keyText, replicasOf, type Dot, type EntryState, type Intent, type Key,
-    type Kind,
+    type Kind, type Removal,
 } from "../core/forms";
 import { ListError, type Handle, type ListModule } from "../core/listModule";
 import { equalBytes } from "../core/bytes";
@@ -159,7 +159,7 @@ export class ReplicaWriter {
      * if nothing was done because the item is gone. `isNew` says that there
      * can be no such entry yet, and saves reading it.
      */
-    async operate(id: string, kind: Kind, key: Key, intent: Intent, isNew = false): Promise<Write | undefined> {
+    async operate(id: string, kind: Kind, key: Key, intent: Intent | Removal, isNew = false): Promise<Write | undefined> {
         const row = await this.open(id, kind);
         const old = isNew ? undefined : await this.transaction.get<EntryRow>("entry", [id, key.collection, key.id]);
         const handle = this.module.open(kind, row.context, old ? [old] : []);
@@ -252,7 +252,7 @@ export class ReplicaWriter {
             written.push(row);
             // What reaches an item on its way to another list follows it later.
             const old = earlier.get(name);
-            const away = view && old?.away && { ...old.away, view, hasChanged: old.away.hasChanged || this.module.isEdited(handle, old) };
+            const away = view && old?.away && { ...old.away, view };
             this.transaction.put("entry", away && said(away.view) === said(old.away!.view) ? { ...row, view: null, away } : row);
             if (isBookkeeping(key.collection)) document.hasTraces = true;
             if (document.hasTraces && (!old?.view || isBookkeeping(key.collection)) || truth(view, bookkeeping.reconciled)) this.suspects.push([id, key.id]);

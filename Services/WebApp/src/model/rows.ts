@@ -83,6 +83,8 @@ export interface Arrival {
     ids: readonly string[];
     /** Whether it is a late edit of what has moved before. */
     follows?: boolean;
+    /** The state of the entry as it left. 0.3.0 has not kept it. */
+    left?: Uint8Array;
     /** Tells this move from a later one of the same entries. */
     since: number;
     copies: Pick<OperationRow, "sequence" | "replica" | "counter">[];
@@ -113,7 +115,7 @@ export interface EntryRow {
      */
     view: EntryView | null;
     /** Takes the place of `view` while the item is on its way to another list; see departures.ts. */
-    away?: { view: EntryView; since: number; hasChanged?: boolean };
+    away?: { view: EntryView; since: number };
 }
 
 /**
