@@ -45,7 +45,10 @@ struct RowTable {
             for (wish, reading) in zip(wishes, readings) where wish.identity != .zero {
                 var key = reading.key
                 key.identity = wish.identity
-                hosts[key] = hosts[key]?.completed(with: reading.kind) ?? reading.kind
+                let together = hosts[key]?.completed(with: reading.kind) ?? reading.kind
+                // A twin that contradicts the others has a row of its own, and lends them nothing.
+                guard together.covers(reading.kind) else { continue }
+                hosts[key] = together
                 if wish.draft.isSeconding, wish.draft.within != .zero {
                     links[key] = wish.draft.within
                 }
@@ -82,9 +85,11 @@ struct RowTable {
     private mutating func insert(_ wish: Wish, _ reading: Reading) {
         var (key, kind) = (reading.key, reading.kind)
         key.identity = wish.identity
-        if let twins = hosts[key], twins.covers(kind) { kind = twins }
+        var within = wish.draft.within
         // Twins go together, or one would keep a note that only the other shows.
-        var within = links[key] ?? wish.draft.within
+        if let twins = hosts[key], twins.covers(kind) {
+            (kind, within) = (twins, links[key] ?? within)
+        }
         for _ in 0..<Self.hostsMax where !kind.isMeasured {
             key.identity = within ?? .zero
             guard let host = hosts[key], host.covers(kind) else { break }

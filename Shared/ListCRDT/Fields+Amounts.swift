@@ -83,9 +83,7 @@ extension Fields {
             one.isAmountUndone && changed.contains { $0.hasSeenAmendments(of: one, net: true) }
         }
         var latest = left[0]
-        for version in left where version.quantity.epoch > latest.quantity.epoch {
-            latest = version
-        }
+        for version in left where version.amended > latest.amended { latest = version }
         return latest
     }
 
@@ -159,6 +157,9 @@ extension Fields {
     private var unit: Value { self[.unit] ?? .null }
     private var isTicked: Bool { self[.checked]?.truth == true }
     private var isAmountUndone: Bool { self[.amountUndone] == self[.amendedBy] ?? .null }
+
+    /// The epoch comes second, since beginning to count anew makes one without changing the amount.
+    private var amended: (Stamp, Stamp) { (register(.amendedBy)?.stamp ?? .zero, quantity.epoch) }
 
     private var tickedTarget: Int64 {
         let isNoted = register(.tickedTarget)?.stamp == register(.checked)?.stamp

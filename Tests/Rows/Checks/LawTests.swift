@@ -143,11 +143,25 @@ struct LawTests {
                 .sync(2), .sync(0), .act(0, .undo),
             ], ["✓ 20 eggs"]
         ),
+        (
+            [
+                .act(2, .useTemplate), .act(2, .repeatDaily), .act(2, .note), .act(0, .paste),
+                .act(0, .useTemplate), .act(0, .note),
+            ], ["5 + 2 tbsp eggs (note 0)", "5 eggs (note 2, daily, day 0)"]
+        ),
+        (
+            six + [
+                .act(0, .repeatDaily), .meet, .act(2, .minus), .act(1, .take), .act(0, .plus),
+                .sync(1), .sync(2), .sync(0), .act(2, .tick), .sync(1), .act(1, .typeFour),
+            ], ["✓ 4 eggs (daily, day 1)"]
+        ),
     ]
 
-    @Test("Twins stay in one row, and a tick remembers what it saw", arguments: threes)
+    @Test("With three people, twins stay together, and a tick changes no amount", arguments: threes)
     func three(moves: [Move], wanted: [String]) throws {
-        let story = Story(moves + [.meet], clocks: [1_048, 1_056, 1_021])
-        #expect(try story.ending() == wanted, "\(story.steps)")
+        for clocks: [UInt64] in [[1_048, 1_056, 1_021], [1_030, 1_023, 1_046]] {
+            let story = Story(moves + [.meet], clocks: clocks)
+            #expect(try story.ending().sorted() == wanted.sorted(), "\(story.steps)")
+        }
     }
 }

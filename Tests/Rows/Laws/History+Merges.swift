@@ -127,8 +127,9 @@ private struct Life {
         func saw(_ tick: Deed) -> Measure { (tick.after ?? tick.before)?.amount ?? Measure() }
         func isOutgrown(_ tick: Deed) -> Bool {
             // An undo may uncover a greater amount than it writes, see `checkAmount`.
-            amended.contains {
-                !tick.follows($0)
+            let uncovering = latest { $0.amount }.filter { $0.action.turnsBack }.map { $0.bit }
+            return amended.contains {
+                (!tick.follows($0) || uncovering.contains($0.bit))
                     && !saw(tick).covers(
                         $0.action.turnsBack ? saw($0).combined(line.amount, max) : saw($0))
             }
