@@ -148,7 +148,9 @@ def test_so_does_a_tick_that_arrives_while_the_raise_is_typed(home):
     home.shows(Row("eggs", "2"))
     with home.a.device.editor("eggs") as sheet:
         sheet.get_by_role("textbox", name="Amount").fill("12")
-        wanted = home.a.page.get_by_role("checkbox", name="eggs", checked=False, include_hidden=True)
+        wanted = home.a.page.get_by_role(
+            "checkbox", name="eggs", checked=False, include_hidden=True
+        )
         expect(wanted).to_have_count(1)
         home.b.tick("eggs")
         expect(wanted).to_have_count(0)
