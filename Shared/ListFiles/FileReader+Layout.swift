@@ -20,9 +20,11 @@ extension FileReader {
         }
         let candidates = declared.map { [$0] } ?? Self.separators
         let samples = candidates.map { (separator: $0, grid: Self.sample(text, $0)) }
-        let headed = samples.map { ($0.separator, Headings.find(in: $0.grid)?.known ?? 0) }
-            .reversed().max { $0.1 <= $1.1 }
         let dividing = samples.filter { Self.isDivided($0.grid, $0.separator, isSure: isTable) }
+        // Of separators that give as many known headings, one that divides the rows too.
+        let headed = (dividing + samples)
+            .map { ($0.separator, Headings.find(in: $0.grid)?.known ?? 0) }
+            .reversed().max { $0.1 <= $1.1 }
         let divided = dividing.first { isTable && $0.grid.isEven } ?? dividing.first
         let isMarked = Self.isMarked(text, isTable: isTable)
         var separator = declared ?? divided?.separator

@@ -111,6 +111,18 @@ extension Outline {
         }
     }
 
+    /// What stands below “Done” is ticked, unless its own box says otherwise.
+    mutating func findDone() {
+        var isDone = false
+        for index in lines.indices {
+            let line = lines[index]
+            if line.isHeading { isDone = line.text.count > 1 && TextLine.ticks.has(line.text) }
+            if isDone, line.role == .item, !line.isBoxed, !line.isChecked {
+                (lines[index].isChecked, lines[index].notice) = (true, line.notice ?? .markGuessed)
+            }
+        }
+    }
+
     /// “socks: 5” and “5 - socks” are amounts, and so is “socks 5” if most lines end with a number.
     mutating func findAmounts() {
         let isCount = { (text: Text) in 1...99 ~= text.trimmed.integer ?? 0 }

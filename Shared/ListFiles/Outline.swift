@@ -34,8 +34,9 @@ struct Outline {
         findBlocks()
         let comments = lines.count { $0.role == .leftOut }
         if guesses { findMarkup() }
+        let ticksInBoxes = lines.contains { $0.isChecked }
         for index in lines.indices where lines[index].role == .item || lines[index].isHeading {
-            lines[index].readMarks()
+            lines[index].readMarks(ticksInBoxes: ticksInBoxes)
         }
         findUnderlined()
         if guesses { findLineNumbers() }
@@ -53,6 +54,7 @@ struct Outline {
                 2 * (lines.count { $0.role == .leftOut } - comments) > lines.count - comments
             guessTitle()
             findAmounts()
+            findDone()
             findDoubts()
         }
         dropEmptyHeadings()

@@ -8,14 +8,15 @@ extension TextLine {
         "-->", "->", "=>", "-- ", "→", "➤", "►", "▶", "➡", "★", "◆", "🔹", "🔲", "o\t", "~ ", "_ ",
         "__ ", "___ ", "<li>",
     ]
-    private static let ticks: Vocabulary = """
+    static let ticks: Vocabulary = """
         x ✓ ✔ ✔️ ✅ ☑ ☑️ ☒ √ done bought packed completed erledigt gekauft feito comprado تم
         """
     private static let ornaments: [Unicode.Scalar] = [
         "=", "-", "*", "#", "~", "_", "+", "─", "═", "━", "—", "–", "¯", "‾", " ",
     ]
 
-    mutating func readMarks() {
+    /// - Parameter ticksInBoxes: whether the text has its ticks in boxes, so that “X” is a letter.
+    mutating func readMarks(ticksInBoxes: Bool = false) {
         guard role != .rule else { return }
         if !isMarked { readOrnaments() }
         if isHeading, isAddress { role = .leftOut }
@@ -23,7 +24,7 @@ extension TextLine {
         if !isMarked, let rest = afterBullet?.trimmed.nonEmpty {
             (text, isMarked) = (rest.after("\u{FE0F}")?.trimmed.nonEmpty ?? rest, true)
         }
-        if !isBoxed { readBox() }
+        if !isBoxed, !(ticksInBoxes && text.after(any: ["x ", "X "]) != nil) { readBox() }
         readLastTick()
     }
 

@@ -98,6 +98,8 @@ struct HandMadeTests {
             ("Item,Qty\negg,1 beaten", "egg (0 of 1 beaten) !item_in_doubt"),
             ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
             ("Item,Description\n1,tent\n2,map", "tent; map !columns_guessed !column_left_out"),
+            ("\"Item\nwanted\",Qty\ntea,2", "tea (0 of 2) !columns_guessed"),
+            ("Item\twanted,Qty\ntea,2\njam,3", "tea (0 of 2); jam (0 of 3) !columns_guessed"),
             ("Item,Qty in stock\ntea,2", "tea !column_left_out"),
             ("Item,Qty\ntea,\nSubtotal,1\nTotal yoghurt,", "tea; Total yoghurt !row_left_out"),
             ("Item,Qty\nDairy,\nmilk,2", "milk (0 of 2) #Dairy !heading_guessed"),
@@ -141,6 +143,11 @@ struct HandMadeTests {
                 "tea; jam; figs (0 of 2); rye; fix f()"
             ),
             ("tea []", "tea !mark_guessed"),
+            ("- [x] tea\n- X box pad", "✓tea; X box pad"),
+            (
+                "To buy:\n- tea\n\nDone:\n- jam\n- [ ] rye",
+                "tea #To buy; ✓jam #Done; rye #Done !mark_guessed"
+            ),
             ("tea[]", "tea !mark_guessed"),
             ("tea [ x ]\njam ☒\nrye {x}", "✓tea; ✓jam; ✓rye !mark_guessed"),
             ("Item,Qty\ntea [],2\njam [x],", "tea (0 of 2); ✓jam !mark_guessed"),

@@ -57,7 +57,7 @@ extension Remark<FileNotice> {
         case .markGuessed:
             "\(place): part of \(quoted) is read as a tick, numbering or formatting.\(more)"
         case .itemInDoubt:
-            "\(place): \(quoted) is read as one item, but may mean something else.\(more)"
+            "\(place): \(quoted) is read as one item. Check it for a heading, a remark or an amount.\(more)"
         }
     }
 }
