@@ -206,12 +206,14 @@ class Device:
         return (page or self.page).get_by_role("combobox", name="Add an item")
 
     def add(self, *names: str, page: Page | None = None) -> None:
-        """Types the names one after another, and waits for each to appear."""
+        """Types the names one after another, and waits for each to appear. A ticked row of that
+        name does not count: it shows until the new one is on disk."""
         box = self.add_box(page)
         for name in names:
             box.fill(name)
             box.press("Enter")
-            expect(self.name_button(name, page)).to_be_visible()
+            wanted = (page or self.page).locator(".item-name:not([data-checked] *)")
+            expect(self.name_button(name, page).and_(wanted)).to_be_visible()
 
     def rows(self, page: Page | None = None) -> Locator:
         return (page or self.page).get_by_role("main").locator("[data-item]")
