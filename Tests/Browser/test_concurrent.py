@@ -1,5 +1,7 @@
 """Two devices of one person change the same things offline, without having seen each
 other's changes."""
+import re
+
 import pytest
 from device import words
 from playwright.sync_api import expect
@@ -122,3 +124,86 @@ def test_items_added_and_moved_on_both_are_each_there_once_in_one_order(both, pe
     laptop.wait_names("milk", "bread", "apples", "salt", "pepper", "rice", "beans")
     equals(lambda: person.names(groceries), laptop.names(), "the server has the order of the laptop")
     equals(phone.names, laptop.names(), "the phone has the order of the laptop")
+
+
+def type_amount(device, name, amount):
+    with device.editor(name) as form:
+        form.get_by_label("Amount", exact=True).fill(amount)
+        form.get_by_role("button", name="Save", exact=True).click()
+    expect(device.amount(name)).to_contain_text(amount)
+
+
+def press_plus(device, name, shown):
+    device.amount(name).get_by_role("button").last.click()
+    expect(device.amount(name)).to_contain_text(words(shown))
+
+
+def share_lines(both, person, groceries, text, name):
+    person.call("POST", f"/lists/{groceries}/items", {"text": text})
+    for one in both:
+        one.go_online()
+        expect(one.amount(name)).to_be_visible()
+        one.wait_saved()
+        one.go_offline()
+
+
+def texts(person, groceries):
+    return [row["text"] for row in person.call("GET", f"/lists/{groceries}")["rows"]]
+
+
+def test_two_amounts_are_each_offered_in_their_own_unit(both, person, groceries):
+    """The editor stores 3 kg, and plus 2500 g."""
+    laptop, phone = both
+    share_lines(both, person, groceries, "2 kg flour", "flour")
+    type_amount(phone, "flour", "3")
+    press_plus(laptop, "flour", "2.5")
+    come_back(*both)
+    for one in both:
+        expect(one.page.locator(".conflict p")).to_contain_text(re.compile(r"2\.5\skg.*3\skg"))
+    laptop.page.locator(".conflict").get_by_role("button", name="Use").click()
+    for one in both:
+        expect(one.page.locator(".conflict")).to_have_count(0)
+    assert "3 kg flour" in texts(person, groceries)
+
+
+def test_a_later_amount_keeps_its_unit(both, person, groceries):
+    """0.3.0 would read 3 g, so a device writes the item again, which ends the conflict."""
+    laptop, phone = both
+    share_lines(both, person, groceries, "2 kg flour", "flour")
+    press_plus(laptop, "flour", "2.5")
+    type_amount(phone, "flour", "3")
+    come_back(*both)
+    for one in both:
+        expect(one.amount("flour")).to_contain_text(re.compile(r"3\skg"))
+        expect(one.page.locator(".conflict")).to_have_count(0)
+    assert "3 kg flour" in texts(person, groceries)
+
+
+@pytest.mark.parametrize("raised_before", [False, True])
+def test_who_only_takes_has_written_nothing(both, person, groceries, raised_before):
+    laptop, phone = both
+    share_lines(both, person, groceries, "4 pears", "pears")
+    if raised_before:
+        press_plus(laptop, "pears", "5")
+        share_lines(both, person, groceries, "2 leeks", "leeks")
+    wanted = 5 + raised_before
+    phone.take("pears")
+    press_plus(laptop, "pears", str(wanted))
+    phone.take("apples")
+    laptop.rename("apples", "red apples")
+    come_back(*both)
+    for one in both:
+        expect(one.row("pears")).to_contain_text(words(f"1 of {wanted}"))
+        expect(one.row("red apples")).to_contain_text(words("1 of 3"))
+        assert one.page.locator(".conflict p").all_inner_texts() == []
+
+
+def test_the_amount_of_one_wish_is_not_offered_as_that_of_its_row(both, person, groceries):
+    laptop, phone = both
+    share_lines(both, person, groceries, "12 eggs\n6 eggs", "eggs")
+    type_amount(laptop, "eggs", "20")
+    type_amount(phone, "eggs", "24")
+    come_back(*both)
+    for one in both:
+        expect(one.amount("eggs")).to_have_text("24")
+        assert one.page.locator(".conflict p").all_inner_texts() == []

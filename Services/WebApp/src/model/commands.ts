@@ -119,7 +119,7 @@ export interface Model {
     /** Resting items stay. */
     clearCompleted(list: ID): Promise<void>;
     /** Ends a conflict by setting the value that shall hold. */
-    resolveConflict(list: ID, conflict: Conflict, value: string | boolean | number | null): Promise<void>;
+    resolveConflict(list: ID, conflict: Conflict, chosen: Conflict["standing"]): Promise<void>;
 
     /** Sets the order of the categories in the chosen shop. */
     arrangeAisles(list: ID, aisles: readonly string[]): Promise<void>;

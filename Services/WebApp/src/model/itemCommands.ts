@@ -6,7 +6,8 @@ import { fields, type Change } from "../core/forms";
 import { changesOf, checked, counted, disputedFields, item } from "./deeds";
 import { noteTick } from "./shopCommands";
 import type { Steps } from "./steps";
-import { isClearable, ModelError, type Conflict, type ID, type Item, type ItemPatch, type RowPatch, type UndoStep, type Wish } from "./types";
+import { isClearable, ModelError } from "./types";
+import type { Conflict, ConflictSide, ID, Item, ItemPatch, RowPatch, UndoStep, Wish } from "./types";
 import { intentOf } from "./wishes";
 
 const idsOf = ({ wishes }: Item): ID[] => wishes.map(({ wish }) => wish.id);
@@ -125,7 +126,7 @@ export class ItemCommands {
         });
     }
 
-    async resolveConflict(list: ID, { field, wishes, unit }: Conflict, value: string | boolean | number | null): Promise<void> {
+    async resolveConflict(list: ID, { field, wishes }: Conflict, { value, unit }: ConflictSide): Promise<void> {
         const name = this.rows(list, wishes)[0]?.name ?? "";
         const number = disputedFields[field];
         const set = field === "assignee" && typeof value === "string" ? fromHex(value) : value;

@@ -34,15 +34,17 @@ export function itemOf(row: Wish & Partial<Row>, thing: string, wishes: readonly
 /** An edit of a row changes each of its wishes, so the same disagreement on several is one conflict. */
 function conflictsOf(wishes: readonly Wish[], entries: Entries, me: string): Conflict[] {
     const conflicts: Conflict[] = [];
-    for (const { id, unit = null } of wishes) {
+    for (const { id, unit: shown = null } of wishes) {
         for (const { field, standing, other } of entries.entry(id)!.clashes) {
-            const side = ({ value, by, at }: ClashSide): ConflictSide => ({
-                value, by: entries.username(by), byMe: entries.username(by) === me, atMilliseconds: at,
+            // People have typed the row's amount, and never saw its parts.
+            if (field === "quantity" && wishes.length > 1) continue;
+            const side = ({ value, unit = shown, by, at }: ClashSide): ConflictSide => ({
+                value, unit, by: entries.username(by), byMe: entries.username(by) === me, atMilliseconds: at,
                 ...(field === "assignee" && { member: entries.member(String(value)) }),
             });
             const same = conflicts.find((known) => known.field === field && known.standing.value === standing.value && known.other.value === other.value);
             if (same) same.wishes = [...same.wishes, id];
-            else conflicts.push({ field, wishes: [id], unit, standing: side(standing), other: side(other) });
+            else conflicts.push({ field, wishes: [id], standing: side(standing), other: side(other) });
         }
     }
     return conflicts;

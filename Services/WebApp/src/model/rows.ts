@@ -139,6 +139,8 @@ export interface Clash {
 
 export interface ClashSide {
     value: string | boolean | number | null;
+    /** Of an amount. Releases up to 0.3.0 have not stored it. */
+    unit?: string | null;
     by: string;
     at: number;
 }

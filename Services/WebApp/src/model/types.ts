@@ -43,9 +43,8 @@ export interface Quantity {
  */
 export interface Conflict {
     field: "name" | "note" | "category" | "checked" | "quantity" | "unit" | "assignee" | "due" | "repeat" | "shops";
-    /** The wishes that are disputed, and the unit of the first. */
+    /** The wishes that are disputed. */
     wishes: readonly ID[];
-    unit: string | null;
     /**
      * The value that holds, and the one that does not. They are text, a boolean for `checked`, or
      * the wanted number for `quantity`.
@@ -56,6 +55,8 @@ export interface Conflict {
 
 export interface ConflictSide {
     value: string | boolean | number | null;
+    /** For the field `quantity`: what `value` counts. */
+    unit: string | null;
     /** For the field `assignee`: the name of the member whose id `value` is, if it is known here. */
     member?: string | null;
     /** Name of the person; null if it is not known here. */

@@ -1,12 +1,12 @@
 // What an entry shows, and on which fields concurrent versions of an item disagree.
 import { toHex } from "../core/bytes";
-import { collections, fields, type Dot, type Fields, type ShownEntry, type Value } from "../core/forms";
+import { bookkeeping, collections, fields, type Dot, type Fields, type ShownEntry, type Value } from "../core/forms";
 import type { Handle, ListModule } from "../core/listModule";
 import type { Clash, ClashSide, EntryView } from "./rows";
 import type { Conflict } from "./types";
 
 const disputable: [Conflict["field"], number][] = [
-    ["name", fields.name], ["note", fields.note], ["category", fields.category], ["checked", fields.checked], ["unit", fields.unit],
+    ["name", fields.name], ["note", fields.note], ["category", fields.category], ["checked", fields.checked],
     ["quantity", fields.quantity], ["assignee", fields.assignee], ["due", fields.due], ["repeat", fields.repeat], ["shops", fields.shops],
 ];
 
@@ -39,30 +39,53 @@ function valueOf(of: Fields, field: number): Exclude<Value, Uint8Array> {
     return value instanceof Uint8Array ? toHex(value) : value;
 }
 
+type Written = Pick<ClashSide, "value" | "unit">;
+
+/** What a version has in a field, and since when. An amount is its number and its unit together. */
+function writtenIn(of: Fields, field: number): Written & { time: bigint } | undefined {
+    const [value, time = 0n] = [valueOf(of, field), (of.counters.get(field) ?? of.registers.get(field))?.time];
+    if (!time || typeof value === "bigint") return undefined;
+    if (field !== fields.quantity) return { value, time };
+    const { value: unit, time: since = 0n } = of.registers.get(fields.unit) ?? {};
+    // A fraction is in the name.
+    return value ? { value, unit: typeof unit === "string" ? unit : null, time: since > time ? since : time } : undefined;
+}
+
+const isSame = (one: Written | undefined, other: Written | undefined): boolean =>
+    one?.value === other?.value && (one?.unit ?? null) === (other?.unit ?? null);
+
+/** Whether `later` bears a trace of the operation that `of` had at this time. */
+function hasSeen(later: Fields, of: Fields, time: bigint): boolean {
+    const { value: signed, time: amended } = of.registers.get(bookkeeping.amendedBy) ?? {};
+    return [...later.registers.values()].some((register) => register.time === time)
+        || amended === time && String(valueOf(later, bookkeeping.amendedBy)).includes(String(signed).split(" ").pop()!);
+}
+
 /**
  * The fields that several versions set without having seen each other's value.
  *
  * A version does not say which of its fields its author set and which they only found there. Three
- * cases are certain: fields of the version's last operation, fields of edits that still wait for
- * the server, and what was certain before. Stamps do not tell who set a field, because anybody can
- * write anything into them.
+ * cases count: fields of the version's last operation, fields of edits that still wait for
+ * the server, and what counted before. Taking leaves no stamp, so an operation that another version has
+ * seen does not count. Stamps do not tell who set a field, because anybody can write anything into them.
  */
 function clashes(shown: Fields, versions: readonly Version[], before: readonly Clash[], isOurs: IsOurs): Clash[] {
     return disputable.flatMap(([name, field]): Clash[] => {
         const known = before.find((clash) => clash.field === name);
         const sides = versions.flatMap(({ dot, fields: of }): ClashSide[] => {
-            const time = (of.counters.get(field) ?? of.registers.get(field))?.time;
-            const value = valueOf(of, field);
-            if (!time || typeof value === "bigint") return [];
+            const written = writtenIn(of, field);
+            if (!written) return [];
+            const { time, ...what } = written;
             const at = milliseconds(time);
             // A later version that changed other fields carries this value along; it was set by
             // whoever set it first.
-            const earlier = [known?.standing, known?.other].find((side) => side?.at === at && side.value === value);
+            const earlier = [known?.standing, known?.other].find((side) => side?.at === at && isSame(side, what));
             if (earlier) return [earlier];
-            return time === latest(of) || isOurs(field, dot.replica) ? [{ value, by: dot.replica, at }] : [];
+            const isReplaced = versions.some((later) => !isSame(writtenIn(later.fields, field), what) && hasSeen(later.fields, of, time));
+            return !isReplaced && (time === latest(of) || isOurs(field, dot.replica)) ? [{ ...what, by: dot.replica, at }] : [];
         });
-        const standing = sides.find(({ value }) => value === valueOf(shown, field));
-        const other = sides.find(({ value }) => value !== standing?.value);
+        const standing = sides.find((side) => isSame(side, writtenIn(shown, field)));
+        const other = sides.find((side) => !isSame(side, standing));
         return standing && other ? [{ field: name, standing, other }] : [];
     });
 }

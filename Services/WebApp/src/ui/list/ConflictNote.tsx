@@ -1,25 +1,23 @@
 // Tells that two people set the same field at once. It says whose value holds, and
 // offers the other one.
 import { t } from "../../i18n/i18n";
-import type { Conflict, Shop } from "../../model/types";
+import type { Conflict, ConflictSide, Shop } from "../../model/types";
 import { Button, Icon } from "../kit";
 import { dateWords } from "../plan/words";
 import { formatAmount } from "./format";
 import { shopNames } from "./shopWords";
 import { cut } from "./words";
 
-type Value = Conflict["standing"]["value"];
-
 interface ConflictNoteProps {
     conflict: Conflict;
     shops?: readonly Shop[];
     readOnly: boolean;
-    onResolve: (value: Value) => void;
+    onResolve: (chosen: ConflictSide) => void;
 }
 
 export function ConflictNote({ conflict, shops, readOnly, onResolve }: ConflictNoteProps) {
-    const { field, unit, standing, other } = conflict;
-    const words = ({ value, member }: Conflict["standing"]) => {
+    const { field, standing, other } = conflict;
+    const words = ({ value, unit, member }: ConflictSide) => {
         if (field === "checked") return t(value ? "list.conflict.checked" : "list.conflict.open");
         if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("shops.any");
         if (value === null || value === "") return t("list.conflict.nothing");
@@ -36,8 +34,8 @@ export function ConflictNote({ conflict, shops, readOnly, onResolve }: ConflictN
             <Icon name="people" size={20} />
             <p><b>{t(`list.field.${field}`)}</b> {t(`list.conflict.${whose}`, names)}</p>
             {!readOnly && <div className="conflict-actions">
-                <Button kind="ghost" label={t("list.conflict.use", names)} onClick={() => onResolve(other.value)} />
-                <Button kind="ghost" label={t("list.conflict.keep", names)} onClick={() => onResolve(standing.value)} />
+                <Button kind="ghost" label={t("list.conflict.use", names)} onClick={() => onResolve(other)} />
+                <Button kind="ghost" label={t("list.conflict.keep", names)} onClick={() => onResolve(standing)} />
             </div>}
         </div>
     );

@@ -26,7 +26,7 @@ export interface RowActions {
     edit(item: Item | null): void;
     select(item: Item, range: boolean): void;
     grip(item: Item): void;
-    resolve(conflict: Conflict, value: Conflict["standing"]["value"]): void;
+    resolve(conflict: Conflict, chosen: Conflict["standing"]): void;
     editor: EditorContext;
 }
 
@@ -68,7 +68,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             <Face {...props} />
             {item.conflicts.map((conflict) => (
                 <ConflictNote key={conflict.field + conflict.wishes[0]} conflict={conflict} shops={props.shops} readOnly={readOnly}
-                    onResolve={(value) => actions.resolve(conflict, value)} />
+                    onResolve={(chosen) => actions.resolve(conflict, chosen)} />
             ))}
         </div>
     );

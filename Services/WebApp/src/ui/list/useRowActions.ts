@@ -41,7 +41,7 @@ export function useRowActions(around: Around): RowActions {
             grip: (item) => {
                 if (now().reorder.begin(item.id, null)) announce(t("list.gripped", { name: item.name }));
             },
-            resolve: (conflict, value) => void run(now().model.resolveConflict(list(), conflict, value)),
+            resolve: (conflict, chosen) => void run(now().model.resolveConflict(list(), conflict, chosen)),
             editor: {
                 units: () => [...new Set([...commonUnits, ...now().content.items.flatMap(({ unit }) => (unit === null ? [] : [unit]))])],
                 categories: () => now().model.categories(list()),
