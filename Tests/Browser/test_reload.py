@@ -138,7 +138,7 @@ def test_what_is_typed_in_an_items_sheet_survives_changes_of_others_and_leaving_
     with device.editor("milk") as form:
         form.get_by_label("Name", exact=True).fill("oat milk")
         person.remove(groceries, person.item(groceries, "milk")["id"])
-        expect(form.get_by_text("Meanwhile it was removed.")).to_be_visible()
+        expect(form.get_by_text("Meanwhile it was removed or moved.")).to_be_visible()
         form.get_by_role("button", name="Add again").click()
     device.wait_names("oat milk", "bread", "apples")
     with device.editor("bread") as form:
