@@ -14,11 +14,11 @@ struct ItemTextTests {
             return answer.json
         }
 
-        func change(_ row: [String: Any], _ fields: String) async throws {
+        func change(_ row: [String: Any], _ fields: String, status: Int = 200) async throws {
             let body = #"{"wishes":\#(row["wishes"] as? [String] ?? []),\#(fields)}"#
             let answer = try await gateway.send(
                 "PATCH", "\(path)/items/\(row["id"] ?? "")", body, token: token)
-            #expect(answer.status == 200)
+            #expect(answer.status == status)
         }
 
         func rows(today: String = "2027-01-31") async throws -> [[String: Any]] {
@@ -189,6 +189,26 @@ struct ItemTextTests {
                 token: list.token)
             #expect(answer.status == 422)
             #expect(try await list.shown() == ["2 eggs"])
+        }
+    }
+
+    @Test(
+        "A number does not count in a unit that came after the row was seen",
+        arguments: [#""target":3"#, #""acquire":1"#])
+    func otherUnit(change: String) async throws {
+        try await run { list in
+            try await list.add(#"{"text":"2 kg rice"}"#)
+            let old = try await list.rows()[0]
+            try await list.change(old, #""target":2500,"unit":"g""#)
+            try await list.change(old, "\(try Self.seen(old)),\(change)", status: 422)
+            let new = try await list.rows()[0]
+            try await list.change(new, #"\#(try Self.seen(new)),"acquire":500"#)
+            #expect(
+                try await list.rows()[0]["remaining"] as? [String: String] == [
+                    "number": "2", "unit": "kg",
+                ])
+            try await list.change(old, #"\#(try Self.seen(old)),"target":3,"unit":"kg""#)
+            #expect(try await list.shown() == ["3 kg rice"])
         }
     }
 

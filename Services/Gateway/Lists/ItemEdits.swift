@@ -42,6 +42,9 @@ extension DocumentEdit {
         }
         let (seen, before) = (try body.seen?.checkedAmounts(), row(ids))
         let line = try body.line()
+        if let seen, let before, body.unit == nil, body.target != nil || body.acquire != nil {
+            try SeenRow.requireUnit(of: seen, in: before)
+        }
         if let line { perform(.retype(line), on: ids) }
         let amount = NewAmount.stored(
             target: try body.checkedTarget(), unit: body.unit.map(\.value))

@@ -20,4 +20,15 @@ struct SeenRow: Decodable, Sendable {
         }
         return read
     }
+
+    /// A number without a unit counts in the stored one, which plus may have turned from kg into g.
+    static func requireUnit(of seen: [Amount], in row: ItemRow) throws {
+        guard let stored = row.counted?.unit, seen.map(\.words) != row.amounts.map(\.words),
+            seen.contains(where: { $0.unit != Text(stored) })
+        else { return }
+        throw APIError(
+            .invalidField,
+            "The amount has changed since it was `seen`, and counts in “\(stored)”. Read the row again."
+        )
+    }
 }
