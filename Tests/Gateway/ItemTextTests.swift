@@ -194,7 +194,7 @@ struct ItemTextTests {
 
     @Test(
         "A number does not count in a unit that came after the row was seen",
-        arguments: [#""target":3"#, #""acquire":1"#])
+        arguments: [#""target":3"#, #""acquire":1"#, #""acquire":1,"unit":"kg""#])
     func otherUnit(change: String) async throws {
         try await run { list in
             try await list.add(#"{"text":"2 kg rice"}"#)

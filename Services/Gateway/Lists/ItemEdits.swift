@@ -42,7 +42,8 @@ extension DocumentEdit {
         }
         let (seen, before) = (try body.seen?.checkedAmounts(), row(ids))
         let line = try body.line()
-        if let seen, let before, body.unit == nil, body.target != nil || body.acquire != nil {
+        let countsInStoredUnit = body.target == nil ? body.acquire != nil : body.unit == nil
+        if let seen, let before, countsInStoredUnit {
             try SeenRow.requireUnit(of: seen, in: before)
         }
         if let line { perform(.retype(line), on: ids) }
