@@ -42,6 +42,7 @@ export interface Quantity {
  * is edited again.
  */
 export interface Conflict {
+    /** `unit` only in conflicts that a release up to 0.3.0 has stored. */
     field: "name" | "note" | "category" | "checked" | "quantity" | "unit" | "assignee" | "due" | "repeat" | "shops";
     /** The wishes that are disputed. */
     wishes: readonly ID[];

@@ -54,11 +54,17 @@ function writtenIn(of: Fields, field: number): Written & { time: bigint } | unde
 const isSame = (one: Written | undefined, other: Written | undefined): boolean =>
     one?.value === other?.value && (one?.unit ?? null) === (other?.unit ?? null);
 
+/** One word for each change of the amount, the latest last. */
+function signatures(of: Fields): string[] {
+    const signed = valueOf(of, bookkeeping.amendedBy);
+    return typeof signed === "string" ? signed.split(" ") : [];
+}
+
 /** Whether `later` bears a trace of the operation that `of` had at this time. */
 function hasSeen(later: Fields, of: Fields, time: bigint): boolean {
-    const { value: signed, time: amended } = of.registers.get(bookkeeping.amendedBy) ?? {};
+    const signature = of.registers.get(bookkeeping.amendedBy)?.time === time ? signatures(of).pop() : undefined;
     return [...later.registers.values()].some((register) => register.time === time)
-        || amended === time && String(valueOf(later, bookkeeping.amendedBy)).includes(String(signed).split(" ").pop()!);
+        || signatures(later).some((word) => word === signature);
 }
 
 /**
