@@ -9,5 +9,6 @@ export { NotificationsDialog } from "./notifications/NotificationsDialog";
 export { Subscriber } from "./notifications/subscription";
 export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";
+export { ServerChecks } from "./settings/ServerChecks";
 export { TokensDialog } from "./settings/TokensDialog";
 export { TransferDialog } from "./dialogs/TransferDialog";

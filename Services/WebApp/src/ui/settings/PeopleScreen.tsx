@@ -6,9 +6,11 @@ import { formatDate, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
 import { Avatar, Button, Checkbox, Dialog, Icon, Segmented, confirmDialog, useStore } from "../kit";
 import { MadeLink } from "../list/MadeLink";
+import { onDemand } from "../onDemand";
 import { run } from "../run";
 import { tellDeleted } from "./OwnAccount";
-import { ServerChecks } from "./ServerChecks";
+
+const ServerChecks = onDemand("ServerChecks");
 
 const registrations = ["open", "invitation", "closed"] as const;
 
