@@ -36,6 +36,14 @@ extension ItemDraft {
         let scale: Int64? =
             from.dimension != to.dimension
             ? nil : from.size >= to.size ? from.size / to.size : -(to.size / from.size)
+        // A coarser unit could not hold what is taken.
+        if let scale, scale < 0, acquired == nil, self.acquired % scale != 0, !isUneven, target > 0,
+            target != self.target
+        {
+            var fine = new
+            (fine.target, fine.unit) = (target.times(-scale), unit)
+            return amending(to: fine, isUndo: isUndo)
+        }
         if isConverted { changes += [.text(.unit, new.unit), .text(.formerUnit, unit)] }
         if isConverted || isAmended && (isUneven || new.isUneven) {
             changes.append(.set(.scale, (new.isUneven ? 0 : scale).map { .int($0) } ?? .null))
@@ -46,7 +54,10 @@ extension ItemDraft {
         }
         guard acquired != nil || target != self.target ?? 0 else { return changes }
         let isDropped = new.said.amount == nil && !new.isSeconding
-        if acquired == nil, scale == 1, !isDropped { return changes + [.moveTarget(target)] }
+        if acquired == nil, !isDropped, scale == 1 || scale ?? 0 > 1 && isConverted && !new.isUneven
+        {
+            return changes + [.moveTarget(target)]
+        }
         let converted = scale.map { $0 < 0 ? self.acquired / -$0 : self.acquired.times($0) }
         let kept = acquired ?? (isDropped ? nil : converted) ?? 0
         return changes + [.setTarget(.quantity, target)]

@@ -19,7 +19,12 @@ extension ItemRow {
     func drafts(for amount: NewAmount?) -> [ItemDraft] {
         switch amount {
         case nil, .stored(nil, nil): return wishes.map { $0.draft }
-        case .typed(let amount): return drafts(amount)
+        case .typed(let amount):
+            // 2000 ml show as 2 l, and can hold what others take of 1.5 l meanwhile.
+            guard let whole = amount.whole, case let fine = whole.fine, fine.unit != whole.unit,
+                fine.unit == counted?.unit
+            else { return drafts(amount) }
+            return drafts(Amount(fine.target, fine.unit))
         case .stored(let target, let unit):
             guard wishes.count == 1 else {
                 return drafts(

@@ -77,9 +77,7 @@ extension ItemRow {
     func taking(_ count: Int64) -> [EntryEdit] {
         guard count != 0 else { return [] }
         let unit = counted.map { ItemUnit(stored: Text($0.unit ?? "")) }
-        let fitting = terms.filter {
-            $0.unit.size == unit?.size && $0.unit.dimension == unit?.dimension
-        }
+        let fitting = terms.filter { unit?.counts(as: $0.unit) == true }
         guard !fitting.isEmpty else {
             return [
                 EntryEdit(

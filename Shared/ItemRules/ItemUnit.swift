@@ -22,6 +22,11 @@ package struct ItemUnit: Sendable {
 
     func spelled(for parts: Int64) -> Text { parts > Amount.parts ? many : one }
 
+    /// Whether a number means as much in both: “can” and “cans”.
+    package func counts(as other: ItemUnit) -> Bool {
+        size == other.size && dimension == other.dimension
+    }
+
     /// Whether cooks measure in it, and no shop sells by it.
     package var isKitchenMeasure: Bool {
         dimension == "tsp" || dimension == "drop" || kind == .measure && !Self.sold.has(dimension)

@@ -9,6 +9,9 @@ package enum Mending: Sendable {
     case edit([EntryEdit])
     /// The wish follows its move to that list, by `Transfer.following`.
     case follow(DocumentID)
+    /// Keeps only the amount that stands. So it waits until all else is mended, and is asked for
+    /// again then: an undo of that amount may follow from another list.
+    case rewrite(EntryEdit)
 
     /// What a list has under one id. It is empty if the person cannot edit that list.
     package struct Trace: Sendable {
@@ -60,7 +63,7 @@ package enum Mending: Sendable {
         {
             self = .look(next, own.id.moved(from: here.list, to: next))
         } else if here.wish?.isReconciled == true {
-            self = .edit([Self.rewriting(own.id)])
+            self = .rewrite(Self.rewriting(own.id))
         } else {
             return nil
         }

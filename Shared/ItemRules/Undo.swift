@@ -91,6 +91,10 @@ package enum Undo {
             draft.say(now.said.name, rest)
             draft.amendedBy = now.signatures.filter { $0 != own }.phrase.string
         }
+        // More would count as bought than the ticker saw.
+        if now.checked, !after.checked, excess(draft.said.amount, over: has)?.high != 0 {
+            (draft, acquired) = (now, nil)
+        }
         if now.within == after.within, draft.said.amount == was { draft.within = before.within }
         let name = now.said.name == after.said.name ? before.said.name : now.said.name
         if name != draft.said.name { draft.rename(name) }

@@ -74,6 +74,19 @@ package struct Counter: Hashable, Sendable {
         _ = shares.joinSorted([share])
     }
 
+    /// With each share so many times as large. `factor` is positive.
+    func scaled(by factor: Int64) -> Counter {
+        func times(_ count: UInt64) -> UInt64 {
+            count > Counter.maxCount / factor.magnitude
+                ? Counter.maxCount : count * factor.magnitude
+        }
+        return Counter(
+            epoch: epoch, base: base,
+            shares: shares.map {
+                Share(replica: $0.replica, added: times($0.added), taken: times($0.taken))
+            })
+    }
+
     /// The counter with the later epoch wins as a whole. Only cloned replicas give equal epochs
     /// different targets. Then the greater target wins, and 1 is returned.
     @discardableResult

@@ -166,7 +166,8 @@ package struct Document: Hashable, Sendable {
         let standing = entries[key]
         let before = standing?.shown ?? Fields()
         var fields = before
-        for change in changes { fields.apply(change, stamp: stamp) }
+        fields.convertCount(for: changes)
+        for change in changes { fields.apply(change.joining(standing), stamp: stamp) }
         fields.keepTickedTarget(of: before)
         fields.overwrite(.reconciled, with: nil)
         guard !Document.needsName(key, in: kind) || fields[.name]?.text?.isEmpty == false else {

@@ -23,4 +23,12 @@ package enum FieldChange: Hashable, Sendable {
                 return fields
             })
     }
+
+    /// What is adopted meets each version of the entry, also one that has lost against another.
+    func joining(_ entry: Entry?) -> FieldChange {
+        guard case .adopt(let adopted) = self, let own = entry?.versions, own.count > 1 else {
+            return self
+        }
+        return .adopt(own.map { $0.fields }.filter { !adopted.contains($0) } + adopted)
+    }
 }

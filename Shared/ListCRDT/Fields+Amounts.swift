@@ -17,6 +17,21 @@ extension Fields {
         set(Counter(epoch: stamp, base: target, shares: quantity.shares), since: countedSince)
     }
 
+    /// A target that is moved to a finer unit takes each share along, so that what others take in
+    /// the former unit meanwhile can be joined with it.
+    mutating func convertCount(for changes: [FieldChange]) {
+        var (former, scale): (Value?, Int64) = (nil, 1)
+        for change in changes {
+            switch change {
+            case .set(.formerUnit, let value): former = value
+            case .set(.scale, let value): scale = value.integer ?? 1
+            case .moveTarget where former == unit && scale > 1:
+                set(quantity.scaled(by: scale), since: countedSince)
+            default: break
+            }
+        }
+    }
+
     /// A tick still settles what it saw after its item's amount was lowered.
     mutating func keepTickedTarget(of before: Fields) {
         guard isTicked, let tick = register(.checked), tick == before.register(.checked),
@@ -49,16 +64,15 @@ extension Fields {
         var (count, since) = (
             Counter(epoch: quantity.epoch, target: winner.quantity.base), UInt64(0)
         )
-        for version in versions where winner.scale(from: version) == 1 {
+        for version in versions {
+            guard let other = winner.count(of: version) else { continue }
             if version.countedSince > since { (since, count.shares) = (version.countedSince, []) }
-            if version.countedSince == since {
-                _ = count.shares.joinSorted(version.quantity.shares)
-            }
+            if version.countedSince == since { _ = count.shares.joinSorted(other.shares) }
         }
         if isTicked {
             settle(versions, against: winner, in: &count)
         } else {
-            unsettle(versions, in: &count)
+            unsettle(versions, against: winner, in: &count)
         }
         set(count, since: since)
         if isTicked != plain.isTicked || count != plain.quantity || unit != plain.unit {
@@ -117,11 +131,11 @@ extension Fields {
     }
 
     /// Whoever has unticked without seeing that the tick was outgrown takes back what it settled.
-    private func unsettle(_ versions: [Fields], in count: inout Counter) {
+    private func unsettle(_ versions: [Fields], against winner: Fields, in count: inout Counter) {
         let share = count.share(of: Self.ticker)
         let isKnown = versions.contains {
             $0.register(.checked) == register(.checked)
-                && $0.quantity.share(of: Self.ticker).added == share.added
+                && (winner.count(of: $0) ?? $0.quantity).share(of: Self.ticker).added == share.added
         }
         if !isKnown { count.add(-max(0, min(share.net, count.acquired)), by: Self.ticker) }
     }
@@ -136,6 +150,13 @@ extension Fields {
         let (part, isTooLarge) =
             scale < 0 ? (-(seen / scale), false) : seen.multipliedReportingOverflow(by: scale)
         return isTooLarge || part >= target ? nil : part
+    }
+
+    /// What another version has taken, in this one's unit. Nil if that is coarser, or does not convert.
+    private func count(of other: Fields) -> Counter? {
+        let scale = scale(from: other)
+        return scale == 1 || scale > 1 && quantity.epoch != other.quantity.epoch
+            ? other.quantity.scaled(by: scale) : nil
     }
 
     /// As `Field.scale`. 0 if the units do not convert.

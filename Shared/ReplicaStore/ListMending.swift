@@ -30,6 +30,15 @@ extension ReplicaWriter {
     }
 
     fileprivate mutating func mend(_ settled: inout Settled) throws {
+        try mendItems(&settled, rewrites: false)
+        try mendItems(&settled, rewrites: true)
+        for list in try db.crowded() where try isMendable(list) {
+            try apply(Mending.forgetting(in: db.view(of: require(list))), to: list)
+            settled.changed.insert(list)
+        }
+    }
+
+    private mutating func mendItems(_ settled: inout Settled, rewrites: Bool) throws {
         for (list, id) in try db.unmended() where try isMendable(list) {
             var trail = [try trace(id, on: list)]
             while case .look(let next, let id) = Mending(trail) {
@@ -45,12 +54,11 @@ extension ReplicaWriter {
                     wish, from: list, to: target,
                     by: transfer(from: list, to: target).following(wish), follows: true)
                 settled.changed.insert(target)
+            case (.rewrite(let edit), _) where rewrites:
+                try apply([edit], to: list)
+                settled.changed.insert(list)
             default: break
             }
-        }
-        for list in try db.crowded() where try isMendable(list) {
-            try apply(Mending.forgetting(in: db.view(of: require(list))), to: list)
-            settled.changed.insert(list)
         }
     }
 

@@ -161,31 +161,42 @@ struct Device {
     }
 
     mutating func mend() {
+        var waiting: [(list: Int, id: EntryID)] = []
         for list in lists.indices {
             for (key, entry) in lists[list].entries
             where key.collection != .items || entry.versions.count > 1 {
-                while mend(key.id, on: list) {}
+                while let mending = mending(key.id, on: list) {
+                    if case .rewrite = mending {
+                        waiting.append((list, key.id))
+                        break
+                    }
+                    carryOut(mending, for: key.id, on: list)
+                }
             }
-            if lists[list].entries.count > Mending.rememberedMax {
-                apply(Mending.forgetting(in: lists[list]), to: list)
-            }
+        }
+        for (list, id) in waiting where fault != .leavesOlderDevices {
+            while let mending = mending(id, on: list) { carryOut(mending, for: id, on: list) }
+        }
+        for list in lists.indices where lists[list].entries.count > Mending.rememberedMax {
+            apply(Mending.forgetting(in: lists[list]), to: list)
         }
     }
 
-    private mutating func mend(_ id: EntryID, on list: Int) -> Bool {
+    private func mending(_ id: EntryID, on list: Int) -> Mending? {
         var trail = [Mending.Trace(of: id, on: Self.ids[list]) { entry(list, $0) }]
-        while let mending = Mending(trail) {
-            switch mending {
-            case .look(let other, let id):
-                trail.append(Mending.Trace(of: id, on: other) { entry(1 - list, $0) })
-                continue
-            case .edit(let edits):
-                if fault == .leavesOlderDevices, edits.count == 1 { return false }
-                apply(edits, to: list)
-            case .follow: if let wish = trail[0].wish { send(wish, from: list, isFollowing: true) }
-            }
-            return true
+        while true {
+            let mending = Mending(trail)
+            guard case .look(let other, let id) = mending else { return mending }
+            trail.append(Mending.Trace(of: id, on: other) { entry(1 - list, $0) })
         }
-        return false
+    }
+
+    private mutating func carryOut(_ mending: Mending, for id: EntryID, on list: Int) {
+        switch mending {
+        case .look: break
+        case .edit(let edits): apply(edits, to: list)
+        case .rewrite(let edit): apply([edit], to: list)
+        case .follow: if let wish = wish(list, id) { send(wish, from: list, isFollowing: true) }
+        }
     }
 }

@@ -23,6 +23,15 @@ struct LawTests {
     }
 
     @Test(
+        "They hold in the rare histories that long campaigns have found",
+        arguments: [1_067_607, 1_254_321, 1_482_429, 1_621_867, 1_863_484] as [UInt64])
+    func rare(seed: UInt64) {
+        var (campaign, random) = (Campaign(), SeededRandom(seed: seed))
+        campaign.draw(using: &random)
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test(
         "Each is found broken when devices break it, and told in a few steps",
         arguments: Fault.allCases)
     func broken(fault: Fault) throws {
@@ -155,9 +164,24 @@ struct LawTests {
                 .sync(1), .sync(2), .sync(0), .act(2, .tick), .sync(1), .act(1, .typeFour),
             ], ["✓ 4 eggs (daily, day 1)"]
         ),
+        (six + [.act(1, .minus), .meet, .act(0, .tick), .meet, .act(1, .undo)], ["✓ 5 eggs"]),
+        (
+            six + [
+                .act(0, .typeTwenty), .act(1, .move), .sync(1), .sync(2), .act(2, .typeFour),
+                .act(1, .undo), .sync(2), .act(2, .undo), .sync(1),
+            ], ["20 eggs"]
+        ),
+        (
+            six + [
+                .act(2, .move), .act(2, .plus), .act(1, .minus), .sync(1), .act(1, .undo), .sync(0),
+                .act(0, .move),
+            ], ["7 eggs (other list)"]
+        ),
     ]
 
-    @Test("With three people, twins stay together, and a tick changes no amount", arguments: threes)
+    @Test(
+        "With three people, twins stay together, and ticks and undos lose no amount",
+        arguments: threes)
     func three(moves: [Move], wanted: [String]) throws {
         for clocks: [UInt64] in [[1_048, 1_056, 1_021], [1_030, 1_023, 1_046]] {
             let story = Story(moves + [.meet], clocks: clocks)

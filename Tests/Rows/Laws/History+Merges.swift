@@ -156,7 +156,15 @@ private struct Life {
                 line.taken == counts.reduce(0, +), "what was taken is wanted again")
         }
         guard standing.count == last.count else { return }
-        try law.require(standing.allSatisfy(isOutgrown), "a tick is lost")
+        // A tick may have lost against a concurrent untick, though its author has ticked less since.
+        func mayHaveLost(_ tick: Deed) -> Bool {
+            changes.contains { untick in
+                untick.before != nil && untick.after?.state == .open && !tick.follows(untick)
+                    && !untick.follows(tick)
+                    && standing.contains { $0.follows(untick) && isOutgrown($0) }
+            }
+        }
+        try law.require(standing.allSatisfy { isOutgrown($0) || mayHaveLost($0) }, "a tick is lost")
         if isCounted, changes.count == ticks.count + 1, !counts.contains(where: { $0 < 0 }) {
             try law.require(
                 standing.allSatisfy { line.taken >= saw($0).count },

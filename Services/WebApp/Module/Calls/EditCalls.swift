@@ -54,6 +54,8 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
         case .look(let list, let id):
             JSON(members: [("look", .array([JSON(list.hex), JSON(id.hex)]))])
         case .edit(let edits): JSON(members: [("edits", JSON(edits: edits))])
+        case .rewrite(let edit):
+            JSON(members: [("edits", JSON(edits: [edit])), ("waits", .bool(true))])
         case .follow(let list): JSON(members: [("follow", JSON(list.hex))])
         }
     default: return nil

@@ -65,7 +65,7 @@ export const edits = {
     follow: (way: Way, wish: Wish): Edit => ask<Edit[]>("follow", { ...way, wishes: [wish] })[0],
     note: (id: string, list: string, isTaken: boolean, follows: boolean): Edit[] => ask("note", { id, list, isTaken, follows }),
 
-    mend: (trail: readonly Trace[]): { look?: [list: string, id: string]; edits?: Edit[]; follow?: string } => ask("mend", { trail }),
+    mend: (trail: readonly Trace[]): { look?: [list: string, id: string]; edits?: Edit[]; waits?: true; follow?: string } => ask("mend", { trail }),
     /** Takes ids with the newest last. */
     forget: (retired: readonly string[], moved: readonly string[]): Edit[] => ask("forget", { retired, moved }),
 };

@@ -11,15 +11,20 @@ export async function mend(writer: ReplicaWriter): Promise<string[]> {
     const known = writer.device.strays ?? [];
     const [lists, strays, sides] = [new Set<string>(), new Map<string, [string, string]>(), new Map<string, Side>()];
     const side = async (list: string): Promise<Side> => sides.get(list) ?? sides.set(list, await sideOf(writer, list)).get(list)!;
-    for (const [list, id] of [...known, ...writer.suspects.splice(0)]) {
+    const queue: (readonly [list: string, id: string, hasWaited?: true])[] = [...known, ...writer.suspects.splice(0)];
+    for (const [list, id, hasWaited] of queue) {
         let trail = [await readTrace(writer, list, id)];
         for (;;) {
-            const { look, edits: made, follow } = edits.mend(trail);
+            const { look, edits: made, waits, follow } = edits.mend(trail);
             if (look) {
                 trail.push(await readTrace(writer, ...look));
                 continue;
             }
             if (!made && !follow) break;
+            if (waits && !hasWaited) {
+                queue.push([list, id, true]);
+                break;
+            }
             for (const edit of made ?? []) {
                 await writer.operate(list, 0, edit, intentOf(edit, edit.source && await writer.entry(list, id, edit.source.collection)));
             }
