@@ -194,21 +194,36 @@ struct ItemTextTests {
 
     @Test(
         "A number does not count in a unit that came after the row was seen",
-        arguments: [#""target":3"#, #""acquire":1"#, #""acquire":1,"unit":"kg""#])
-    func otherUnit(change: String) async throws {
+        arguments: [#""target":3"#, #""acquire":1"#, #""acquire":1,"unit":"kg""#, #""unit":"lb""#],
+        [2_500, 2_000])
+    func otherUnit(change: String, grams: Int) async throws {
         try await run { list in
             try await list.add(#"{"text":"2 kg rice"}"#)
             let old = try await list.rows()[0]
-            try await list.change(old, #""target":2500,"unit":"g""#)
+            try await list.change(old, #""target":\#(grams),"unit":"g""#)
             try await list.change(old, "\(try Self.seen(old)),\(change)", status: 422)
             let new = try await list.rows()[0]
-            try await list.change(new, #"\#(try Self.seen(new)),"acquire":500"#)
+            try await list.change(new, #"\#(try Self.seen(new)),"acquire":\#(grams - 1_000)"#)
             #expect(
                 try await list.rows()[0]["remaining"] as? [String: String] == [
-                    "number": "2", "unit": "kg",
+                    "number": "1", "unit": "kg",
                 ])
             try await list.change(old, #"\#(try Self.seen(old)),"target":3,"unit":"kg""#)
             #expect(try await list.shown() == ["3 kg rice"])
+        }
+    }
+
+    @Test("The plural of the unit that was seen is no other unit")
+    func plural() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"1 can beans"}"#)
+            let old = try await list.rows()[0]
+            try await list.change(old, #""text":"3 cans beans""#)
+            try await list.change(old, #"\#(try Self.seen(old)),"acquire":1"#)
+            #expect(
+                try await list.rows()[0]["remaining"] as? [String: String] == [
+                    "number": "2", "unit": "cans",
+                ])
         }
     }
 

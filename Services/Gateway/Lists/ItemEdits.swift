@@ -42,10 +42,9 @@ extension DocumentEdit {
         }
         let (seen, before) = (try body.seen?.checkedAmounts(), row(ids))
         let line = try body.line()
-        let countsInStoredUnit = body.target == nil ? body.acquire != nil : body.unit == nil
-        if let seen, let before, countsInStoredUnit {
-            try SeenRow.requireUnit(of: seen, in: before)
-        }
+        let countsInStoredUnit =
+            body.target == nil ? body.acquire != nil || body.unit != nil : body.unit == nil
+        if let before, countsInStoredUnit { try body.seen?.requireUnit(in: before) }
         if let line { perform(.retype(line), on: ids) }
         let amount = NewAmount.stored(
             target: try body.checkedTarget(), unit: body.unit.map(\.value))

@@ -12,6 +12,8 @@ struct RowAnswer: Encodable, Sendable {
     let id, name, text: String
     let wishes: [String]
     let amounts: [Said]
+    /// In which `target` and `acquire` count.
+    @Nullable var unit: String?
     /// What is still wanted, if a part was taken.
     @Nullable var remaining: Said?
     let checked, resting: Bool
@@ -28,7 +30,9 @@ struct RowAnswer: Encodable, Sendable {
         amounts = row.amounts.map(\.said).map {
             Said(number: $0.number.string, unit: $0.unit.nonEmpty?.string)
         }
-        let rest = row.counted.flatMap {
+        let counted = row.counted
+        _unit = Nullable(wrappedValue: counted?.unit)
+        let rest = counted.flatMap {
             $0.acquired > 0 ? Amount($0.remaining, $0.unit).said : nil
         }
         _remaining = Nullable(

@@ -10,6 +10,7 @@ struct SeenRow: Decodable, Sendable {
 
     let checked: Bool
     private let amounts: [Said]
+    private let unit: String?
 
     func checkedAmounts() throws -> [Amount] {
         let read = amounts.prefix(GatewayLimits.wishesMax).compactMap {
@@ -22,13 +23,13 @@ struct SeenRow: Decodable, Sendable {
     }
 
     /// A number without a unit counts in the stored one, which plus may have turned from kg into g.
-    static func requireUnit(of seen: [Amount], in row: ItemRow) throws {
-        guard let stored = row.counted?.unit, seen.map(\.words) != row.amounts.map(\.words),
-            seen.contains(where: { $0.unit != Text(stored) })
-        else { return }
+    func requireUnit(in row: ItemRow) throws {
+        guard let now = row.counted, let first = amounts.first else { return }
+        let (seen, stored) = (Text(unit ?? first.unit ?? ""), Text(now.unit ?? ""))
+        if ItemUnit(stored: seen).counts(as: ItemUnit(stored: stored)) { return }
         throw APIError(
             .invalidField,
-            "The amount has changed since it was `seen`, and counts in “\(stored)”. Read the row again."
+            "The row counts in “\(now.unit ?? "pieces")”, which is not the unit that was `seen`. Read it again."
         )
     }
 }
