@@ -188,10 +188,13 @@ extension Integration {
 
                 let checked = try await stack.larder("check", "Chores", "bins", as: "bob").output
                 #expect(checked.hasPrefix("checked bins (due again on "), "\(checked)")
-                try await stack.larder("edit", "Chores", "taxes", "--due", "", as: "bob")
+                try await stack.larder("edit", "Chores", "taxes", "--target", "2", as: "bob")
+                try await stack.larder(
+                    "edit", "Chores", "taxes", "--due", "", "--target", "0", as: "bob")
                 #expect(try await stack.larder("today", as: "bob").output == "Nothing is due.\n")
                 let shown = try await stack.larder("show", "Chores", as: "bob").output
                 #expect(shown.contains("✓ bins @bob, due 2") && shown.contains(", every 2 weeks"))
+                #expect(shown.contains("○ taxes\n"), "\(shown)")
 
                 let unknown = try await stack.larder(
                     "add", "Chores", "windows", "--assign", "eve", as: "ana")
