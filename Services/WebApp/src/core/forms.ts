@@ -13,7 +13,7 @@ export const fields = {
 } as const;
 
 /** Fields that only the rules read; see Field.swift. */
-export const bookkeeping = { within: 15, author: 22, amendedBy: 23, reconciled: 28, adopted: 29, arrived: 30, movedTo: 31 } as const;
+export const bookkeeping = { within: 15, author: 22, amendedBy: 23, scale: 27, reconciled: 28, adopted: 29, arrived: 30, movedTo: 31, amountUndone: 39 } as const;
 export const isBookkeeping = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
 
 export const fieldNames: ReadonlyMap<number, string> = new Map(Object.entries(fields).map(([name, number]) => [number, name]));

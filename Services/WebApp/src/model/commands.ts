@@ -137,9 +137,10 @@ export interface Model {
 
     /** The newest step that can be undone; null if there is none. */
     readonly undoable: Store<UndoStep | null>;
-    undo(): Promise<void>;
+    /** False if others have left nothing of the step to take back. */
+    undo(): Promise<boolean>;
     readonly redoable: Store<UndoStep | null>;
-    redo(): Promise<void>;
+    redo(): Promise<boolean>;
 
     /**
      * Suggests names used before that contain `text`, then groceries, the best first, at most

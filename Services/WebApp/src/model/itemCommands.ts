@@ -127,14 +127,17 @@ export class ItemCommands {
     }
 
     async resolveConflict(list: ID, { field, wishes }: Conflict, { value, unit }: ConflictSide): Promise<void> {
-        const name = this.rows(list, wishes)[0]?.name ?? "";
+        const [row] = this.rows(list, wishes);
+        if (!row) return;
         const number = disputedFields[field];
         const set = field === "assignee" && typeof value === "string" ? fromHex(value) : value;
-        const change: Change = typeof set === "number" ? { field: number, target: set, keepsCount: true } : { field: number, set };
-        await this.steps.perform({ kind: "resolve", params: { name }, list }, async (writer) => {
-            for (const id of wishes) {
-                const made = typeof set === "number" ? await writer.act(list, [id], { amount: { text: "", target: set, unit } }) : [];
-                if (made.length === 0) await writer.edit(list, item(id), [change]);
+        await this.steps.perform({ kind: "resolve", params: { name: row.name }, list }, async (writer) => {
+            const isAmount = typeof set === "number";
+            const made = isAmount ? await writer.act(list, idsOf(row), { amount: { text: "", target: set, unit } }) : [];
+            // Setting a field, also to what it has, ends its conflict on all devices.
+            for (const { id, target } of await writer.wishes(list, wishes)) {
+                const change: Change = isAmount ? { field: number, target: target ?? 0, keepsCount: true } : { field: number, set };
+                if (!made.some((edit) => edit.id === id)) await writer.edit(list, item(id), [change]);
             }
         });
     }

@@ -109,11 +109,11 @@ export class PersonalModel implements Model {
     readonly join: Model["join"] = (...given) => this.memberCommands.join(...given);
     readonly history: Model["history"] = (...given) => this.memberCommands.history(...given);
 
-    undo(): Promise<void> {
+    undo(): Promise<boolean> {
         return this.steps.undo();
     }
 
-    redo(): Promise<void> {
+    redo(): Promise<boolean> {
         return this.steps.redo();
     }
 

@@ -2,6 +2,7 @@
 import type { Row, Wish } from "../core/rules";
 import type { ClashSide, EntryView } from "./rows";
 import type { Conflict, ConflictSide, ID, Item } from "./types";
+import { amountSince } from "./views";
 
 /** What is known about a list. */
 export interface Entries {
@@ -27,7 +28,7 @@ export function itemOf(row: Wish & Partial<Row>, thing: string, wishes: readonly
         // The id of an entry begins with that of the replica that added it.
         wishes: wishes.map((wish) => ({ wish, by: entries.username(wish.author ?? wish.id) })),
         updatedMilliseconds: latest.updated, updatedBy, updatedByMe: updatedBy === me,
-        conflicts: conflictsOf(wishes, entries, me), pending: wishes.some(({ id }) => entries.isWaiting(id)),
+        conflicts: inRow(conflictsOf(wishes, entries, me), row, wishes, entries), pending: wishes.some(({ id }) => entries.isWaiting(id)),
     };
 }
 
@@ -36,8 +37,6 @@ function conflictsOf(wishes: readonly Wish[], entries: Entries, me: string): Con
     const conflicts: Conflict[] = [];
     for (const { id, unit: shown = null } of wishes) {
         for (const { field, standing, other } of entries.entry(id)!.clashes) {
-            // People have typed the row's amount, and never saw its parts.
-            if (field === "quantity" && wishes.length > 1) continue;
             const side = ({ value, unit = shown, by, at }: ClashSide): ConflictSide => ({
                 value, unit, by: entries.username(by), byMe: entries.username(by) === me, atMilliseconds: at,
                 ...(field === "assignee" && { member: entries.member(String(value)) }),
@@ -48,4 +47,21 @@ function conflictsOf(wishes: readonly Wish[], entries: Entries, me: string): Con
         }
     }
     return conflicts;
+}
+
+/**
+ * People have typed the row's amount, and never saw its parts. It is known if they differ in one part,
+ * have lowered none to nothing, and the other parts are older.
+ */
+function inRow(conflicts: Conflict[], { target, unit = null }: Wish, parts: readonly Wish[], entries: Entries): Conflict[] {
+    const [amount, ...more] = conflicts.filter(({ field }) => field === "quantity");
+    if (!amount || parts.length === 1) return conflicts;
+    const { standing, other } = amount;
+    const rest = conflicts.filter(({ field }) => field !== "quantity");
+    const isOlder = (at: number): boolean =>
+        parts.every(({ id }) => amount.wishes.includes(id) || amountSince(entries.entry(id)!) <= at);
+    const isKnown = [standing, other].every((side) => side.value && side.unit === unit && isOlder(side.atMilliseconds));
+    if (!target || more.length > 0 || !isKnown) return rest;
+    const whole = (side: ConflictSide): ConflictSide => ({ ...side, value: target - Number(standing.value) + Number(side.value) });
+    return [...rest, { ...amount, standing: whole(standing), other: whole(other) }];
 }

@@ -77,11 +77,11 @@ export class Steps {
         if (category !== undefined) this.noteHabits(writer, list, names.map((name) => ({ name, category: category ?? "" })), 0);
     }
 
-    undo(): Promise<void> {
+    undo(): Promise<boolean> {
         return this.history.undo((deeds) => this.carryOut(deeds, false));
     }
 
-    redo(): Promise<void> {
+    redo(): Promise<boolean> {
         return this.history.redo((deeds) => this.carryOut(deeds, true));
     }
 

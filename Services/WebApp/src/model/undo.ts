@@ -36,17 +36,17 @@ export class UndoHistory {
     /**
      * Undoes the newest step. `carryOut` performs its operations and returns those that redo it.
      */
-    async undo(carryOut: (deeds: Deed[]) => Promise<Deed[]>): Promise<void> {
-        await this.turn(this.undos, this.redos, carryOut);
+    undo(carryOut: (deeds: Deed[]) => Promise<Deed[]>): Promise<boolean> {
+        return this.turn(this.undos, this.redos, carryOut);
     }
 
-    async redo(carryOut: (deeds: Deed[]) => Promise<Deed[]>): Promise<void> {
-        await this.turn(this.redos, this.undos, carryOut);
+    redo(carryOut: (deeds: Deed[]) => Promise<Deed[]>): Promise<boolean> {
+        return this.turn(this.redos, this.undos, carryOut);
     }
 
-    private async turn(from: Kept[], to: Kept[], carryOut: (deeds: Deed[]) => Promise<Deed[]>): Promise<void> {
+    private async turn(from: Kept[], to: Kept[], carryOut: (deeds: Deed[]) => Promise<Deed[]>): Promise<boolean> {
         const kept = from.pop();
-        if (!kept) return;
+        if (!kept) return false;
         const deeds = await carryOut(kept.deeds).catch((error) => {
             // Nothing was changed, so the step stays for another try. A step that is not allowed
             // any more is dropped, so that it does not block the ones before it.
@@ -56,6 +56,7 @@ export class UndoHistory {
         });
         if (deeds.length > 0) this.keep(to, { step: { ...kept.step, id: this.newId() }, deeds });
         this.show();
+        return deeds.length > 0 || !kept.deeds.every((deed) => "items" in deed);
     }
 
     private keep(stack: Kept[], kept: Kept): void {

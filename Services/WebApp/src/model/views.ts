@@ -15,6 +15,9 @@ const milliseconds = (time: bigint): number => Number(time >> 16n);
 const latest = (of: Fields): bigint =>
     [...of.registers.values(), ...of.counters.values()].reduce((latest, { time }) => time > latest ? time : latest, 0n);
 
+/** When the entry got its amount, in milliseconds. */
+export const amountSince = (view: EntryView): number => milliseconds(view.fields.counters.get(fields.quantity)?.time ?? 0n);
+
 interface Version {
     dot: Dot;
     fields: Fields;
@@ -28,10 +31,18 @@ type IsOurs = (field: number, by: string) => boolean;
  */
 export function viewOf(module: ListModule, handle: Handle, entry: ShownEntry, before: EntryView | null, isOurs: IsOurs): EntryView {
     const isDisputed = entry.collection === collections.items && entry.versions > 1;
-    return {
-        fields: entry.fields, updated: milliseconds(latest(entry.fields)), updatedBy: entry.by,
-        clashes: isDisputed ? clashes(entry.fields, module.versions(handle, entry), before?.clashes ?? [], isOurs) : [],
-    };
+    const found = isDisputed ? clashes(entry.fields, module.versions(handle, entry), before?.clashes ?? [], isOurs) : [];
+    const open = before?.clashes.filter(({ field }) => !found.some((clash) => clash.field === field) && isOpen(field, before.fields, entry.fields));
+    return { fields: entry.fields, updated: milliseconds(latest(entry.fields)), updatedBy: entry.by, clashes: [...open ?? [], ...found] };
+}
+
+/** A conflict lasts until its field is set again, or the item is ticked or unticked. */
+function isOpen(disputed: Conflict["field"], before: Fields, now: Fields): boolean {
+    const field = disputable.find(([name]) => name === disputed)?.[1] ?? fields.quantity;
+    return [field, fields.checked].every((each) => {
+        const [was, is] = [writtenIn(before, each), writtenIn(now, each)];
+        return was?.time === is?.time && isSame(was, is);
+    });
 }
 
 function valueOf(of: Fields, field: number): Exclude<Value, Uint8Array> {
@@ -47,8 +58,12 @@ function writtenIn(of: Fields, field: number): Written & { time: bigint } | unde
     if (!time || typeof value === "bigint") return undefined;
     if (field !== fields.quantity) return { value, time };
     const { value: unit, time: since = 0n } = of.registers.get(fields.unit) ?? {};
+    const isAt = (other: number): boolean => of.registers.get(other)?.time === time;
+    // Neither an undo nor the tick of a repeating item, which counts anew, chooses an amount.
+    if (isAt(bookkeeping.amountUndone) || isAt(fields.due) && !isAt(bookkeeping.amendedBy)) return undefined;
     // A fraction is in the name.
-    return value ? { value, unit: typeof unit === "string" ? unit : null, time: since > time ? since : time } : undefined;
+    if (!value && valueOf(of, bookkeeping.scale) === 0) return undefined;
+    return { value, unit: value && typeof unit === "string" ? unit : null, time: since > time ? since : time };
 }
 
 const isSame = (one: Written | undefined, other: Written | undefined): boolean =>

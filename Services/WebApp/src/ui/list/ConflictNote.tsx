@@ -20,7 +20,7 @@ export function ConflictNote({ conflict, shops, readOnly, onResolve }: ConflictN
     const words = ({ value, unit, member }: ConflictSide) => {
         if (field === "checked") return t(value ? "list.conflict.checked" : "list.conflict.open");
         if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("shops.any");
-        if (value === null || value === "") return t("list.conflict.nothing");
+        if (!value) return t("list.conflict.nothing");
         if (field === "assignee") return cut(member ?? t("list.somebody"));
         return dateWords(field, value) ?? cut(typeof value === "number" ? formatAmount(value, unit) : String(value), 60);
     };
@@ -28,6 +28,8 @@ export function ConflictNote({ conflict, shops, readOnly, onResolve }: ConflictN
         standing: words(standing), other: words(other),
         by: cut(standing.by ?? t("list.somebody")), otherBy: cut(other.by ?? t("list.somebody")),
     };
+    // 2 kg and 2000 g.
+    if (field === "quantity" && names.standing === names.other) return null;
     const whose = standing.byMe ? (other.byMe ? "mine" : "mineTheirs") : other.byMe ? "theirsMine" : "theirs";
     return (
         <div className="conflict">

@@ -67,21 +67,19 @@ export function useTold(model: Model): void {
 export async function undo(model: Model): Promise<void> {
     const step = model.undoable.get();
     if (!step) return announce(t("undo.nothing"));
-    const what = words(model, step);
-    if (await quietly(() => model.undo())) tell(t("undo.done", { what }));
+    await turn(() => model.undo(), "undo.done", words(model, step));
 }
 
 export async function redo(model: Model): Promise<void> {
     const step = model.redoable.get();
     if (!step) return announce(t("redo.nothing"));
-    if (await quietly(() => model.redo())) tell(t("redo.done", { what: words(model, step) }));
+    await turn(() => model.redo(), "redo.done", words(model, step));
 }
 
-async function quietly(command: () => Promise<void>): Promise<boolean> {
+async function turn(command: () => Promise<boolean>, success: string, what: string): Promise<void> {
     busy = true;
-    const isDone = await done(command());
+    await done(command().then((hasChanged) => tell(t(hasChanged ? success : "undo.overtaken", { what }))));
     busy = false;
-    return isDone;
 }
 
 const counted: readonly UndoStep["kind"][] = ["add", "edit", "check", "uncheck", "repeat", "take", "remove", "move", "clear", "transfer", "copy"];
