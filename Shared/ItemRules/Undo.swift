@@ -50,9 +50,10 @@ package enum Undo {
         guard let now = item.now?.draft else { return [] }
         let changes: [FieldChange]?
         if let before = item.before?.draft {
+            let (before, after) = (before.counting(as: now), after.draft.counting(as: now))
             changes =
-                amount(before, after.draft, now, isRedo: isRedo) + details(before, after.draft, now)
-                + tick(before, after.draft, now)
+                amount(before, after, now, isRedo: isRedo) + details(before, after, now)
+                + tick(before, after, now)
         } else {
             changes = withdrawing(after.draft, now)
         }
@@ -168,6 +169,17 @@ package enum Undo {
 }
 
 extension ItemDraft {
+    /// In grams, if kilograms have become grams since.
+    fileprivate func counting(as now: ItemDraft) -> ItemDraft {
+        guard let target, target > 0,
+            case let fine = Counted(target, unit, acquired: acquired).fine,
+            fine.unit == now.unit
+        else { return self }
+        var draft = self
+        (draft.target, draft.unit, draft.acquired) = (fine.target, fine.unit, fine.acquired)
+        return draft
+    }
+
     /// What people see of it. An amount that was set and undone leaves a target of 0.
     fileprivate var shown: [FieldChange] {
         changes.filter { $0 != .setTarget(.quantity, 0) }

@@ -61,6 +61,35 @@ struct ConversionTests {
     }
 
     @Test(
+        "A take or a tick is undone after another has pressed plus",
+        arguments: [RowAction.take(1), .tick], [false, true])
+    func undone(action: RowAction, isAhead: Bool) {
+        var (anna, ben) = Self.phones("2 kg rice", isAhead: isAhead)
+        let before = anna.wishes[0]
+        anna.act(action)
+        let after = anna.wishes[0]
+        ben.act(.step(up: true))
+        meet(&anna, &ben)
+        #expect(anna.rows[0].counted?.acquired != 0)
+        anna.apply(
+            Undo.edits([.init(before: before, after: after, now: anna.wishes[0])], isRedo: false))
+        #expect(anna.shown == ["2.5 kg rice"] && anna.rows[0].counted?.acquired == 0)
+    }
+
+    @Test("Undoing a minus keeps what another ticks meanwhile", arguments: [false, true])
+    func undoneMinus(isAhead: Bool) {
+        var (anna, ben) = Self.phones("1 kg sugar", isAhead: isAhead)
+        let before = anna.wishes[0]
+        anna.act(.step(up: false))
+        ben.hear(anna)
+        let after = anna.wishes[0]
+        anna.apply(Undo.edits([.init(before: before, after: after, now: after)], isRedo: false))
+        ben.tick()
+        meet(&anna, &ben)
+        #expect(anna.shown == ["1 kg sugar"] && anna.rows[0].counted?.acquired == 900)
+    }
+
+    @Test(
         "A coarser unit is used only if it can hold what is taken",
         arguments: [(8, "48 oz beef", 8), (16, "3 lb beef", 1)] as [(Int64, String, Int64)])
     func coarser(story: (taken: Int64, shown: String, acquired: Int64)) {
