@@ -180,6 +180,7 @@ struct TakeCommand: AsyncParsableCommand {
         let words =
             "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(item)"
             + (left.map { ", \($0) left" } ?? "")
+            + (row?.counted?.unit.map { " (counted in \($0))" } ?? "")
         try await edit.finish(store, list, items: [ids[0]], [words])
     }
 }

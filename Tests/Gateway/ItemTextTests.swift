@@ -227,6 +227,20 @@ struct ItemTextTests {
         }
     }
 
+    @Test("Who changes the unit has not taken what is counted in the new one")
+    func convertedHistory() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"2 kg flour"}"#)
+            let row = try await list.rows()[0]
+            try await list.change(row, #""acquire":1"#)
+            try await list.change(row, #""text":"2.5 kg flour""#)
+            let history = try await list.gateway.send(
+                "GET", "\(list.path)/history", token: list.token)
+            let taken = history.array("changes").filter { $0["field"] as? String == "acquired" }
+            #expect(taken.map { $0["to"] as? Int } == [1])
+        }
+    }
+
     private static func seen(_ row: [String: Any]) throws -> String {
         #""seen":"#
             + String(decoding: try JSONSerialization.data(withJSONObject: row), as: UTF8.self)

@@ -188,7 +188,10 @@ extension Integration {
 
                 let checked = try await stack.larder("check", "Chores", "bins", as: "bob").output
                 #expect(checked.hasPrefix("checked bins (due again on "), "\(checked)")
-                try await stack.larder("edit", "Chores", "taxes", "--target", "2", as: "bob")
+                try await stack.larder(
+                    "edit", "Chores", "taxes", "--target", "2", "--unit", "forms", as: "bob")
+                let taken = try await stack.larder("take", "Chores", "taxes", as: "bob").output
+                #expect(taken.contains("1 left (counted in forms)"), "\(taken)")
                 try await stack.larder(
                     "edit", "Chores", "taxes", "--due", "", "--target", "0", as: "bob")
                 #expect(try await stack.larder("today", as: "bob").output == "Nothing is due.\n")
