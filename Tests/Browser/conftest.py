@@ -256,3 +256,14 @@ def _keep(device: Device, folder: Path) -> None:
         except Error as error:  # there is no screenshot of a page that has crashed
             device.problems.append(f"no screenshot of page {index}: {error}")
     (folder / f"{name}.log").write_text("\n".join(device.problems) + "\n")
+
+
+@pytest.fixture
+def both(device, second_device, groceries):
+    """Two devices with the list open, both offline."""
+    for one in device, second_device:
+        one.open_list(groceries)
+        one.wait_names("milk", "bread", "apples")
+        one.wait_saved()
+        one.go_offline()
+    return device, second_device

@@ -31,3 +31,11 @@ def equals(read: Callable[[], Value], wanted: Value, what: str, within: float = 
         assert found == wanted, f"{found!r} is not {wanted!r}"
         return True
     eventually(matches, what, within)
+
+
+def come_back(*devices):
+    """Brings devices back online one after another, so that the order in which their edits
+    arrive is known."""
+    for one in devices:
+        one.go_online()
+        one.wait_saved()

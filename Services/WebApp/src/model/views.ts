@@ -93,6 +93,9 @@ function hasSeen(later: Fields, of: Fields, time: bigint): boolean {
 function clashes(shown: Fields, versions: readonly Version[], before: readonly Clash[], isOurs: IsOurs): Clash[] {
     return disputable.flatMap(([name, field]): Clash[] => {
         const known = before.find((clash) => clash.field === name);
+        const now = writtenIn(shown, field);
+        const offered = known ? [known.standing, known.other] : [];
+        const isAnswered = offered.some((side) => isSame(side, now)) && offered.every(({ at }) => at < milliseconds(now?.time ?? 0n));
         const sides = versions.flatMap(({ dot, fields: of }): ClashSide[] => {
             const written = writtenIn(of, field);
             if (!written) return [];
@@ -100,12 +103,12 @@ function clashes(shown: Fields, versions: readonly Version[], before: readonly C
             const at = milliseconds(time);
             // A later version that changed other fields carries this value along; it was set by
             // whoever set it first.
-            const earlier = [known?.standing, known?.other].find((side) => side?.at === at && isSame(side, what));
-            if (earlier) return [earlier];
+            const earlier = offered.find((side) => side.at === at && isSame(side, what));
+            if (earlier) return isAnswered ? [] : [earlier];
             const isReplaced = versions.some((later) => !isSame(writtenIn(later.fields, field), what) && hasSeen(later.fields, of, time));
             return !isReplaced && (time === latest(of) || isOurs(field, dot.replica)) ? [{ ...what, by: dot.replica, at }] : [];
         });
-        const standing = sides.find((side) => isSame(side, writtenIn(shown, field)));
+        const standing = sides.find((side) => isSame(side, now));
         const other = sides.find((side) => !isSame(side, standing));
         return standing && other ? [{ field: name, standing, other }] : [];
     });

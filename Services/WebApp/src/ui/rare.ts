@@ -11,4 +11,3 @@ export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";
 export { ServerChecks } from "./settings/ServerChecks";
 export { TokensDialog } from "./settings/TokensDialog";
-export { TransferDialog } from "./dialogs/TransferDialog";

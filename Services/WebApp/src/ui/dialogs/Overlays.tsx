@@ -5,6 +5,7 @@ import { KeysDialog } from "./KeysDialog";
 import { LogOutDialog } from "./LogOutDialog";
 import { CopyDialog, CreateDialog, RenameDialog, SaveTemplateDialog, UseTemplateDialog } from "./NameDialogs";
 import { SyncDialog } from "./SyncDialog";
+import { TransferDialog } from "./TransferDialog";
 import { AislesDialog } from "../list/AislesDialog";
 import { ShareDialog } from "../list/ShareDialog";
 import { onDemand } from "../onDemand";
@@ -13,7 +14,6 @@ import { closeOverlay, overlay } from "../overlay";
 const NotificationsDialog = onDemand("NotificationsDialog");
 const ExportDialog = onDemand("ExportDialog");
 const ImportDialog = onDemand("ImportDialog");
-const TransferDialog = onDemand("TransferDialog");
 
 export function Overlays({ model, accounts }: { model: Model; accounts: Accounts }) {
     const shown = useStore(overlay);

@@ -1,0 +1,205 @@
+"""What two devices say of amounts that both have changed offline."""
+
+import re
+
+import pytest
+from device import words
+from playwright.sync_api import expect
+from waiting import come_back
+
+
+def type_amount(device, name, amount):
+    with device.editor(name) as form:
+        form.get_by_label("Amount", exact=True).fill(amount)
+        form.get_by_role("button", name="Save", exact=True).click()
+    expect(device.amount(name)).to_contain_text(amount)
+
+
+def press_plus(device, name, shown):
+    device.amount(name).get_by_role("button").last.click()
+    expect(device.amount(name)).to_contain_text(words(shown))
+
+
+def share_lines(both, person, groceries, text, name):
+    person.call("POST", f"/lists/{groceries}/items", {"text": text})
+    for one in both:
+        one.go_online()
+        expect(one.amount(name)).to_be_visible()
+        one.wait_saved()
+        one.go_offline()
+
+
+def answer(device, button):
+    device.page.locator(".conflict").get_by_role("button", name=button).click()
+
+
+def texts(person, groceries):
+    return [row["text"] for row in person.call("GET", f"/lists/{groceries}")["rows"]]
+
+
+def test_two_amounts_are_each_offered_in_their_own_unit(both, person, groceries):
+    """The editor stores 3 kg, and plus 2500 g."""
+    laptop, phone = both
+    share_lines(both, person, groceries, "2 kg flour", "flour")
+    type_amount(phone, "flour", "3")
+    press_plus(laptop, "flour", "2.5")
+    come_back(*both)
+    for one in both:
+        expect(one.page.locator(".conflict p")).to_contain_text(re.compile(r"2\.5\skg.*3\skg"))
+    answer(laptop, "Use")
+    for one in both:
+        expect(one.page.locator(".conflict")).to_have_count(0)
+    assert "3 kg flour" in texts(person, groceries)
+
+
+def test_a_later_amount_keeps_its_unit(both, person, groceries):
+    """0.3.0 would read 3 g, so the device that has both writes the item again."""
+    laptop, phone = both
+    share_lines(both, person, groceries, "2 kg flour", "flour")
+    press_plus(laptop, "flour", "2.5")
+    type_amount(phone, "flour", "3")
+    come_back(*both)
+    for one in both:
+        expect(one.amount("flour")).to_contain_text(re.compile(r"3\skg"))
+    assert "3 kg flour" in texts(person, groceries)
+    expect(phone.page.locator(".conflict p")).to_contain_text(re.compile(r"3\skg.*2\.5\skg"))
+    answer(phone, "Use")
+    for one in both:
+        expect(one.amount("flour")).to_contain_text(re.compile(r"2\.5\skg"))
+        expect(one.page.locator(".conflict")).to_have_count(0)
+
+
+def test_a_conflict_lasts_until_it_is_answered_or_ticked(both):
+    laptop, phone = both
+    for one, amount, name in (laptop, "4", "red apples"), (phone, "5", "green apples"):
+        with one.editor("apples") as form:
+            form.get_by_label("Name", exact=True).fill(name)
+            form.get_by_label("Amount", exact=True).fill(amount)
+            form.get_by_role("button", name="Save", exact=True).click()
+        expect(one.amount(name)).to_contain_text(amount)
+    come_back(*both)
+    for one in both:
+        expect(one.page.locator(".conflict")).to_have_count(2)
+    answer(laptop, words("Keep “5”"))
+    laptop.take("green apples")
+    for one in both:
+        expect(one.row("green apples")).to_contain_text(words("1 of 5"))
+        expect(one.page.locator(".conflict p")).to_contain_text("red apples")
+    phone.check("green apples")
+    for one in both:
+        one.wait_checked("green apples")
+        expect(one.page.locator(".conflict")).to_have_count(0)
+
+
+def test_no_amount_is_offered_like_any_other(both, person, groceries):
+    laptop, phone = both
+    with laptop.editor("apples") as form:
+        form.get_by_label("Amount", exact=True).fill("")
+        form.get_by_role("button", name="Save", exact=True).click()
+    expect(laptop.row("apples")).not_to_contain_text("3")
+    type_amount(phone, "apples", "5")
+    come_back(*both)
+    for one in both:
+        expect(one.page.locator(".conflict p")).to_contain_text(re.compile("5.*nothing"))
+    answer(phone, "Use")
+    for one in both:
+        expect(one.page.locator(".conflict")).to_have_count(0)
+    assert "apples" in texts(person, groceries)
+
+
+@pytest.mark.parametrize("raised_before", [False, True])
+def test_who_only_takes_has_written_nothing(both, person, groceries, raised_before):
+    laptop, phone = both
+    share_lines(both, person, groceries, "4 pears", "pears")
+    if raised_before:
+        press_plus(laptop, "pears", "5")
+        share_lines(both, person, groceries, "2 leeks", "leeks")
+    wanted = 5 + raised_before
+    phone.take("pears")
+    press_plus(laptop, "pears", str(wanted))
+    phone.take("apples")
+    laptop.rename("apples", "red apples")
+    come_back(*both)
+    for one in both:
+        expect(one.row("pears")).to_contain_text(words(f"1 of {wanted}"))
+        expect(one.row("red apples")).to_contain_text(words("1 of 3"))
+        assert one.page.locator(".conflict p").all_inner_texts() == []
+
+
+@pytest.mark.parametrize(("button", "ending"), [("Use", "20"), ("Keep", "24")])
+def test_a_row_of_two_wishes_offers_the_amounts_that_were_typed(
+    both, person, groceries, button, ending
+):
+    laptop, phone = both
+    share_lines(both, person, groceries, "12 eggs\n6 eggs", "eggs")
+    type_amount(laptop, "eggs", "20")
+    type_amount(phone, "eggs", "24")
+    come_back(*both)
+    for one in both:
+        expect(one.amount("eggs")).to_have_text("24")
+        expect(one.page.locator(".conflict p")).to_contain_text(re.compile("24.*20"))
+    answer(laptop, button)
+    for one in both:
+        expect(one.page.locator(".conflict")).to_have_count(0)
+        expect(one.amount("eggs")).to_have_text(ending)
+
+
+def test_a_row_that_has_grown_since_offers_no_amount_that_nobody_typed(both, person, groceries):
+    laptop, phone = both
+    type_amount(laptop, "apples", "4")
+    type_amount(phone, "apples", "5")
+    come_back(*both)
+    expect(laptop.page.locator(".conflict")).to_have_count(1)
+    person.call("POST", f"/lists/{groceries}/items", {"text": "2 apples"})
+    expect(laptop.amount("apples")).to_have_text("7")
+    expect(laptop.page.locator(".conflict")).to_have_count(0)
+
+
+def test_an_undo_that_a_tick_has_overtaken_says_so(both, person, groceries):
+    laptop, phone = both
+    come_back(*both)
+    type_amount(laptop, "apples", "2")
+    expect(phone.amount("apples")).to_contain_text("2")
+    phone.check("apples")
+    laptop.wait_checked("apples")
+    laptop.page.keyboard.press("Control+z")
+    expect(laptop.page.get_by_text("Left as it is").first).to_be_visible()
+    laptop.wait_saved()
+    assert "2 apples" in texts(person, groceries)
+
+
+def test_what_chooses_no_other_amount_makes_no_conflict(both, person, groceries):
+    """Ticking what repeats, a plus that is undone, and the same amount in another unit."""
+    laptop, phone = both
+    lines = "6 eggs every week\n4 leeks\n2 kg flour"
+    share_lines(both, person, groceries, lines, "flour")
+    laptop.take("eggs")
+    laptop.checkbox("eggs").click()
+    press_plus(laptop, "leeks", "5")
+    laptop.page.get_by_role("button", name="Undo", exact=True).click()
+    expect(laptop.amount("leeks")).to_contain_text("4")
+    press_plus(laptop, "flour", "2.5")
+    press_plus(laptop, "flour", "3")
+    for name, amount in ("eggs", "7"), ("leeks", "8"), ("flour", "3"):
+        type_amount(phone, name, amount)
+    come_back(*both)
+    for one in both:
+        expect(one.amount("leeks")).to_contain_text("8")
+        assert one.page.locator(".conflict p").all_inner_texts() == []
+
+
+def test_an_answer_ends_the_conflict_also_for_who_has_taken_meanwhile(both):
+    laptop, phone = both
+    type_amount(laptop, "apples", "4")
+    type_amount(phone, "apples", "5")
+    come_back(*both)
+    for one in both:
+        expect(one.page.locator(".conflict")).to_have_count(1)
+    phone.go_offline()
+    phone.take("apples")
+    answer(laptop, "Use")
+    expect(laptop.amount("apples")).to_contain_text("4")
+    come_back(*both)
+    for one in both:
+        expect(one.row("apples")).to_contain_text(words("1 of 4"))
+        expect(one.page.locator(".conflict")).to_have_count(0)
