@@ -168,6 +168,7 @@ package struct Document: Hashable, Sendable {
         var fields = before
         fields.convertCount(for: changes)
         for change in changes { fields.apply(change.joining(standing), stamp: stamp) }
+        fields.keepUntick(of: before)
         fields.keepTickedTarget(of: before)
         fields.overwrite(.reconciled, with: nil)
         guard !Document.needsName(key, in: kind) || fields[.name]?.text?.isEmpty == false else {

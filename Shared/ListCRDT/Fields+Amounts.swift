@@ -32,6 +32,14 @@ extension Fields {
         }
     }
 
+    /// If a tick is outgrown, the untick before it still overrules earlier ticks.
+    mutating func keepUntick(of before: Fields) {
+        guard isTicked, !before.isTicked, counter(.amendments) != nil,
+            let untick = before.register(.checked)
+        else { return }
+        overwrite(.unticked, with: untick)
+    }
+
     /// A tick still settles what it saw after its item's amount was lowered.
     mutating func keepTickedTarget(of before: Fields) {
         guard isTicked, let tick = register(.checked), tick == before.register(.checked),
@@ -114,6 +122,11 @@ extension Fields {
                     seen = max(seen, version.tickedTarget)
                 }
             }
+        }
+        if let untick = register(.unticked),
+            untick.stamp > others.register(.checked)?.stamp ?? .zero
+        {
+            others.overwrite(.checked, with: untick)
         }
         overwrite(.checked, with: others.register(.checked))
         if !isTicked {

@@ -43,11 +43,12 @@ extension Device {
         default:
             guard let (list, row) = row, let rule = rule(for: action, row) else { return }
             // As an editor does, it writes only what is different.
-            let edits = row.edits(rule, by: hand).filter { edit in
-                action != .note
-                    || row.wishes.contains { $0.id == edit.id && $0.draft.note != "\(person)" }
+            var edits = row.edits(rule, by: hand)
+            for index in edits.indices where action == .note || action == .repeatDaily {
+                let has = row.wishes.first { $0.id == edits[index].id }?.draft.changes ?? []
+                edits[index].changes?.removeAll(where: has.contains)
             }
-            apply(edits, to: list)
+            apply(edits.filter { $0.changes?.isEmpty != true || $0.source != nil }, to: list)
         }
     }
 

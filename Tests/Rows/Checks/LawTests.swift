@@ -24,7 +24,10 @@ struct LawTests {
 
     @Test(
         "They hold in the rare histories that long campaigns have found",
-        arguments: [1_067_607, 1_254_321, 1_482_429, 1_621_867, 1_863_484] as [UInt64])
+        arguments: [
+            1_067_607, 1_254_321, 1_482_429, 1_621_867, 1_863_484, 2_177_378, 2_239_122, 2_303_266,
+            2_373_117,
+        ] as [UInt64])
     func rare(seed: UInt64) {
         var (campaign, random) = (Campaign(), SeededRandom(seed: seed))
         campaign.draw(using: &random)
@@ -165,6 +168,12 @@ struct LawTests {
             ], ["✓ 4 eggs (daily, day 1)"]
         ),
         (six + [.act(1, .minus), .meet, .act(0, .tick), .meet, .act(1, .undo)], ["✓ 5 eggs"]),
+        (
+            six + [
+                .act(2, .typeFour), .sync(2), .act(2, .undo), .act(1, .tick), .sync(1), .sync(0),
+                .sync(2), .act(0, .untick), .act(0, .tick),
+            ], ["6 eggs (4 taken)"]
+        ),
         (
             six + [
                 .act(0, .typeTwenty), .act(1, .move), .sync(1), .sync(2), .act(2, .typeFour),
