@@ -4,6 +4,8 @@ internal import PlainText
 package enum NewAmount: Sendable {
     /// 0 is none. What was acquired stays, if the units convert.
     case typed(Amount)
+    /// The same for a rewritten line, whose unit programs expect to read back.
+    case written(Amount)
     /// The fields as programs set them. Nil leaves one as it is, and a target counts anew.
     case stored(target: Int64?, unit: String??)
 
@@ -25,6 +27,7 @@ extension ItemRow {
                 fine.unit == counted?.unit
             else { return drafts(amount) }
             return drafts(Amount(fine.target, fine.unit))
+        case .written(let amount): return drafts(amount)
         case .stored(let target, let unit):
             guard wishes.count == 1 else {
                 return drafts(

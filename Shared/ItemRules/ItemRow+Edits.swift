@@ -109,7 +109,7 @@ extension ItemRow {
     private func reading(_ line: Text) -> RowAction {
         let text = line.squeezed
         func named(_ words: Text, _ amount: Amount? = nil) -> RowAction {
-            .change(name: words == name ? nil : words, amount: amount.map { .typed($0) })
+            .change(name: words == name ? nil : words, amount: amount.map { .written($0) })
         }
         // The amounts as they were shown, perhaps with a decimal comma.
         let shown = amounts.map({ $0.words }).joined(" + ") + " "

@@ -55,9 +55,16 @@ struct ConversionTests {
     func round(story: (action: RowAction, taken: Int64), isAhead: Bool) {
         var (anna, ben) = Self.phones("1.5 l milk", isAhead: isAhead)
         ben.act(story.action)
-        anna.act(.retype("2 l"))
+        anna.act(.change(amount: .typed(Amount(2, "l"))))
         meet(&anna, &ben)
         #expect(anna.shown == ["2 l milk"] && anna.rows[0].counted?.acquired == story.taken)
+    }
+
+    @Test("A rewritten line is stored in the unit that it has")
+    func written() {
+        var (anna, _) = Self.phones("1.5 l juice", isAhead: false)
+        anna.act(.retype("2 l juice"))
+        #expect(anna.wishes[0].draft.target == 2 && anna.wishes[0].draft.unit == "l")
     }
 
     @Test(
