@@ -23,8 +23,9 @@ extension ItemRow {
         case nil, .stored(nil, nil): return wishes.map { $0.draft }
         case .typed(let amount):
             // 2000 ml show as 2 l, and can hold what others take of 1.5 l meanwhile.
-            guard let whole = amount.whole, case let fine = whole.fine, fine.unit != whole.unit,
-                fine.unit == counted?.unit
+            guard let whole = amount.whole, case let fine = whole.fine,
+                fine.unit.words != whole.unit.words,
+                fine.unit.words == counted?.unit.words
             else { return drafts(amount) }
             return drafts(Amount(fine.target, fine.unit))
         case .written(let amount): return drafts(amount)

@@ -173,7 +173,7 @@ extension ItemDraft {
     fileprivate func counting(as now: ItemDraft) -> ItemDraft {
         guard let target, target > 0,
             case let fine = Counted(target, unit, acquired: acquired).fine,
-            fine.unit == now.unit
+            fine.unit.words == now.unit.words
         else { return self }
         var draft = self
         (draft.target, draft.unit, draft.acquired) = (fine.target, fine.unit, fine.acquired)
