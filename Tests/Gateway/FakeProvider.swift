@@ -28,6 +28,7 @@ final class FakeProvider: Sendable {
         var codes: [String: (claims: Claims, challenge: String)] = [:]
         var isAway = false
         var passed: UInt64 = 0
+        var stopped: UInt64?
         var fetched: [String] = []
         var key = ES256PrivateKey()
         var method = "client_secret_basic"
@@ -41,6 +42,9 @@ final class FakeProvider: Sendable {
 
     /// Sets the clock forward by which the gateway asks the provider again.
     func pass(milliseconds: UInt64) { state.withLock { $0.passed += milliseconds } }
+
+    /// From then on only `pass` moves that clock, however long a request takes.
+    func stopClock() { state.withLock { $0.stopped = wallClockMilliseconds() } }
 
     func setAway(_ isAway: Bool) { state.withLock { $0.isAway = isAway } }
 
@@ -61,7 +65,7 @@ final class FakeProvider: Sendable {
         let identity = ServiceIdentity(role: "gateway", instance: "test")
         return IdentityProvider(
             settings,
-            now: { self.state.withLock { $0.passed } + wallClockMilliseconds() },
+            now: { self.state.withLock { $0.passed + ($0.stopped ?? wallClockMilliseconds()) } },
             logger: Logger(label: "test") {
                 StructuredLogHandler(
                     label: $0, identity: identity, level: .notice, format: .text, write: log)

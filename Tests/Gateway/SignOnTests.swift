@@ -212,6 +212,7 @@ struct SignOnTests {
     func away() async throws {
         try await GatewayHarness.run(provider: provider.asGatewaySees()) { [provider] gateway in
             var browser = Browser(gateway: gateway)
+            provider.stopClock()
             provider.setAway(true)
             #expect(try await browser.open("/v1/oidc") == "/enter#unavailable")
             #expect(try await browser.open("/v1/oidc") == "/enter#unavailable")

@@ -55,9 +55,10 @@ final class SilentListener: Sendable {
                 let next = accept(descriptor, nil, nil)
                 if next >= 0 { accepted.append(next) }
                 var bytes = [UInt8](repeating: 0, count: 4_096)
-                guard let last = accepted.last, recv(last, &bytes, 4_096, Int32(MSG_DONTWAIT)) > 0
-                else { return false }
-                return send(last, answer, answer.utf8.count, Int32(MSG_NOSIGNAL)) >= 0
+                // An attempt that was given up may arrive after the one that has the request.
+                let asking = accepted.first { recv($0, &bytes, 4_096, Int32(MSG_DONTWAIT)) > 0 }
+                guard let asking else { return false }
+                return send(asking, answer, answer.utf8.count, Int32(MSG_NOSIGNAL)) >= 0
             }
         }
     }
