@@ -43,24 +43,25 @@ export class ListCommands {
     }
 
     setPinned(list: ID, pinned: boolean): Promise<void> {
-        return this.onShelf("pin", list, { field: fields.pinned, set: pinned });
+        return this.onShelf("pin", list, fields.pinned, pinned);
     }
 
     setArchived(list: ID, archived: boolean): Promise<void> {
-        return this.onShelf("archive", list, { field: fields.archived, set: archived });
+        return this.onShelf("archive", list, fields.archived, archived);
     }
 
     setTemplate(list: ID, template: boolean): Promise<void> {
-        return this.onShelf("template", list, { field: fields.template, set: template });
+        return this.onShelf("template", list, fields.template, template);
     }
 
-    private onShelf(kind: UndoStep["kind"], list: ID, change: Change): Promise<void> {
-        return this.steps.perform({ kind, params: { name: this.steps.library.name(list) }, list }, (writer) => writer.shelf(list, [change]));
+    private onShelf(kind: UndoStep["kind"], list: ID, field: number, set: boolean): Promise<void> {
+        const params = { name: this.steps.library.name(list), off: !set };
+        return this.steps.perform({ kind, params, list }, (writer) => writer.shelf(list, [{ field, set }]));
     }
 
     async setTrashed(list: ID, trashed: boolean): Promise<void> {
         this.steps.require(list, "own");
-        const step = { kind: "trash", params: { name: this.steps.library.name(list) }, list } as const;
+        const step = { kind: "trash", params: { name: this.steps.library.name(list), off: !trashed }, list } as const;
         await this.steps.perform(step, (writer) => writer.edit(list, headKey, [{ field: fields.trashed, set: trashed }]));
     }
 

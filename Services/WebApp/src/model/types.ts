@@ -259,7 +259,8 @@ export interface UndoStep {
     id: number;
     kind: "add" | "edit" | "check" | "uncheck" | "repeat" | "take" | "remove" | "move" | "clear" | "resolve"
         | "transfer" | "copy" | "aisles" | "create" | "rename" | "trash" | "archive" | "pin" | "template";
-    params: { count?: number; name?: string; due?: string; to?: string };
+    /** `off`: the step took a list out of the trash or the archive, unpinned it, or made it no template. */
+    params: { count?: number; name?: string; due?: string; to?: string; off?: boolean };
     list: ID;
 }
 

@@ -83,13 +83,10 @@ async function turn(command: () => Promise<boolean>, success: string, what: stri
 }
 
 const counted: readonly UndoStep["kind"][] = ["add", "edit", "check", "uncheck", "repeat", "take", "remove", "move", "clear", "transfer", "copy"];
-/** Kinds of steps that switch a state of a list on or off, with the field that tells which. */
-const switches = { trash: "trashed", archive: "archived", pin: "pinned", template: "template" } as const;
 
-function words(model: Model, { kind, params: { count = 1, name, due, to = "" }, list }: UndoStep): string {
+function words(model: Model, { kind, params: { count = 1, name, due, to = "", off }, list }: UndoStep): string {
     if (kind === "repeat" && count === 1 && due) return t("undo.repeat", { name: name ?? "", date: dayWords(due) });
     if (counted.includes(kind)) return t(`undo.${kind === "repeat" ? "check" : kind}`, { what: name && count === 1 ? name : plural("items", count), to });
     const summary = model.lists.get().find(({ id }) => id === list);
-    const off = kind in switches && summary && !summary[switches[kind as keyof typeof switches]];
     return t(off ? `undo.${kind}.off` : `undo.${kind}`, { name: name ?? summary?.name ?? "" });
 }
