@@ -31,7 +31,6 @@ enum ListPicture {
     private static func lines(_ row: ItemRow, in list: ListView, versions: Int) -> [TerminalText] {
         var draft = row.summed[0].draft
         if row.amounts.count > 1 { draft.say(row.words, nil) }
-        if draft.target == 0 { (draft.target, draft.unit) = (nil, nil) }
         let words =
             ItemLine.words(draft, assignee: list.name(of: draft.assignee)).string
             + (list.names(of: draft.shops).map { "  (at \($0))" } ?? "")

@@ -10,7 +10,14 @@ package import PlainText
 /// further backslash keeps the sign behind it from meaning anything.
 package enum ItemLine {
     package static func words(_ draft: ItemDraft, assignee: String?) -> Text {
-        words(draft, assignee: assignee) { $0 }
+        words(shown(draft), assignee: assignee) { $0 }
+    }
+
+    /// A counter cannot be removed, so an amount that was cleared is stored as a target of 0.
+    private static func shown(_ item: ItemDraft) -> ItemDraft {
+        var draft = item
+        if draft.target == 0 { (draft.target, draft.unit, draft.acquired) = (nil, nil, 0) }
+        return draft
     }
 
     private static func words(_ draft: ItemDraft, assignee: String?, _ escaped: (Text) -> Text)
@@ -33,7 +40,8 @@ package enum ItemLine {
     /// The plainest line that is read as the same item again.
     ///
     /// - Parameter asTyped: tries “2 kg pears” first.
-    static func written(_ draft: ItemDraft, assignee: String?, asTyped: Bool) -> Text {
+    static func written(_ item: ItemDraft, assignee: String?, asTyped: Bool) -> Text {
+        let draft = shown(item)
         var typed = draft
         if let amount = draft.said.amount, draft.target ?? 0 > 0 {
             (typed.name, typed.target, typed.unit) = (

@@ -49,6 +49,18 @@ struct PropertyTests {
         return draft
     }
 
+    @Test("A line says nothing of an amount that was cleared", arguments: [nil, "kg"])
+    func cleared(unit: String?) {
+        let list = FileList(
+            name: "Shop", wishes: [Wish(ItemDraft(name: "flour", target: 0, unit: unit))])
+        for style in [FileWriter.Style.commandLine, .app] {
+            for format in [FileFormat.text, .markdown] {
+                let text = FileWriter(style, today: today).write([list], as: format)
+                #expect(text.string.hasSuffix("[ ] flour\n"))
+            }
+        }
+    }
+
     @Test(
         "An export is imported as the same list, in every format", arguments: SeededRandom.some(60))
     func roundTrip(seed: SeededRandom) {
