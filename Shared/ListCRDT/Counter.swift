@@ -87,6 +87,13 @@ package struct Counter: Hashable, Sendable {
             })
     }
 
+    /// A count in the unit that followed its own, by `Field.scale`: 1 kg is 1000 g.
+    package static func converted(_ count: Int64, by scale: Int64) -> Int64 {
+        guard scale > 0 else { return scale < -1 ? -(count / scale) : count }
+        let (product, isTooLarge) = count.multipliedReportingOverflow(by: scale)
+        return isTooLarge ? (count < 0 ? .min : .max) : product
+    }
+
     /// The counter with the later epoch wins as a whole. Only cloned replicas give equal epochs
     /// different targets. Then the greater target wins, and 1 is returned.
     @discardableResult

@@ -32,6 +32,8 @@ package struct ItemView: Hashable, Sendable {
     package let checked: Bool
     package let quantity: Quantity?
     package let unit: String?
+    /// As `Field.scale`.
+    package let scale: Int64
     /// The person may have left the list since.
     package let assignee: UserID?
     package let due: CivilDate?
@@ -145,7 +147,7 @@ extension ItemView {
         quantity = fields.counter(.quantity).map {
             Quantity(target: $0.target, acquired: $0.acquired, remaining: $0.remaining)
         }
-        unit = fields[.unit]?.text
+        (unit, scale) = (fields[.unit]?.text, fields[.scale]?.integer ?? 1)
         assignee = fields[.assignee]?.user
         due = fields[.due]?.text.flatMap(CivilDate.init)
         repetition = fields[.repetition]?.text.flatMap(Repetition.init(_:))

@@ -68,10 +68,11 @@ package struct ListChange: Hashable, Sendable {
         if old.quantity?.target != new.quantity?.target {
             words.append(new.quantity.map { "target: \($0.target)" } ?? "no quantity any more")
         }
-        if let acquired = new.quantity?.acquired, acquired != old.quantity?.acquired ?? 0 {
+        let had = Counter.converted(
+            old.quantity?.acquired ?? 0, by: old.unit == new.unit ? 1 : new.scale)
+        if let acquired = new.quantity?.acquired, acquired != had {
             // Counts come from other devices and may be any number, so the difference may overflow.
-            let (difference, isTooMuch) = acquired.subtractingReportingOverflow(
-                old.quantity?.acquired ?? 0)
+            let (difference, isTooMuch) = acquired.subtractingReportingOverflow(had)
             let taken = isTooMuch ? (acquired > 0 ? .max : .min) : difference
             words.append(
                 "\(taken > 0 ? "took" : "put back") \(taken.magnitude), \(new.quantity?.remaining ?? 0) left"

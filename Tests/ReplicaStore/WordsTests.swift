@@ -280,6 +280,31 @@ struct WordsTests {
         #expect(Duration.seconds(Int64.max).milliseconds > Duration.seconds(1 << 50).milliseconds)
     }
 
+    @Test("Who changes the unit has not taken what is counted in the new one")
+    func convertedCount() {
+        var document = Document(kind: .list)
+        let replica = ReplicaID(rawValue: 5)
+        let edits: [[FieldChange]] = [
+            [
+                .set(.name, .string("flour")), .set(.unit, .string("kg")), .setTarget(.quantity, 2),
+                .add(.quantity, 1),
+            ],
+            [
+                .set(.unit, .string("g")), .set(.formerUnit, .string("kg")),
+                .set(.scale, .int(1000)), .moveTarget(2500),
+            ],
+            [.add(.quantity, 200)],
+        ]
+        let views = zip(UInt64(1)..., edits).map { counter, changes in
+            _ = document.edit(
+                EntryKey(.items, EntryID(high: 1, low: 1)), changes, dot: Dot(replica, counter),
+                stamp: Stamp(time: counter << 16, replica: replica))
+            return document.list
+        }
+        #expect(ListChange.between(views[0], views[1]).map(\.what) == ["target: 2500", "unit: g"])
+        #expect(ListChange.between(views[0], views[2]).map(\.what).contains("took 200, 1300 left"))
+    }
+
     @Test("Live frames are read, those of a later version passed over")
     func live() throws {
         var document = Document(kind: .list)

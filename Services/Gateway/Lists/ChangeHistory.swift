@@ -128,13 +128,8 @@ struct ChangeHistory {
                     operation, after, Field.targetWord, old.map { .number($0.target) },
                     .number(new.target)))
         }
-        // 1 kg that is now counted as 1000 g is not taken again.
         let scale = before[.unit] == after[.unit] ? 1 : after[.scale]?.integer ?? 1
-        let (had, has) = (old?.acquired ?? 0, new.acquired)
-        let (coarse, fine) = scale < 0 ? (has, had) : (had, has)
-        let converted = coarse.multipliedReportingOverflow(
-            by: Int64(clamping: max(1, scale.magnitude)))
-        if had != has, converted.overflow || converted.partialValue != fine {
+        if Counter.converted(old?.acquired ?? 0, by: scale) != new.acquired {
             let from = old.map { Scalar.number($0.acquired) }
             changes.append(
                 change(operation, after, Field.acquiredWord, from, .number(new.acquired)))
