@@ -36,15 +36,19 @@ enum ListPicture {
             + (list.names(of: draft.shops).map { "  (at \($0))" } ?? "")
             + (versions > 1 ? "  ‹\(versions) versions›" : "")
         let line: TerminalText = row.state == .open ? "  ○ \(words)" : Terminal.dim("  ✓ \(words)")
-        let shares = row.wishes.compactMap { wish in
+        let shares = row.wishes.compactMap { wish -> (origin: EntryID, words: String)? in
             let member = list.members.first { wish.author.belongs(to: $0.user) }
             let (name, amount) = wish.draft.said
-            return amount.map {
-                [$0.words, Sameness.bare(name) == name ? "" : name].phrase.string
-                    + (member.map { " (\($0.name))" } ?? "")
-            }
+            guard let amount else { return nil }
+            let words = [amount.words, Sameness.bare(name) == name ? "" : name].phrase.string
+            return (wish.draft.origin ?? wish.id, words + (member.map { " (\($0.name))" } ?? ""))
         }
-        return shares.count > 1
-            ? [line, Terminal.dim("      " + shares.joined(separator: " + "))] : [line]
+        guard shares.count > 1 else { return [line] }
+        // Twins count once, so they are no sum.
+        var twins = Dictionary(grouping: shares, by: \.origin)
+        let terms = shares.compactMap {
+            twins.removeValue(forKey: $0.origin)?.map(\.words).joined(separator: " or ")
+        }
+        return [line, Terminal.dim("      " + terms.joined(separator: " + "))]
     }
 }

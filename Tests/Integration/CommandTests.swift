@@ -208,6 +208,25 @@ extension Integration {
             }
         }
 
+        @Test("What two people ask for again at once is shown as one amount, not as a sum")
+        func twins() async throws {
+            try await Stack.run { stack in
+                try await stack.sharedList("Shop")
+                try await stack.larder("add", "Shop", "4 pears", as: "ana")
+                try await stack.larder("check", "Shop", "pears", as: "ana")
+                try await stack.settle("bob")
+                for person in ["ana", "bob"] {
+                    try await stack.larder("add", "Shop", "pears", "--offline", as: person)
+                }
+                for person in ["ana", "bob", "ana"] { try await stack.settle(person) }
+                try await stack.larder("add", "Shop", "2 pears", as: "ana")
+                let shown = try await stack.larder("show", "Shop", as: "ana").output
+                #expect(shown.contains("○ pears (0 of 6)"), "\(shown)")
+                let sums = ["4 (ana) or 4 (bob) + 2 (ana)", "4 (bob) or 4 (ana) + 2 (ana)"]
+                #expect(sums.contains { shown.contains($0) }, "\(shown)")
+            }
+        }
+
         @Test("A password on the command line works, with a warning that names the safer ways")
         func passwordOption() async throws {
             try await Stack.run { stack in
