@@ -210,9 +210,11 @@ def test_an_import_into_a_new_list_that_the_disk_has_no_room_for_makes_no_list(o
 
 def test_an_import_beyond_the_browsers_own_quota_is_refused_whole_and_its_text_is_not_lost(open_device, person, groceries):
     """This uses the browser's real quota instead of a simulation. Nothing is imported, the file
-    stays in the dialog, and small edits still work."""
-    device = open_device(None)
-    device.context.new_cdp_session(device.page).send("Storage.overrideQuotaForOrigin", {"origin": device.url, "quotaSize": 2_000_000})
+    stays in the dialog, and small edits still work. The app is not installed, since its files would
+    count against the quota, and the room for lists would depend on its size."""
+    device = open_device(None, service_workers="block")
+    device.expects("Service Worker registration blocked")
+    device.context.new_cdp_session(device.page).send("Storage.overrideQuotaForOrigin", {"origin": device.url, "quotaSize": 400_000})
     device.person = person
     device.log_in().open_list(groceries)
     device.wait_names("milk", "bread", "apples")
