@@ -167,6 +167,7 @@ package struct Document: Hashable, Sendable {
         let before = standing?.shown ?? Fields()
         var fields = before
         fields.convertCount(for: changes)
+        fields.keepAmendment(before: changes)
         for change in changes { fields.apply(change.joining(standing), stamp: stamp) }
         fields.keepUntick(of: before)
         fields.keepTickedTarget(of: before)

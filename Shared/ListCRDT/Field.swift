@@ -58,6 +58,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let amountUndone = Field(rawValue: 39)
     /// The untick that the last tick has replaced, with its stamp.
     package static let unticked = Field(rawValue: 40)
+    /// Only its stamp matters: that of the amount to which an undo of the last change returns.
+    package static let amendedBefore = Field(rawValue: 41)
     /// Never stored. Shown if releases up to 0.3.0 read the entry's versions differently.
     package static let reconciled = Field(rawValue: 28)
     /// Only the stamps of these two matter: that of the last `FieldChange.adopt`, and that of the
@@ -159,7 +161,7 @@ extension Field {
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
-            || Field.tickedTarget ... .unticked ~= self
+            || Field.tickedTarget ... .amendedBefore ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

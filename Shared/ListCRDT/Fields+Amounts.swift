@@ -32,6 +32,14 @@ extension Fields {
         }
     }
 
+    /// An undo makes no amount newer than it was.
+    mutating func keepAmendment(before changes: [FieldChange]) {
+        guard changes.contains(.add(.amendments, 1)), !isAmountUndone,
+            let stamp = register(.amendedBy)?.stamp
+        else { return }
+        overwrite(.amendedBefore, with: Register(stamp: stamp, value: .null))
+    }
+
     /// If a tick is outgrown, the untick before it still overrules earlier ticks.
     mutating func keepUntick(of before: Fields) {
         guard isTicked, !before.isTicked, counter(.amendments) != nil,
@@ -102,7 +110,11 @@ extension Fields {
         // An undo and a new change cancel out in the counts, as a change and its undo do.
         let changed = left.filter { !$0.isAmountUndone }
         left.removeAll { one in
-            one.isAmountUndone && changed.contains { $0.hasSeenAmendments(of: one, net: true) }
+            one.isAmountUndone
+                && changed.contains {
+                    $0.hasSeenAmendments(of: one, net: true)
+                        || $0.amended.0 > one.register(.amendedBefore)?.stamp ?? .zero
+                }
         }
         var latest = left[0]
         for version in left where version.amended > latest.amended { latest = version }
@@ -183,7 +195,8 @@ extension Fields {
         let (mine, theirs) = (counter(.amendments) ?? .unset, other.counter(.amendments) ?? .unset)
         return (mine.shares + theirs.shares).allSatisfy {
             let (own, their) = (mine.share(of: $0.replica), theirs.share(of: $0.replica))
-            return net ? own.net >= their.net : own.added >= their.added && own.taken >= their.taken
+            return own.added >= their.added && own.taken >= their.taken
+                || net && own.net >= their.net
         }
     }
 
