@@ -73,22 +73,9 @@ package struct Adding: Sendable {
         var wish = draft
         wish.category = table.rows[first].details.category ?? draft.category
         if let amount {
-            // A template adds what its row lacks.
-            for row in open.map({ table.rows[$0] })
-            where draft.origin != nil && row.id.high != Self.unborn
-                && row.details.note.words == draft.note.words
-                && row.details.due == draft.due && row.details.repetition == draft.repetition
+            for index in open where draft.origin != nil && table.rows[index].id.high != Self.unborn
             {
-                var wanted = ItemRow.Sum(amount)
-                let others = ItemRow(seen: row.wishes.filter { $0.identity != draft.origin })
-                guard
-                    let listed = others?.sums.first(where: {
-                        $0.unit.dimension == wanted.unit.dimension
-                    }),
-                    let size = wanted.size, let there = listed.size, there < size
-                else { continue }
-                wanted.add(listed)
-                wish.say(name, wanted.amount(of: size - there))
+                if let more = table.rows[index].lacking(amount, for: draft) { wish.say(name, more) }
             }
             return (.joined, make(wish))
         }
@@ -142,11 +129,12 @@ package struct Adding: Sendable {
         let (amount, known) = (draft.said.amount, row.details)
         guard draft.note.isBlank || !known.note.isBlank else { return nil }
         let wishes = row.wishes.prefix(Self.lookedAtMax)
-        let isEnough = draft.origin != nil && row.id.high != Self.unborn && row.has(atLeast: amount)
+        let isResting = row.state == .resting && row.amounts.first == amount
+        let isEnough =
+            (isResting || draft.origin != nil && row.id.high != Self.unborn)
+            && row.has(atLeast: amount)
         if known.repetition != nil {
-            let isSame =
-                amount == nil || isEnough || row.state == .resting && row.amounts.first == amount
-            return isSame ? wishes.first { $0.draft.repetition != nil } : nil
+            return amount == nil || isEnough ? wishes.first { $0.draft.repetition != nil } : nil
         }
         guard draft.repetition == nil, draft.due == nil || known.due != nil else { return nil }
         if amount != nil { return isEnough ? wishes.first { $0.draft.said.amount != nil } : nil }
@@ -210,9 +198,27 @@ package struct Adding: Sendable {
 extension ItemRow {
     fileprivate func has(atLeast amount: Amount?) -> Bool {
         guard let wanted = amount.map({ Sum($0) }) else { return true }
-        return sums.contains {
-            $0.unit.dimension == wanted.unit.dimension
-                && $0.amount.high.times($0.unit.size) >= wanted.amount.high.times(wanted.unit.size)
-        }
+        guard let listed = sum(like: wanted) else { return false }
+        return listed.amount.high.times(listed.unit.size)
+            >= wanted.amount.high.times(wanted.unit.size).plus(listed.taken)
+    }
+
+    /// What a template's line has to ask for, if it joins this row. Nil for its own amount.
+    fileprivate func lacking(_ amount: Amount, for line: ItemDraft) -> Amount? {
+        var wanted = Sum(amount)
+        let others = wishes.filter { $0.identity != line.origin }
+        guard
+            others.count < wishes.count
+                || details.note.words == line.note.words && details.due == line.due
+                    && details.repetition == line.repetition,
+            let listed = sum(like: wanted), let size = wanted.size
+        else { return nil }
+        let rest = size.plus(listed.taken) - (ItemRow(seen: others)?.sum(like: wanted)?.size ?? 0)
+        wanted.add(listed)
+        return rest > 0 && rest != size ? wanted.amount(of: rest) : nil
+    }
+
+    private func sum(like other: Sum) -> Sum? {
+        sums.first { $0.unit.dimension == other.unit.dimension }
     }
 }

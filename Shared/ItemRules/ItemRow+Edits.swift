@@ -52,7 +52,7 @@ extension ItemRow {
             if let name { for index in drafts.indices { drafts[index].rename(name) } }
             return changing(to: drafts, anew: amount?.countsAnew ?? false, and: details, by: hand)
         case .retype(let line): return edits(reading(line), by: hand)
-        case .remove: return wishes.map { EntryEdit(id: $0.id, changes: nil) }
+        case .remove: return Mending.removing(wishes)
         }
     }
 
@@ -91,8 +91,9 @@ extension ItemRow {
             let share = index == fitting.count - 1 ? rest : min(max(rest, -taken), room)
             rest -= share
             for member in term.members where share != 0 {
-                // A twin in a coarser unit cannot count so finely.
                 let draft = wishes[member].draft
+                guard share > 0 || draft.acquired > 0 || taken == 0 else { continue }
+                // A twin in a coarser unit cannot count so finely.
                 var fine = draft
                 if draft.storedUnit.size != term.unit.size {
                     fine.say(draft.said.name, term.amount)

@@ -17,6 +17,8 @@ extension ItemRow {
         /// In parts of the smallest unit of its dimension. Nil for a range.
         var size: Int64? { amount.low == amount.high ? amount.low.times(unit.size) : nil }
 
+        var taken: Int64 { max(0, acquired).times(Amount.parts).times(unit.size) }
+
         /// That size in this unit.
         func amount(of size: Int64) -> Amount {
             let parts = size / unit.size
@@ -34,7 +36,7 @@ extension ItemRow {
                 asTwin ? max(amount.low, other.amount.low) : amount.low.plus(other.amount.low)
             amount.high =
                 asTwin ? max(amount.high, other.amount.high) : amount.high.plus(other.amount.high)
-            acquired = asTwin ? min(acquired, other.acquired) : acquired.plus(other.acquired)
+            acquired = asTwin ? max(acquired, other.acquired) : acquired.plus(other.acquired)
             amount.unit = unit.spelled(for: amount.high)
             members += other.members
         }

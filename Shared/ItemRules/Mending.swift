@@ -39,6 +39,7 @@ package enum Mending: Sendable {
     /// How many retired items a list remembers, and how many moved ones.
     package static let rememberedMax = 200
     private static let movesMax = 8
+    private static let noteBytesMax = 1_000
 
     /// Nil if all is well. That is so unless an id is in two collections, or its item `isReconciled`.
     ///
@@ -82,6 +83,19 @@ package enum Mending: Sendable {
             guard entries.count > rememberedMax else { return [] }
             let aged = entries.map { ($0.value.shown.latestStamp ?? .zero, $0.key.id) }
             return forgetting(aged.sorted(by: <).map { $0.1 }, in: collection)
+        }
+    }
+
+    /// A late edit brings a wish back, and must find its tick. One with a long note is forgotten at
+    /// once, so that removing it makes room on a full list.
+    static func removing(_ wishes: [Wish]) -> [EntryEdit] {
+        var room = rememberedMax
+        return wishes.flatMap {
+            guard $0.draft.checked, room > 0, $0.draft.note?.utf8.count ?? 0 <= noteBytesMax else {
+                return [EntryEdit(id: $0.id, changes: nil)]
+            }
+            room -= 1
+            return retiring([$0])
         }
     }
 

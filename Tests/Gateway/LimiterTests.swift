@@ -106,6 +106,8 @@ struct LimiterTests {
             other.edit(list, item(number), [.set(.checked, .bool(true))], now: now)
         }
         #expect(await other.sync(list, with: handler).status == .ok, "ticked off")
+        other.edit(list, EntryKey(.retired, item(1).id), [.set(.name, .string("fat"))], now: now)
+        #expect(await other.sync(list, with: handler).status == .ok, "a tick is remembered")
         other.remove(list, item(0))
         #expect(await other.sync(list, with: handler).status == .ok, "edited down")
         _ = await ada.sync(list, with: handler)

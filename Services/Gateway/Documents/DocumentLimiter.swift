@@ -30,7 +30,9 @@ package final class DocumentLimiter: Sendable {
         -> Bool
     {
         let growth = reading.document.growth(by: delta, seen: reading.context)
-        let changesOnly = delta.entries.allSatisfy { reading.document.entries[$0.key] != nil }
+        let changesOnly = delta.entries.allSatisfy {
+            $0.key.collection.isBookkeeping || reading.document.entries[$0.key] != nil
+        }
         // A device that is new to a document with too many ranges may still remove things from it.
         let rangesMax =
             growth >= 0 ? ListLimits.contextRanges : isOwn ? .max : 2 * ListLimits.contextRanges

@@ -26,7 +26,7 @@ extension DocumentEdit {
             }
         }
         apply(adding?.edits ?? [])
-        apply(Mending.forgetting(in: document))
+        forget()
         switch adding?.results.first?.place ?? .fresh(0) {
         case .entry(let id): return EntryKey(.items, id)
         case .fresh(let index): return made[index]
@@ -66,6 +66,16 @@ extension DocumentEdit {
             checked || body.plan.due == nil || document.item($0)?.checked == true
         }
         perform(checked ? .tick : .untick(anew: false), on: reached)
+    }
+
+    mutating func remove(item id: EntryID, by user: UserID) {
+        apply(row([id])?.edits(.remove, by: Hand(user, on: CivilDate(milliseconds: now))) ?? [])
+    }
+
+    /// As much as one push has room for. A removal reads only its item, so it forgets nothing.
+    mutating func forget() {
+        let room = ListLimits.operationsInPush - Int(delta.operationCount(of: life.replica))
+        apply(Array(Mending.forgetting(in: document).prefix(max(0, room))))
     }
 
     private mutating func move(_ ids: [EntryID], after: Given<String>) throws {

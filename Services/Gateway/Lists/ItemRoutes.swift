@@ -95,10 +95,11 @@ struct ItemRoutes: Sendable {
 
     private func remove(_ item: EntryID, of list: DocumentID, by caller: Caller) async throws {
         let key = EntryKey(.items, item)
-        _ = try await handler.edit(list, at: key, reading: .entries([key]), by: caller) { edit in
+        let read = [key, EntryKey(.retired, item)]
+        _ = try await handler.edit(list, at: key, reading: .entries(read), by: caller) { edit in
             try ListHandler.editor(caller, in: edit.reading)
             try require(key, edit.reading)
-            edit.remove(key)
+            edit.remove(item: item, by: caller.user)
         }
     }
 

@@ -48,7 +48,7 @@ extension DocumentEdit {
                 return changes + [.set(.position, .bytes(position))]
             }
         }
-        apply(Mending.forgetting(in: document))
+        forget()
         return arrivals[0].key
     }
 
@@ -71,7 +71,7 @@ extension DocumentEdit {
             if drafts[0] == drafts[1] { remove(EntryKey(.items, wish.id)) }
             apply(Transfer.noting(wish.id, movedTo: parcel.target))
         }
-        apply(Mending.forgetting(in: document))
+        forget()
     }
 
     private typealias Arrival = (key: EntryKey, changes: [FieldChange])

@@ -26,7 +26,7 @@ struct LawTests {
         "They hold in the rare histories that long campaigns have found",
         arguments: [
             1_067_607, 1_254_321, 1_482_429, 1_621_867, 1_863_484, 2_177_378, 2_239_122, 2_303_266,
-            2_373_117,
+            2_373_117, 3_122_416, 4_088_956, 4_477_343, 4_621_207, 4_690_041,
         ] as [UInt64])
     func rare(seed: UInt64) {
         var (campaign, random) = (Campaign(), SeededRandom(seed: seed))
@@ -66,7 +66,22 @@ struct LawTests {
         (six + [.act(1, .paste), .act(1, .tick), .act(1, .addPlain)], ["6 eggs"]),
         (six + [.act(0, .move), .act(1, .move)], ["6 eggs (other list)"]),
         (six + [.act(0, .move), .sync(0), .act(1, .plus)], ["7 eggs (other list)"]),
+        (six + [.act(0, .tick), .act(0, .clear), .act(1, .note)], ["✓ 6 eggs (note 1)"]),
+        (six + [.act(0, .tick), .act(0, .clear), .act(1, .plus)], ["7 eggs (6 taken)"]),
+        (six + [.act(0, .tick), .act(0, .remove), .act(1, .move)], ["✓ 6 eggs (other list)"]),
+        (
+            six + [.act(0, .tick), .meet, .act(0, .addPlain), .act(1, .addPlain), .act(0, .take)],
+            ["6 eggs (1 taken)"]
+        ),
         ([.act(0, .useTemplate), .act(1, .useTemplate)], ["5 eggs"]),
+        (
+            [
+                .act(0, .useTemplate), .act(0, .take), .meet, .act(0, .useTemplate),
+                .act(1, .useTemplate),
+            ],
+            ["6 eggs (1 taken)"]
+        ),
+        (six + [.act(0, .take), .act(0, .take), .act(0, .useTemplate)], ["7 eggs (2 taken)"]),
         (
             six + [.act(0, .typeFour), .meet, .act(0, .useTemplate), .act(1, .useTemplate)],
             ["5 eggs"]

@@ -132,13 +132,20 @@ extension History {
         let asked =
             action == .addSix ? Measure(6) : action == .paste ? Action.pasted : Action.template
         let mayBeThere = action == .useTemplate || before.contains { $0.line.state == .resting }
-        guard mayBeThere, asked.covers(sum) else { return try expect(sum, asked) }
-        let open = after.filter {
-            $0.line.state == .open && $0.line.list == 0 && $0.line.thing == .eggs
+        guard mayBeThere else { return try expect(sum, asked) }
+        var (wanted, most) = (Measure(), asked)
+        for row in after
+        where row.line.state == .open && row.line.list == 0 && row.line.thing == .eggs {
+            var left = row.line.amount
+            left.pieces -= min(left.pieces, max(0, row.line.taken))
+            wanted = wanted.combined(left, +)
+            // A template asks again for what was taken.
+            for wish in row.wishes where action == .useTemplate {
+                most.pieces += max(0, wish.line.taken)
+            }
         }
-        try Law.nothingDisappears.require(
-            open.reduce(Measure()) { $0.combined($1.line.amount, +) }.covers(asked),
-            "what was added is not wanted")
+        try Law.nothingIsInvented.require(most.covers(sum), "an action has left too much")
+        try Law.nothingDisappears.require(wanted.covers(asked), "what was added is not wanted")
     }
 
     private func checkUndo(_ step: Step, _ done: ArraySlice<Deed>) throws(Violation) {

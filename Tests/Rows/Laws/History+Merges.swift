@@ -60,12 +60,13 @@ private struct Life {
             return try Law.nothingDisappears.require(
                 keeping.allSatisfy { $0.before == $0.after }, "a wish has disappeared")
         }
-        // Adding a ticked wish again is an edit of it too.
-        let isAskedAgain = deeds.contains { again in
-            again.retires && deeds.contains { $0.removes && !$0.follows(again) }
+        // A wish that was put away ticked is merged with a late edit, which is an edit too.
+        let isMended = deeds.contains { away in
+            away.retires && deeds.contains { $0.removes && !$0.follows(away) }
+                && deeds.contains { $0.after != nil && !away.follows($0) }
         }
         try Law.nothingIsInvented.require(
-            !keeping.isEmpty || isAskedAgain || line.state == .done, "a removed wish is back")
+            !keeping.isEmpty || isMended || line.state == .done, "a removed wish is back")
         try Law.nothingIsInvented.require(
             deeds.contains { $0.after?.amount == line.amount },
             "a wish has an amount that nobody gave it")

@@ -9,6 +9,12 @@ extension History {
                 sum.covers(line.amount), "a row asks for more than its wishes")
             try Law.nothingDisappears.require(
                 line.amount.covers(sum), "a row asks for less than its wishes")
+            try Law.nothingIsInvented.require(
+                line.amount.isPlain || line.amount.isMixed
+                    || row.wishes.contains { $0.line.taken < 0 }
+                    || row.wishes.allSatisfy {
+                        $0.line.amount.isPlain || $0.line.taken <= line.taken
+                    }, "a row hides what was taken")
             for wish in row.wishes where wish.line != line { try checkShown(wish, in: row) }
             let isSplit = sight[..<index].contains {
                 ($0.line.list, $0.line.thing, $0.line.state) == (line.list, line.thing, line.state)

@@ -13,12 +13,11 @@ package struct History: Sendable {
         let turned: Knowledge
 
         func follows(_ other: Deed) -> Bool { saw & other.bit != 0 }
-        /// A ticked wish gives way to a new one, or ends with the occurrence that it asked for.
+        /// A ticked wish is put away, or ends with the occurrence that it asked for.
         var retires: Bool {
             after == nil
                 && (before?.state == .done && !action.turnsBack || action == .tick
                     || action == .take)
-                && action != .remove && action != .clear
         }
         var removes: Bool { after == nil && !retires }
     }

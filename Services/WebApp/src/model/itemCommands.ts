@@ -87,7 +87,7 @@ export class ItemCommands {
     }
 
     async removeWish(list: ID, id: ID): Promise<void> {
-        await this.steps.perform(stepOf("remove", list, this.rows(list, [id])), (writer) => writer.edit(list, item(id), null));
+        await this.steps.perform(stepOf("remove", list, this.rows(list, [id])), (writer) => writer.act(list, [id], { remove: true }));
     }
 
     async clearCompleted(list: ID): Promise<void> {
