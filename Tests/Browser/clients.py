@@ -108,6 +108,10 @@ class App:
         self.device.expand_completed()
         self.device.checkbox(name).click()
 
+    def clear(self, name: str) -> None:
+        self.device.expand_completed()
+        self.device.remove(name)
+
     def move(self, name: str, to: SharedList) -> None:
         with self.device.editor(name) as sheet:
             sheet.get_by_role("button", name=TITLE).click()
@@ -198,6 +202,9 @@ class CommandLine:
     def untick(self, name: str) -> None:
         self._edit("uncheck", name)
 
+    def clear(self, name: str) -> None:
+        self._edit("rm", name)
+
     def move(self, name: str, to: SharedList) -> None:
         self._edit("transfer", name, "--to", to.name)
 
@@ -225,7 +232,7 @@ class HTTP:
     def __init__(self, person: Person) -> None:
         self.person = person
         self._remembered: list[dict] | None = None
-        self._waiting: list[tuple[str, str, dict]] = []
+        self._waiting: list[tuple[str, str, dict | None]] = []
         self._running: list[Future] = []
         self.refusals: list[int] = []
 
@@ -285,6 +292,10 @@ class HTTP:
     def untick(self, name: str) -> None:
         self._change(self._find(name), checked=False)
 
+    def clear(self, name: str) -> None:
+        for wish in self._find(name)["wishes"]:
+            self._send("DELETE", f"items/{wish}")
+
     def move(self, name: str, to: SharedList) -> None:
         self._send("POST", "transfer", {"to": to.id, "items": self._find(name)["wishes"]})
 
@@ -304,7 +315,7 @@ class HTTP:
     def _change(self, row: dict, **changes: object) -> None:
         self._send("PATCH", f"items/{row['id']}", {**changes, "wishes": row["wishes"], "seen": row})
 
-    def _send(self, method: str, route: str, body: dict) -> None:
+    def _send(self, method: str, route: str, body: dict | None = None) -> None:
         request = method, f"/lists/{self._list}/{route}", body
         if self._remembered is None:
             self.person.call(*request)

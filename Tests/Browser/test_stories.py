@@ -158,6 +158,42 @@ def test_so_does_a_tick_that_arrives_while_the_raise_is_typed(home):
     home.shows(Row("eggs", "2 of 12"))
 
 
+@in_every_client
+def test_late_edits_of_items_that_were_ticked_and_cleared_find_their_ticks(home, tmp_path):
+    if isinstance(home.b, HTTP):
+        # A late request is refused, so only a device can bring an item back.
+        home.b = CommandLine(home.b.person, tmp_path / "late")
+        home.b.open(home.groceries)
+    for line in "2 eggs", "3 pears":
+        home.a.add(line)
+    home.shows(Row("eggs", "2"), Row("pears", "3"))
+    home.b.go_offline()
+    home.b.set_amount("eggs", 12)
+    home.b.write_note("pears", "ripe")
+    for name in "eggs", "pears":
+        home.a.tick(name)
+        home.a.clear(name)
+    equals(home.server.rows, [], "the server has the removals")
+    home.sync()
+    home.shows(Row("eggs", "2 of 12"), Row("pears", "3", "ripe", done=True))
+
+
+@only_in_the_app
+def test_two_who_add_a_ticked_thing_again_share_what_is_taken_and_are_told_so(home):
+    home.a.add("4 pears")
+    home.a.tick("pears")
+    home.shows(Row("pears", "4", done=True))
+    home.go_offline()
+    for client in home.a, home.b:
+        client.add("pears")
+    home.a.take_singly("pears", 3)
+    home.sync()
+    home.shows(Row("pears", "3 of 4"))
+    with home.b.device.editor("pears") as sheet:
+        expect(sheet.get_by_text("the same, counted once")).to_have_count(1)
+        sheet.get_by_role("button", name="Save").click()
+
+
 @only_in_the_app
 def test_an_undo_leaves_the_same_plain_wish_of_the_other(home):
     home.a.add("milk")

@@ -9,9 +9,10 @@ import { cut } from "./words";
 /** `onRemove` is null for those who may not edit the list. */
 export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) => void) | null }) {
     if (item.wishes.length < 2) return null;
+    const identities = item.wishes.map(({ wish }) => wish.origin ?? wish.id);
     return (
         <ul className="wishes" aria-label={t("list.wishesOf", { name: cut(item.name) })}>
-            {item.wishes.map(({ wish, by }) => {
+            {item.wishes.map(({ wish, by }, index) => {
                 const { name, amount } = rules.said(wish);
                 // Beside an amount, only a wording that says more than the row: "onions, chopped".
                 const words = amount && name.length <= item.name.length ? "" : cut(name);
@@ -20,6 +21,7 @@ export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) =
                     <li key={wish.id}>
                         <Avatar name={by ?? "?"} size={28} />
                         <span className="wish-by"><bdi>{who}</bdi></span>
+                        {amount && identities.indexOf(identities[index]) < index && <small>{t("list.countedOnce")}</small>}
                         <bdi className="wish-amount">{what}</bdi>
                         {onRemove && (
                             <IconButton icon="trash" label={t("list.removeWish", { what, who: cut(who) })} onClick={(event) => {
