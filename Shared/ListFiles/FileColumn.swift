@@ -37,6 +37,7 @@ package enum FileColumn: String, CaseIterable, Sendable {
             checked done bought purchased completed iscompleted ischecked isdone ticked packed gotit
             erledigt gekauft abgehakt fertig eingepackt feito feita comprado concluído concluída تم
             تمالشراء مكتمل منجز status estado situação الحالة complete check datecompleted
+            vorhanden
             """
         ),
         (

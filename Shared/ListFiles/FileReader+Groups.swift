@@ -27,6 +27,28 @@ extension Grid {
         guard known > 1 && 2 * known >= headings.filled.count || isRagged else { return nil }
         return Headings.hasValues(below) || Headings.find(in: self)?.known ?? 0 > 1 ? nil : top
     }
+
+    /// With one column for each heading, if each stands above a column of amounts and one of names.
+    var joiningPairs: Grid? {
+        let kinds = Headings.kinds(Array(lines.dropFirst().prefix(200)))
+        let firsts = stride(from: 0, to: kinds.count, by: 2)
+        guard kinds.count > 2, kinds.count % 2 == 0, lines[0].filled.count == kinds.count / 2,
+            !lines[0].filled.contains(where: Headings.isValue),
+            firsts.allSatisfy({
+                !lines[0][$0].isEmpty
+                    && (kinds[$0] == .number && kinds[$0 + 1] == .words
+                        || kinds[$0] == .words && kinds[$0 + 1] == .number)
+            })
+        else { return nil }
+        var joined = Grid()
+        for line in lines {
+            let pairs = firsts.map {
+                (kinds[$0] == .number ? [line[$0], line[$0 + 1]] : [line[$0 + 1], line[$0]]).phrase
+            }
+            joined.add(Line(number: line.number, cells: pairs + line.cells.dropFirst(kinds.count)))
+        }
+        return joined
+    }
 }
 
 /// Reads the categories of tables that do not name one in each row.

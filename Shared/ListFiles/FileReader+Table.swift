@@ -50,6 +50,9 @@ extension FileReader {
             return try read(
                 unstacked(grid, below: top), named: title(Array(grid.lines[..<top]), or: name))
         }
+        if options.columns == nil, options.headings != false, let joined = grid.joiningPairs {
+            return try read(unstacked(joined, below: 0), named: name)
+        }
         var (table, above) = arranged(grid)
         if options.columns == nil, let tasks = Todoist(table) {
             return try read(tasks, named: name)

@@ -15,6 +15,7 @@ extension Outline {
         }
         let isLowerCase =
             all.count > 2 && all.count { ListWords.isCapitalised(lines[$0].text) } == 1
+        let isTerse = 2 * all.count { !lines[$0].text.trimmed.contains(" ") } >= max(6, all.count)
         let isMostlyTables = lines.count { $0.role == .table } > all.count + 2
         var isInRemarks = false
         for index in lines.indices {
@@ -31,7 +32,7 @@ extension Outline {
             let isRare = rare.contains { $0(line.text) }
             let standsOut =
                 line.isPlain
-                ? hasMarks || mayHead || isRare
+                ? hasMarks || mayHead || isRare || isTerse && line.text.words.count > 2
                 : !line.isBoxed && isRare && ListWords.isSentence(line.text)
             let isNested = above.map { $0.role == .item && line.isIndented(below: $0) } ?? false
             let isParent = self[index + 1].map { $0.isBoxed && $0.isIndented(below: line) } ?? false

@@ -25,6 +25,10 @@ struct HandMadeTests {
             ("## Kit\n- N/A\n## Food\n- tea", "tea #Food !row_left_out"),
             ("# Oslo\n## ---Kit\n<li>hat</li>\n* = if cold", "Oslo: hat #Kit !row_left_out"),
             ("## Oslo\nBed: mat; bag; tent", "mat #Bed; bag #Bed; tent #Bed !heading_guessed"),
+            (
+                "rice\ntea\nthings for cleaning\nsoap",
+                "rice; tea; things for cleaning; soap !item_in_doubt"
+            ),
             ("#Kit:\n- hat\n\n##Food:\n- tea", "hat #Kit; tea #Food"),
             ("## Kit\nhat; 2 maps; rope", "hat #Kit; maps (0 of 2) #Kit; rope #Kit !mark_guessed"),
         ])
@@ -213,6 +217,15 @@ struct HandMadeTests {
             ),
         ])
     func misleading(text: String, wanted: String) { #expect(told(text, "a.csv") == wanted) }
+
+    @Test(
+        "Lists side by side, each with a column of amounts, are categories",
+        arguments: ["Mon;;Tue;\n2;tea;1;rye\n3;jam;;", "Mon,,Tue,\ntea,2,rye,1\njam,3,,"])
+    func sideBySide(text: String) {
+        #expect(
+            told(text, "a.csv")
+                == "tea (0 of 2) #Mon; jam (0 of 3) #Mon; rye (0 of 1) #Tue !columns_guessed")
+    }
 
     @Test("A guess that would drop most rows makes nothing, and an option decides")
     func mostRows() {
