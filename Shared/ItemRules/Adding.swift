@@ -198,7 +198,7 @@ package struct Adding: Sendable {
 extension ItemRow {
     fileprivate func has(atLeast amount: Amount?) -> Bool {
         guard let wanted = amount.map({ Sum($0) }) else { return true }
-        guard let listed = sum(like: wanted) else { return false }
+        guard let listed = sums.like(wanted) else { return false }
         return listed.amount.high.times(listed.unit.size)
             >= wanted.amount.high.times(wanted.unit.size).plus(listed.taken)
     }
@@ -207,18 +207,23 @@ extension ItemRow {
     fileprivate func lacking(_ amount: Amount, for line: ItemDraft) -> Amount? {
         var wanted = Sum(amount)
         let others = wishes.filter { $0.identity != line.origin }
+        let hasTwin = others.count < wishes.count
         guard
-            others.count < wishes.count
+            hasTwin
                 || details.note.words == line.note.words && details.due == line.due
                     && details.repetition == line.repetition,
-            let listed = sum(like: wanted), let size = wanted.size
+            // A twin that was lowered to nothing is in no sum, but has kept its count.
+            let listed = sums.like(wanted) ?? (hasTwin ? terms.like(wanted) : nil),
+            let size = wanted.size
         else { return nil }
-        let rest = size.plus(listed.taken) - (ItemRow(seen: others)?.sum(like: wanted)?.size ?? 0)
+        let rest = size.plus(listed.taken) - (ItemRow(seen: others)?.sums.like(wanted)?.size ?? 0)
         wanted.add(listed)
         return rest > 0 && rest != size ? wanted.amount(of: rest) : nil
     }
+}
 
-    private func sum(like other: Sum) -> Sum? {
-        sums.first { $0.unit.dimension == other.unit.dimension }
+extension [ItemRow.Sum] {
+    fileprivate func like(_ other: Element) -> Element? {
+        first { $0.unit.dimension == other.unit.dimension }
     }
 }
