@@ -31,21 +31,20 @@ extension Grid {
     /// With one column for each heading, if each stands above a column of amounts and one of names.
     var joiningPairs: Grid? {
         let kinds = Headings.kinds(Array(lines.dropFirst().prefix(200)))
-        let firsts = stride(from: 0, to: kinds.count, by: 2)
-        guard kinds.count > 2, kinds.count % 2 == 0, lines[0].filled.count == kinds.count / 2,
-            !lines[0].filled.contains(where: Headings.isValue),
-            firsts.allSatisfy({
-                !lines[0][$0].isEmpty
-                    && (kinds[$0] == .number && kinds[$0 + 1] == .words
-                        || kinds[$0] == .words && kinds[$0 + 1] == .number)
-            })
-        else { return nil }
+        guard kinds.count > 2, 2 * lines[0].filled.count == kinds.count else { return nil }
+        for (column, kind) in kinds.enumerated() {
+            let fits = kind == .number ? kinds[column ^ 1] == .words : kinds[column ^ 1] == .number
+            let heading = lines[0][column & ~1]
+            guard fits, !heading.isEmpty, !Headings.isValue(heading) else { return nil }
+        }
         var joined = Grid()
         for line in lines {
-            let pairs = firsts.map {
-                (kinds[$0] == .number ? [line[$0], line[$0 + 1]] : [line[$0 + 1], line[$0]]).phrase
+            var pairs = Line(number: line.number)
+            for column in line.cells.indices where column % 2 == 0 {
+                let amount = column < kinds.count && kinds[column] == .number ? column : column + 1
+                pairs.cells.append(line[amount] + " " + line[amount ^ 1])
             }
-            joined.add(Line(number: line.number, cells: pairs + line.cells.dropFirst(kinds.count)))
+            joined.add(pairs)
         }
         return joined
     }
