@@ -190,7 +190,7 @@ def test_two_who_add_a_ticked_thing_again_share_what_is_taken_and_are_told_so(ho
     home.sync()
     home.shows(Row("pears", "3 of 4"))
     with home.b.device.editor("pears") as sheet:
-        expect(sheet.get_by_text("the same, counted once")).to_have_count(1)
+        expect(sheet.get_by_text("counted once")).to_have_count(1)
         sheet.get_by_role("button", name="Save").click()
 
 

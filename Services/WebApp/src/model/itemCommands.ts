@@ -82,23 +82,21 @@ export class ItemCommands {
         if (row) await this.steps.perform(stepOf("edit", list, [row]), (writer) => writer.act(list, idsOf(row), { step: by }));
     }
 
-    async removeItems(list: ID, ids: readonly ID[]): Promise<void> {
-        await this.remove("remove", list, ids);
+    removeItems(list: ID, ids: readonly ID[]): Promise<void> {
+        return this.remove("remove", list, ids);
     }
 
-    async removeWish(list: ID, id: ID): Promise<void> {
-        await this.steps.perform(stepOf("remove", list, this.rows(list, [id])), (writer) => writer.act(list, [id], { remove: true }));
+    removeWish(list: ID, id: ID): Promise<void> {
+        return this.remove("remove", list, [id], [id]);
     }
 
-    async clearCompleted(list: ID): Promise<void> {
-        await this.remove("clear", list, this.steps.library.items(list).filter(isClearable).map(({ id }) => id));
+    clearCompleted(list: ID): Promise<void> {
+        return this.remove("clear", list, this.steps.library.items(list).filter(isClearable).map(({ id }) => id));
     }
 
-    private async remove(kind: "remove" | "clear", list: ID, ids: readonly ID[]): Promise<void> {
+    private async remove(kind: "remove" | "clear", list: ID, ids: readonly ID[], wishes?: readonly ID[]): Promise<void> {
         const rows = this.rows(list, ids);
-        await this.steps.perform(stepOf(kind, list, rows), async (writer) => {
-            await writer.act(list, rows.flatMap(idsOf), { remove: true });
-        });
+        await this.steps.perform(stepOf(kind, list, rows), (writer) => writer.act(list, wishes ?? rows.flatMap(idsOf), { remove: true }));
     }
 
     async moveItems(list: ID, ids: readonly ID[], after: ID | null, category?: string | null): Promise<void> {
