@@ -73,9 +73,15 @@ package struct Adding: Sendable {
         var wish = draft
         wish.category = table.rows[first].details.category ?? draft.category
         if let amount {
-            for index in open where draft.origin != nil && table.rows[index].id.high != Self.unborn
+            for row in open.map({ table.rows[$0] })
+            where draft.origin != nil && row.id.high != Self.unborn {
+                if let more = row.lacking(amount, for: draft) { wish.say(name, more) }
+            }
+            // It is no twin of an earlier use, but of one that another device makes meanwhile.
+            while let origin = wish.origin,
+                open.contains(where: { table.rows[$0].wishes.contains { $0.identity == origin } })
             {
-                if let more = table.rows[index].lacking(amount, for: draft) { wish.say(name, more) }
+                wish.origin = EntryID(high: origin.high &+ 1, low: origin.low)
             }
             return (.joined, make(wish))
         }
@@ -198,7 +204,7 @@ package struct Adding: Sendable {
 extension ItemRow {
     fileprivate func has(atLeast amount: Amount?) -> Bool {
         guard let wanted = amount.map({ Sum($0) }) else { return true }
-        guard let listed = sums.like(wanted) else { return false }
+        guard let listed = sum(like: wanted) else { return false }
         return listed.amount.high.times(listed.unit.size)
             >= wanted.amount.high.times(wanted.unit.size).plus(listed.taken)
     }
@@ -206,24 +212,16 @@ extension ItemRow {
     /// What a template's line has to ask for, if it joins this row. Nil for its own amount.
     fileprivate func lacking(_ amount: Amount, for line: ItemDraft) -> Amount? {
         var wanted = Sum(amount)
-        let others = wishes.filter { $0.identity != line.origin }
-        let hasTwin = others.count < wishes.count
-        guard
-            hasTwin
-                || details.note.words == line.note.words && details.due == line.due
-                    && details.repetition == line.repetition,
-            // A twin that was lowered to nothing is in no sum, but has kept its count.
-            let listed = sums.like(wanted) ?? (hasTwin ? terms.like(wanted) : nil),
-            let size = wanted.size
+        guard details.note.words == line.note.words, details.due == line.due,
+            details.repetition == line.repetition, let listed = sum(like: wanted),
+            let size = wanted.size, let there = listed.size
         else { return nil }
-        let rest = size.plus(listed.taken) - (ItemRow(seen: others)?.sums.like(wanted)?.size ?? 0)
+        let rest = size.plus(listed.taken) - there
         wanted.add(listed)
         return rest > 0 && rest != size ? wanted.amount(of: rest) : nil
     }
-}
 
-extension [ItemRow.Sum] {
-    fileprivate func like(_ other: Element) -> Element? {
-        first { $0.unit.dimension == other.unit.dimension }
+    private func sum(like other: Sum) -> Sum? {
+        sums.first { $0.unit.dimension == other.unit.dimension }
     }
 }

@@ -90,7 +90,9 @@ package enum Undo {
             let rest = rest(was, made, has, isLast: now.signatures.last == own)
         {
             draft.say(now.said.name, rest)
-            draft.amendedBy = now.signatures.filter { $0 != own }.phrase.string
+            // Nothing is left of what others have changed since, so they have nothing to undo.
+            draft.amendedBy =
+                rest == was ? before.amendedBy : now.signatures.filter { $0 != own }.phrase.string
         }
         // More would count as bought than the ticker saw.
         if now.checked, !after.checked, excess(draft.said.amount, over: has)?.high != 0 {

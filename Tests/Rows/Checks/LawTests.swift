@@ -82,6 +82,19 @@ struct LawTests {
             ],
             ["6 eggs (1 taken)"]
         ),
+        (
+            [
+                .act(0, .useTemplate), .act(0, .take), .act(0, .take), .meet, .act(1, .tick),
+                .act(1, .clear), .act(0, .useTemplate),
+            ],
+            ["2 eggs"]
+        ),
+        (
+            six + [
+                .act(0, .typeFour), .meet, .act(1, .plus), .meet, .act(0, .undo), .meet,
+                .act(1, .undo),
+            ], ["6 eggs"]
+        ),
         (six + [.act(0, .take), .act(0, .take), .act(0, .useTemplate)], ["7 eggs (2 taken)"]),
         (
             six + [.act(0, .typeFour), .meet, .act(0, .useTemplate), .act(1, .useTemplate)],

@@ -127,7 +127,12 @@ package struct History: Sendable {
         var known = Known(family: number)
         let amount = wish.line.amount
         if step.action == .useTemplate, !amount.isPlain {
+            // It adds to the earlier uses that are still open.
+            let open = old.filter {
+                $0.line.state == .open && $0.line.list == 0 && $0.line.thing == .eggs
+            }
             known.family = Self.templateFamily
+            while open.contains(where: { family($0) == known.family }) { known.family -= 1 }
         } else if step.action.adds, step.action == .addPlain || amount.isPlain {
             let listed = old.filter {
                 $0.line.state != .done && $0.line.list == 0 && $0.line.thing == wish.line.thing
