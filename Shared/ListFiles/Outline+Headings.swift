@@ -35,7 +35,12 @@ extension Outline {
                 || ListWords.isCapitalised(text) && !ListWords.isCapitalised(lines[index + 1].text)
         }
         if telling > 1, 2 * telling >= firsts.count {
-            for index in firsts { lines[index].guess(.heading) }
+            // The first block may have none: “milk” is no heading where the others have capitals.
+            let text = lines[firsts[0]].text
+            let isItem =
+                0x61...0x7A ~= text.bytes.first ?? 0 && !ListWords.isGroup(text)
+                && ListWords.isCapitalised(lines[firsts[1]].text)
+            for index in firsts where !isItem || index != firsts[0] { lines[index].guess(.heading) }
         }
         for index in plain
         where isQuiet && ListWords.isShouted(lines[index].text)

@@ -29,6 +29,10 @@ struct HandMadeTests {
                 "rice\ntea\nthings for cleaning\nsoap",
                 "rice; tea; things for cleaning; soap !item_in_doubt"
             ),
+            (
+                "milk\neggs\n\nHome\nsoap\n\nDrinks\ntea",
+                "milk; eggs; soap #Home; tea #Drinks !item_in_doubt !heading_guessed"
+            ),
             ("#Kit:\n- hat\n\n##Food:\n- tea", "hat #Kit; tea #Food"),
             ("## Kit\nhat; 2 maps; rope", "hat #Kit; maps (0 of 2) #Kit; rope #Kit !mark_guessed"),
         ])
