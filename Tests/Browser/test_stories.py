@@ -176,6 +176,10 @@ def test_late_edits_of_items_that_were_ticked_and_cleared_find_their_ticks(home,
     equals(home.server.rows, [], "the server has the removals")
     home.sync()
     home.shows(Row("eggs", "2 of 12"), Row("pears", "3", "ripe", done=True))
+    told = home.server.person.history(home.groceries.id)
+    tickers = {change["by"] for change in told if change["field"] in {"checked", "acquired"}}
+    assert tickers <= {home.server.person.username}
+    assert any(change["field"] == "note" for change in told)
 
 
 @only_in_the_app

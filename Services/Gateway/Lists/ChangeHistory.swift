@@ -48,6 +48,8 @@ struct ChangeHistory {
     private let names: [UserID: String]
     private let returned: ReturnedOperations
     private let fields: [Dot: Fields]
+    /// The operations that merge a late edit with a remembered tick: the next one forgets that (`Mending`).
+    private var merges: [Dot: EntryID] = [:]
 
     /// - Parameter operations: newest first, but for those that were returned later.
     /// - Parameter document: the list, whose members give most of the names.
@@ -67,6 +69,10 @@ struct ChangeHistory {
         self.operations = returned.isEmpty ? operations : operations.sorted { made($0) > made($1) }
         let versions = operations.flatMap(\.delta.versions)
         fields = Dictionary(versions.map { ($0.dot, $0.fields) }) { first, _ in first }
+        for next in operations where next.key.collection == .retired && next.delta.versions.isEmpty
+        {
+            merges[Dot(next.dot.replica, next.dot.counter &- 1)] = next.key.id
+        }
     }
 
     /// The changes, newest first. Shops are left out, because devices learn their order from every
@@ -97,10 +103,13 @@ struct ChangeHistory {
         // What was returned does not tell what it replaced.
         let isCut = isForgotten || returned.contains(operation)
         let latest = after.latestStamp
+        let isMerge = merges[operation.dot] == operation.key.id && !before.isEmpty
+        func isOwn(_ stamp: Stamp?) -> Bool { !isMerge || stamp?.replica == operation.dot.replica }
         let registers = after.registers.compactMap { slot -> Change? in
             let old = before.register(slot.field)
             guard old != slot.content, !isCut || slot.content.stamp == latest,
-                !Self.untold.contains(slot.field), !slot.field.isBookkeeping
+                !Self.untold.contains(slot.field), !slot.field.isBookkeeping,
+                isOwn(slot.content.stamp)
             else {
                 return nil
             }
@@ -111,7 +120,10 @@ struct ChangeHistory {
             change.fromKnown = !isForgotten
             return change
         }
-        return registers + quantities(operation, before, after, isCut: isCut)
+        return registers
+            + quantities(operation, before, after, isCut: isCut).filter {
+                $0.field == Field.targetWord ? isOwn(after.counter(.quantity)?.epoch) : !isMerge
+            }
     }
 
     private func quantities(
