@@ -48,8 +48,8 @@ struct ChangeHistory {
     private let names: [UserID: String]
     private let returned: ReturnedOperations
     private let fields: [Dot: Fields]
-    /// The operations that merge a late edit with a remembered tick: the next one forgets that (`Mending`).
-    private var merges: [Dot: EntryID] = [:]
+    /// The items that were put away ticked. Devices merge late edits with those ticks (`Mending`).
+    private let retired: Set<EntryID>
 
     /// - Parameter operations: newest first, but for those that were returned later.
     /// - Parameter document: the list, whose members give most of the names.
@@ -69,10 +69,7 @@ struct ChangeHistory {
         self.operations = returned.isEmpty ? operations : operations.sorted { made($0) > made($1) }
         let versions = operations.flatMap(\.delta.versions)
         fields = Dictionary(versions.map { ($0.dot, $0.fields) }) { first, _ in first }
-        for next in operations where next.key.collection == .retired && next.delta.versions.isEmpty
-        {
-            merges[Dot(next.dot.replica, next.dot.counter &- 1)] = next.key.id
-        }
+        retired = Set(operations.filter { $0.key.collection == .retired }.map(\.key.id))
     }
 
     /// The changes, newest first. Shops are left out, because devices learn their order from every
@@ -103,7 +100,9 @@ struct ChangeHistory {
         // What was returned does not tell what it replaced.
         let isCut = isForgotten || returned.contains(operation)
         let latest = after.latestStamp
-        let isMerge = merges[operation.dot] == operation.key.id && !before.isEmpty
+        let isMerge =
+            retired.contains(operation.key.id) && !before.isEmpty
+            && after.register(.adopted) != before.register(.adopted)
         func isOwn(_ stamp: Stamp?) -> Bool { !isMerge || stamp?.replica == operation.dot.replica }
         let registers = after.registers.compactMap { slot -> Change? in
             let old = before.register(slot.field)
