@@ -177,7 +177,7 @@ class Device:
             found = re.sub(ISOLATES, "", self.sync_button(page).inner_text(timeout=2_000))
             assert re.fullmatch(words, found), f"{found!r} does not match {words!r}"
             return True
-        eventually(matches, f"{self.name} says how syncing goes", within)
+        eventually(lambda: _quietly(matches), f"{self.name} says how syncing goes", within)
 
     def hold_highlights(self) -> None:
         """A highlight lasts two seconds. From now on it lasts until the test calls its function in `heldTimers`."""
