@@ -250,7 +250,7 @@ def test_a_template_makes_a_new_list_or_adds_to_one_that_is_there(device, second
     device.wait_names("milk", "bread", "apples")
     equals(lambda: len(person.facts(begun)), 4, "the template's wish for apples is recorded too")
     assert all(fact in person.facts(begun) for fact in (UNTOUCHED[0], UNTOUCHED[1], HALF_WAY[2]))
-    assert "3 apples" in [row["text"] for row in person.read(begun)["rows"]]
+    assert "4 apples" in [row["text"] for row in person.read(begun)["rows"]], "one is taken, and three are wanted"
 
 
 def test_a_new_list_is_shared_with_the_people_of_another_one(device, other_device, person, other, begun):
