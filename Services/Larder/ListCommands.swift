@@ -18,28 +18,34 @@ struct ListsCommand: AsyncParsableCommand {
         var id, name: String
         var role: String?
         var openCount, itemCount, pending: Int
-        var trashed: Bool
+        var trashed, archived, template: Bool
         var trouble: String?
     }
 
     func run() async throws {
-        let lists = try await device.open().lists().filter { all || !$0.trashed }
+        let store = try await device.open()
+        let lists = try await store.lists().filter { all || !$0.trashed }
+        let shelf = try await store.document(Shelf.document(of: store.user))
         let rows = lists.map {
-            Row(
+            let place = shelf?.entries[EntryKey(.items, $0.id)]?.shown
+            return Row(
                 id: $0.id.hex, name: $0.name, role: $0.role?.word, openCount: $0.openCount,
-                itemCount: $0.itemCount,
-                pending: $0.pending, trashed: $0.trashed, trouble: $0.trouble?.name)
+                itemCount: $0.itemCount, pending: $0.pending, trashed: $0.trashed,
+                archived: place?[.archived]?.truth == true,
+                template: place?[.template]?.truth == true, trouble: $0.trouble?.name)
         }
         let text: TerminalText =
             lists.isEmpty
             ? "No lists yet. Make one with: larder new NAME"
-            : lists.map(Self.line).joined(separator: "\n")
+            : zip(lists, rows).map(Self.line).joined(separator: "\n")
         try device.write(["lists": rows], text)
     }
 
-    private static func line(_ list: ListSummary) -> TerminalText {
+    private static func line(_ list: ListSummary, _ row: Row) -> TerminalText {
         var notes = ["\(list.openCount) of \(list.itemCount) open"]
         if let role = list.role, role != .owner { notes.append(role.word) }
+        if row.template { notes.append("template") }
+        if row.archived { notes.append("archived") }
         if list.trashed { notes.append("in the trash") }
         if list.pending > 0 { notes.append("\(list.pending) waiting") }
         if let trouble = list.trouble {

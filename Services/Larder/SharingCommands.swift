@@ -10,7 +10,9 @@ extension Role: ExpressibleByArgument {
         self = role
     }
 
+    package var defaultValueDescription: String { word }
     package static var allValueStrings: [String] { allCases.map(\.word) }
+    package static var allValueDescriptions: [String: String] { [:] }
 }
 
 struct ShareCommand: AsyncParsableCommand {

@@ -34,7 +34,7 @@ struct SyncCommand: AsyncParsableCommand {
                 "Your session has ended. Log in again with: larder login \(store.username)"
             }
         let words =
-            "\(operations(report.acknowledged)) confirmed on 2 of 3 shards, \(report.pending) waiting"
+            "\(counted(report.acknowledged, "operation")) confirmed on 2 of 3 shards, \(report.pending) waiting"
         try device.write(
             Report(
                 complete: report.outcome == .complete, acknowledged: report.acknowledged,
@@ -116,7 +116,8 @@ struct StatusCommand: AsyncParsableCommand {
         lines.append(
             status.syncedAtMilliseconds.map { "last complete sync \(Terminal.date($0))" }
                 ?? "never completely synced")
-        lines.append("on 2 of 3 shards: \(operations(status.acknowledged)) of this device")
+        lines.append(
+            "on 2 of 3 shards: \(counted(status.acknowledged, "operation")) of this device")
         lines += status.waiting.map {
             Terminal.yellow(
                 "\($0.operations) waiting in \($0.name), since \(Terminal.date($0.sinceMilliseconds))"
@@ -132,8 +133,4 @@ struct StatusCommand: AsyncParsableCommand {
         }
         return lines
     }
-}
-
-private func operations(_ count: some BinaryInteger) -> String {
-    "\(count) \(count == 1 ? "operation" : "operations")"
 }

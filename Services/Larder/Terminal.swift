@@ -88,3 +88,8 @@ enum Terminal {
         return getpass("The same again: ").map { String(cString: $0) } == password ? password : nil
     }
 }
+
+/// “1 list”, “2 lists”
+func counted(_ count: some BinaryInteger, _ noun: String) -> String {
+    "\(count) \(noun)\(count == 1 ? "" : "s")"
+}

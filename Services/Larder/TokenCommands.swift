@@ -87,7 +87,7 @@ struct RevokeTokenCommand: AsyncParsableCommand {
 extension TokenAnswer {
     fileprivate var words: String {
         let facts = [
-            lists.map { $0.count == 1 ? "1 list" : "\($0.count) lists" } ?? "all lists",
+            lists.map { counted($0.count, "list") } ?? "all lists",
             readOnly ? "read-only" : nil,
             expiresAt.map { "until \(Terminal.date($0.milliseconds))" },
             usedAt.map { "used \(Terminal.date($0.milliseconds))" } ?? "never used",

@@ -227,6 +227,33 @@ extension Integration {
             }
         }
 
+        @Test("A template and an archived list are marked among lists of the same name")
+        func places() async throws {
+            try await Stack.run { stack in
+                try await stack.register("ana")
+                let file = stack.directory.file("week.json")
+                for place in ["template", "archived", "pinned"] {
+                    let list =
+                        #"{"name": "Week", "\#(place)": true, "items": [{"name": "\#(place)"}]}"#
+                    try #"{"lists": [\#(list)]}"#.write(to: file, atomically: true, encoding: .utf8)
+                    let made = try await stack.larder("import", file.path, as: "ana")
+                    #expect(made.output.hasPrefix("1 list with 1 item in "), "\(made)")
+                }
+                let lines = try await stack.larder("lists", as: "ana").output.split(separator: "\n")
+                #expect(
+                    lines.sorted()
+                        == ["", " · archived", " · template"].map { "Week  1 of 1 open\($0)" })
+            }
+        }
+
+        @Test("The help names a role by its word")
+        func roleHelp() async throws {
+            let help = try await CommandResult.of(
+                Programs.path("larder"), ["share", "--help"], environment: [:])
+            let words = help.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            #expect(words.contains("default: editor"), "\(words)")
+        }
+
         @Test("A password on the command line works, with a warning that names the safer ways")
         func passwordOption() async throws {
             try await Stack.run { stack in

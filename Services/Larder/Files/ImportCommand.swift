@@ -69,7 +69,7 @@ struct ImportCommand: AsyncParsableCommand {
             pending: try await store.pendingCount(), refused: sent?.refused ?? 0,
             seconds: Double((ContinuousClock.now - start).milliseconds) / 1_000, notices: notices
         )
-        let size = "\(report.lists) lists with \(report.items) items"
+        let size = "\(counted(report.lists, "list")) with \(counted(report.items, "item"))"
         let first = made == 0 ? "\(size): imported before" : "\(size) in \(report.seconds) s"
         let way = report.pending == 0 ? "on 2 of 3 shards" : "\(report.pending) operations waiting"
         let state = sent?.refusalWords ?? "saved here · \(way)"

@@ -66,7 +66,7 @@ struct TailFilter: Sendable {
     }
 
     static func words(followers: Int) -> String {
-        "to \(followers) \(followers == 1 ? "follower" : "followers")"
+        "to \(counted(followers, "follower"))"
     }
 
     static func what(_ envelope: Envelope) -> String {
@@ -74,7 +74,7 @@ struct TailFilter: Sendable {
         switch envelope.kind {
         case .write, .apply, .mend:
             let operations = envelope.operationCount
-            return "\(envelope.kind): \(operations) \(operations == 1 ? "operation" : "operations")"
+            return "\(envelope.kind): \(counted(operations, "operation"))"
         case .read, .fetch:
             let questions = parts.compactMap { try? ReadPayload(decoding: $0.payload) }.map {
                 name(of: $0.what)
