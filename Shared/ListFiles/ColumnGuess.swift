@@ -28,6 +28,10 @@ struct ColumnGuess {
         }
         let isUnknown = columns.allSatisfy { $0 == nil }
         for index in kinds.indices where columns[index] == nil { readHeading(index) }
+        // “Units” above numbers
+        for index in kinds.indices where kinds[index] == .number && columns[index] == .unit {
+            if !columns.contains(.target) { columns[index] = .target }
+        }
         guard !columns.contains(.name),
             !isUnknown || headings != nil || Headings.hasValues(table.lines)
                 || Self.hasGroupsFirst(table.lines)

@@ -39,7 +39,12 @@ extension FileReader {
             let width = Headings.find(in: grid).map { grid.lines[$0.index].cells.count }
             (found, separator) = (.table, width == 1 ? nil : best)
         } else if let divided, !isMarked {
-            found = Self.hasListsInLines(divided.grid, divided.separator) ? .lists : .table
+            // The commas of a few lines are punctuation.
+            let rows = divided.grid.lines
+            let isProse = 4 * rows.count { $0.filled.count > 1 } < rows.count
+            found =
+                !Self.hasListsInLines(divided.grid, divided.separator)
+                ? .table : isProse ? .lines : .lists
         } else if isTable, !isMarked,
             text.contains("\"") || text.contains("\t") || text.contains(";")
         {

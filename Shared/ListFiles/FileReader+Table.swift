@@ -149,7 +149,7 @@ extension FileReader {
         var table = given
         try settle(&table)
         var places: [Text: Int] = [:]
-        var unused: Set<Int> = []
+        var isLeftOut: [Bool] = []
         var category: Text?
         for (index, line) in table.lines.enumerated() where line.filled != table.headings?.filled {
             if let section = section(at: index, of: table) {
@@ -168,9 +168,11 @@ extension FileReader {
                 if !isEmptyBox { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
                 continue
             }
-            for index in line.cells.indices where !line.cells[index].isEmpty {
-                if index >= table.columns.count || table.columns[index] == nil {
-                    unused.insert(index)
+            for index in line.cells.indices {
+                if index == isLeftOut.count { isLeftOut.append(false) }
+                if !line[index].isEmpty, index >= table.columns.count || table.columns[index] == nil
+                {
+                    isLeftOut[index] = true
                 }
             }
             let list = table[line, .list].nonEmpty ?? name ?? ""
@@ -185,8 +187,8 @@ extension FileReader {
             let item = try wish(draft, row: line.number)
             lists[place].wishes.append(item)
         }
-        for index in unused.sorted()
-        where options.columns == nil || index >= options.columns?.count ?? 0 {
+        for index in isLeftOut.indices
+        where isLeftOut[index] && index >= options.columns?.count ?? 0 {
             notice(
                 .columnLeftOut, table.headings?[index].nonEmpty ?? Text(number: Int64(index + 1)))
         }

@@ -45,7 +45,10 @@ enum Headings {
             {
                 return (index, 1)
             }
-            if line.filled.count > 1 { return nil }
+            // Nobody buys “notes”.
+            if line.filled.count > 1 {
+                return known[index] == [.note] && line.filled.count > 2 ? (index, 1) : nil
+            }
         }
         return nil
     }

@@ -83,8 +83,9 @@ package enum ItemLine {
 
     /// Whether it has links or emphasis before its note.
     static func hasMarkdown(_ line: Text) -> Bool {
-        InlineMarkdown.hasSigns(line.cut(at: " – ")?.head ?? line)
-            && InlineMarkdown(line).text != line
+        let head = line.cut(at: " – ")?.head ?? line
+        return head.cut(at: " http")?.tail.contains("://") == true
+            || InlineMarkdown.hasSigns(head) && InlineMarkdown(line).text != line
     }
 
     /// Whether nobody would write it by hand.

@@ -60,8 +60,9 @@ extension TextLine {
     /// Whether it has signs that were not understood, which may be marks or divide it.
     fileprivate var hasStraySigns: Bool {
         let outside = text.cut(at: " (")?.head ?? text
-        let signs: [Text] = ["~~", "](", "**", "</", "|", "\t", "   ", "$", "€", "£"]
-        if signs.contains(where: outside.contains) || text.last == ":" || text.hasSuffix(" x")
+        let signs: Text = "$€£*>[\\]^_|}~\t"
+        if outside.contains(where: { sign in signs.contains { $0 == sign } })
+            || outside.contains("   ") || text.last == ":" || text.hasSuffix(" x")
             || text.hasSuffix(" X") || hasCode
         {
             return true
@@ -69,7 +70,7 @@ extension TextLine {
         let isOdd =
             text.first?.isLetter != true && text.first?.digit == nil
             || ListWords.mayHaveAmount(text) || outside.contains(": ")
-            || outside.contains(",")
+            || outside.contains(",") || outside.contains(";")
         return isOdd && run == nil && !ListWords.hasAmount(text)
     }
 }

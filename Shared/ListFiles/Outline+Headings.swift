@@ -4,6 +4,7 @@ internal import PlainText
 extension Outline {
     mutating func guessHeadings() {
         guessParents()
+        guessNumbered()
         let plain = items.filter { lines[$0].isPlain && canHead($0) }
         // Not the plain items among which some are ticked.
         let above = plain.filter { index in
@@ -95,6 +96,16 @@ extension Outline {
         }
     }
 
+    /// Numbered lines are categories if each stands above bullets.
+    private mutating func guessNumbered() {
+        let numbered = items.filter { lines[$0].isMarked && lines[$0].raw.first?.digit != nil }
+        let areAbove = numbered.allSatisfy {
+            canHead($0) && !lines[$0].isBoxed && lines[$0 + 1].isMarked && lines[$0 + 1].margin < 2
+                && lines[$0 + 1].raw.first?.digit == nil
+        }
+        for index in numbered where areAbove && numbered.count > 1 { lines[index].guess(.heading) }
+    }
+
     /// The first line names the list if its words say so, or if it stands apart or above all headings.
     mutating func guessTitle() {
         let kept = lines.indices.filter { lines[$0].role != .rule && lines[$0].role != .leftOut }
@@ -110,7 +121,7 @@ extension Outline {
             }
         } else if next.isHeading && (isNamed || first.raw.words.first != next.raw.words.first)
             || lines.count(where: { $0.isHeading }) == 1
-                && (isNamed || first.notice != nil && !ListWords.isGroup(first.text))
+                && (isNamed || first.raw.first != "#" && !ListWords.isGroup(first.text))
         {
             lines[kept[0]].role = .title
             if !isNamed { lines[kept[0]].notice = .headingGuessed }

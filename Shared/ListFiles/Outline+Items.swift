@@ -148,7 +148,7 @@ extension Outline {
                 !ListWords.hasAmount(text), ListWords.hasAmount(name + " x" + count.trimmed)
             else { continue }
             lines[index].text = name + " x" + count.trimmed
-            if parts == nil { lines[index].notice = .itemInDoubt }
+            if parts == nil || name.count > 30 { lines[index].notice = .itemInDoubt }
         }
     }
 }

@@ -137,8 +137,12 @@ struct Outline {
         }
     }
 
-    /// Pictures and tags.
+    /// Pictures, tags, and the comments of a text that a program reads.
     private mutating func findMarkup() {
+        for index in lines.indices where lines[index].role == .title {
+            let text = lines[index].text
+            if text.last == ".", ListWords.isSentence(text) { lines[index].role = .leftOut }
+        }
         for index in items {
             let words = lines[index].raw.trimmed
             if words.after(any: ["![", "[![", "//"]) != nil

@@ -129,13 +129,14 @@ extension TextLine {
         }
         readMarkdown()
         guard text.contains("://") else { return }
+        let words = text.replacing(":http", with: ": http").words
         let isAddress = { (word: Text) in
             word.after(any: ["http", "<http", "(http"])?.contains("://") == true
         }
-        let name = text.words.filter { !isAddress($0) }.phrase.trimming {
+        let name = words.filter { !isAddress($0) }.phrase.trimming {
             [" ", ":", "-", "–", ","].contains($0)
         }
-        if !name.isEmpty { (text, notes) = (name, notes + text.words.filter(isAddress)) }
+        if !name.isEmpty { (text, notes) = (name, notes + words.filter(isAddress)) }
     }
 
     /// Moves to the notes a price, and a remark that hides an amount: “rice 2 kg (brown)”.

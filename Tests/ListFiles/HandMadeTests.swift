@@ -33,6 +33,11 @@ struct HandMadeTests {
                 "milk\neggs\n\nHome\nsoap\n\nDrinks\ntea",
                 "milk; eggs; soap #Home; tea #Drinks !item_in_doubt !heading_guessed"
             ),
+            ("Do kupienia:\n- hat\n- map", "Do kupienia: hat; map !heading_guessed"),
+            ("1.Meat:\n+ ham\n2.Veg\n+ leek", "ham #Meat; leek #Veg !heading_guessed"),
+            ("1. hat\n- wool\n2. map\n3. rope", "hat; wool; map; rope"),
+            ("# Write one item on each line.\ntea\njam", "tea; jam !row_left_out"),
+            ("Dairy:\n- milk\n- kefir", "milk #Dairy; kefir #Dairy"),
             ("#Kit:\n- hat\n\n##Food:\n- tea", "hat #Kit; tea #Food"),
             ("## Kit\nhat; 2 maps; rope", "hat #Kit; maps (0 of 2) #Kit; rope #Kit !mark_guessed"),
         ])
@@ -63,8 +68,16 @@ struct HandMadeTests {
             ("box 1\nbox 2\nbox 3", "box 1; box 2; box 3"),
             (
                 "- **ID:** for the desk\n- _2 maps_\n- a_b_c 2*3*4",
-                "ID – for the desk; maps (0 of 2); a_b_c 2*3*4"
+                "ID – for the desk; maps (0 of 2); a_b_c 2*3*4 !item_in_doubt"
             ),
+            ("# A\n- [ ] lamp https://a.example", "A: lamp – https://a.example !mark_guessed"),
+            ("tea___2___kg\njam", "tea___2___kg; jam !item_in_doubt"),
+            (
+                "more fuses? those left in the box = 2\njam",
+                "more fuses? those left in the box (0 of 2); jam !item_in_doubt"
+            ),
+            ("- pump:https://a.example", "pump – https://a.example"),
+            ("tea^2\njam", "tea^2; jam !item_in_doubt"),
             ("- lamp: https://a.example/b_(c)", "lamp – https://a.example/b_(c)"),
             ("# A\n\n- [ ] [lamp](b)", "A: lamp – b !mark_guessed"),
             ("# A\n\nWe leave at dawn.\n\n- tea\n- jam\n\nTotal: $5", "A: tea; jam !row_left_out"),
@@ -102,6 +115,16 @@ struct HandMadeTests {
                 "101,tea,6\n205,jam,2",
                 "tea (0 of 6); jam (0 of 2) !columns_guessed !column_left_out"
             ),
+            (
+                "Band,Album,Notes\nToto,,\nAbba,Arrival,used",
+                "Toto; Abba – used !columns_guessed !column_left_out"
+            ),
+            (
+                "hat\nmap\nrope, if dry\ntent\npegs",
+                "hat; map; rope, if dry; tent; pegs !item_in_doubt"
+            ),
+            ("Item,Units\ntea,20\njam,3", "tea (0 of 20); jam (0 of 3) !columns_guessed"),
+            ("Item,Units,Amount\nrice,kg,2", "rice (0 of 2 kg)"),
             ("Type,Count\ntea,2", "tea (0 of 2) !columns_guessed"),
             ("Item,Qty\negg,1 beaten", "egg (0 of 1 beaten) !item_in_doubt"),
             ("tea,1.99\njam,2.50", "tea; jam !columns_guessed !column_left_out"),
