@@ -32,12 +32,19 @@ extension Fields {
         }
     }
 
-    /// An undo makes no amount newer than it was.
+    /// An undo makes no amount newer than it was, nor older if it leaves the last change standing.
     mutating func keepAmendment(before changes: [FieldChange]) {
-        guard changes.contains(.add(.amendments, 1)), !isAmountUndone,
-            let stamp = register(.amendedBy)?.stamp
-        else { return }
-        overwrite(.amendedBefore, with: Register(stamp: stamp, value: .null))
+        guard !isAmountUndone, let last = register(.amendedBy) else { return }
+        for case .set(.amendedBy, let value) in changes
+        where changes.contains(.add(.amendments, 1))
+            || Self.lastSignature(value) == Self.lastSignature(last.value)
+        {
+            overwrite(.amendedBefore, with: Register(stamp: last.stamp, value: .null))
+        }
+    }
+
+    private static func lastSignature(_ amendedBy: Value) -> UInt64 {
+        (amendedBy.text ?? "").utf8.reduce(0) { $1 == 0x20 ? 0 : $0 << 8 | UInt64($1) }
     }
 
     /// If a tick is outgrown, the untick before it still overrules earlier ticks.
@@ -125,20 +132,21 @@ extension Fields {
         _ versions: [Fields], against winner: Fields, in count: inout Counter
     ) {
         var (others, settled, seen) = (Fields(), Int64(0), Int64(0))
+        let unticked = register(.unticked)?.stamp ?? .zero
         for version in versions where !hasUndone(tickOf: version) {
             if version.isTicked, let part = winner.part(askedBy: version) {
                 settled = max(settled, part)
             } else {
                 others.merge(version)
-                if version.isTicked, winner.scale(from: version) == 1 {
+                if version.isTicked, winner.scale(from: version) == 1,
+                    version.register(.checked)?.stamp ?? .zero > unticked
+                {
                     seen = max(seen, version.tickedTarget)
                 }
             }
         }
-        if let untick = register(.unticked),
-            untick.stamp > others.register(.checked)?.stamp ?? .zero
-        {
-            others.overwrite(.checked, with: untick)
+        if unticked > others.register(.checked)?.stamp ?? .zero {
+            others.overwrite(.checked, with: register(.unticked))
         }
         overwrite(.checked, with: others.register(.checked))
         if !isTicked {

@@ -215,6 +215,13 @@ struct LawTests {
                 .act(0, .move),
             ], ["7 eggs (other list)"]
         ),
+        (
+            six + [
+                .act(1, .minus), .act(0, .tick), .sync(1), .act(1, .undo), .sync(0), .sync(2),
+                .act(0, .untick), .act(0, .undo), .act(0, .clear), .act(2, .note), .sync(0),
+                .sync(2),
+            ], ["6 eggs (5 taken, note 2)"]
+        ),
     ]
 
     @Test(
@@ -225,5 +232,15 @@ struct LawTests {
             let story = Story(moves + [.meet], clocks: clocks)
             #expect(try story.ending().sorted() == wanted.sorted(), "\(story.steps)")
         }
+    }
+
+    @Test("Undoing an add does not give a conflict of its amount to the loser")
+    func loser() throws {
+        let moves: [Move] = [
+            .act(2, .typeFour), .sync(2), .act(1, .typeTwenty), .sync(1), .sync(0), .act(2, .note),
+            .act(0, .undo), .meet,
+        ]
+        let story = Story(Self.six + moves, clocks: [1_000, 9_000, 1_000])
+        #expect(try story.ending() == ["14 eggs (note 2)"], "\(story.steps)")
     }
 }
