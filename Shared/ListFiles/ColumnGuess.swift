@@ -34,18 +34,19 @@ struct ColumnGuess {
         }
         guard !columns.contains(.name),
             !isUnknown || headings != nil || Headings.hasValues(table.lines)
-                || Self.hasGroupsFirst(table.lines)
+                || Self.hasGroups(table.lines)
         else { return }
         findName()
         if isUnknown { findValues() }
     }
 
-    /// Whether the rows begin with a shop or a category: “Market,leeks”.
-    static func hasGroupsFirst(_ lines: [Grid.Line]) -> Bool {
+    /// Whether each row is a name with a shop or a category: “Market,leeks”.
+    static func hasGroups(_ lines: [Grid.Line]) -> Bool {
         let sample = lines.prefix(200)
         guard sample.count > 1, sample.allSatisfy({ $0.filled.count == 2 }) else { return false }
         let (groups, names) = (Set(sample.map { $0[0] }).count, Set(sample.map { $0[1] }).count)
-        return 2 * sample.count { ListWords.isGroup($0[0]) } > sample.count
+        return 2 * sample.count { ListWords.isGroup($0[0]) || ListWords.isGroup($0[1]) }
+            > sample.count
             || groups > 1 && 2 * groups <= names
     }
 

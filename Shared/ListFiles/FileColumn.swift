@@ -23,7 +23,7 @@ package enum FileColumn: String, CaseIterable, Sendable {
             """
             item itemname product productname ingredient ingredientname artikel produkt produto name title task taskname
             subject summary items products ingredients tasks article food grocery groceries todo
-            chore what thing artikel artikelname produkt produktname zutat zutaten aufgabe titel
+            chore chorename what thing artikel artikelname produkt produktname zutat zutaten aufgabe titel
             betreff bezeichnung ware lebensmittel was nome produto artigo ingrediente tarefa título
             assunto itens produtos artigos ingredientes tarefas designação الاسم اسم المنتج منتج الصنف
             صنف العنصر المادة السلعة المهمة المكون المكونات العنوان اسمالمنتج اسمالصنف

@@ -102,7 +102,7 @@ extension FileReader {
 
     /// Names alone. With another separator than commas, columns of equal length are a table.
     private static func hasListsInLines(_ grid: Grid, _ separator: UInt8) -> Bool {
-        guard !Headings.hasValues(grid.lines), !ColumnGuess.hasGroupsFirst(grid.lines) else {
+        guard !Headings.hasValues(grid.lines), !ColumnGuess.hasGroups(grid.lines) else {
             return false
         }
         let counts = grid.lines.map({ $0.filled.count })

@@ -81,10 +81,10 @@ package enum ItemLine {
         return result.replacing(", ", with: ",\\ ")
     }
 
-    /// Whether it has links or emphasis before its note.
+    /// Whether it has links, emphasis or a long dash before its note.
     static func hasMarkdown(_ line: Text) -> Bool {
         let head = line.cut(at: " – ")?.head ?? line
-        return head.cut(at: " http")?.tail.contains("://") == true
+        return head.cut(at: " http")?.tail.contains("://") == true || head.contains(" — ")
             || InlineMarkdown.hasSigns(head) && InlineMarkdown(line).text != line
     }
 

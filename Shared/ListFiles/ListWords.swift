@@ -16,7 +16,7 @@ enum ListWords {
         proteins frozen freezer fridge pantry canned grains spices condiments snacks drinks beverages
         food household cleaning toiletries hygiene clothes clothing footwear electronics tech gear
         documents papers essentials accessories medical health kitchen bathroom bedroom garden home work
-        personal misc miscellaneous other others optional breakfast lunch dinner today tomorrow
+        aisle personal misc miscellaneous other others optional breakfast lunch dinner today tomorrow
         daily weekly monthly monday tuesday wednesday thursday friday saturday sunday
         obst gemüse milchprodukte backwaren fleisch getränke essen lebensmittel gewürze haushalt
         kleidung technik dokumente küche bad sonstiges

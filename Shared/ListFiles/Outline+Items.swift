@@ -30,7 +30,7 @@ extension Outline {
 
     mutating func dropLineEnds() {
         let all = items
-        let signs: [Unicode.Scalar?] = [";", ",", "،", "؛", "\\", " "]
+        let signs: [Unicode.Scalar?] = [";", ",", "،", "؛", "\\", "|", " ", "\t"]
         guard 2 * all.count(where: { signs.contains(lines[$0].text.last) }) >= all.count else {
             return
         }

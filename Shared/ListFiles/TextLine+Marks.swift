@@ -108,7 +108,7 @@ extension TextLine {
         }
     }
 
-    /// Moves to the notes what is no part of the name: addresses, and what explains a bold name.
+    /// Moves to the notes what is no part of the name: addresses, and remarks behind a bold name or a long dash.
     mutating func readAsides() {
         if let (name, rest) = text.after("**")?.cut(at: "**"),
             let more = (name.hasSuffix(":") ? rest : rest.after(any: [":", " - ", " – ", " — "]))?
@@ -128,6 +128,11 @@ extension TextLine {
             }
         }
         readMarkdown()
+        if role == .item, let (name, remark) = text.cut(at: " — "), remark.first?.isLetter == true,
+            !ListWords.words(name).isEmpty, !ListWords.isGroup(name), !ListWords.hasAmount(remark)
+        {
+            (text, notes) = (name, [remark] + notes)
+        }
         guard text.contains("://") else { return }
         let words = text.replacing(":http", with: ": http").words
         let isAddress = { (word: Text) in
@@ -155,8 +160,10 @@ extension TextLine {
             [text.before(")")?.cut(atLast: " (")] + [" - ", " — "].map { text.cut(atLast: $0) }
         for case let (head, tail)? in cuts
         where !ListWords.words(head).isEmpty {
+            let amount = ItemDraft(line: head).said.amount
             guard
-                CellNumber.isPrice(tail) || ListWords.hasAmount(head) && !ListWords.hasAmount(text)
+                CellNumber.isPrice(tail)
+                    || amount != nil && amount != ItemDraft(line: text).said.amount
             else { continue }
             (text, notes) = (head.trimmed, [tail] + notes)
             return

@@ -77,6 +77,10 @@ struct HandMadeTests {
                 "more fuses? those left in the box (0 of 2); jam !item_in_doubt"
             ),
             ("- pump:https://a.example", "pump – https://a.example"),
+            ("- miso - 30g (2 tbsp)", "miso (0 of 30 g) – 2 tbsp"),
+            ("- feta (2 bags) — for the salad", "feta (0 of 2 bags) – for the salad"),
+            ("# A\n- [ ] feta (2 bags) — salad", "A: feta (0 of 2 bags) – salad !mark_guessed"),
+            ("- ham\t|\n- jam |", "ham; jam"),
             ("tea^2\njam", "tea^2; jam !item_in_doubt"),
             ("- lamp: https://a.example/b_(c)", "lamp – https://a.example/b_(c)"),
             ("# A\n\n- [ ] [lamp](b)", "A: lamp – b !mark_guessed"),
@@ -123,6 +127,11 @@ struct HandMadeTests {
                 "hat\nmap\nrope, if dry\ntent\npegs",
                 "hat; map; rope, if dry; tent; pegs !item_in_doubt"
             ),
+            (
+                "tea, Aisle 2\njam, Aisle 4\nrye, Aisle 1\nham, Aisle 2",
+                "tea #Aisle 2; jam #Aisle 4; rye #Aisle 1; ham #Aisle 2 !columns_guessed"
+            ),
+            ("Chore Name,Description\nDishes,wash and dry", "Dishes – wash and dry"),
             ("Item,Units\ntea,20\njam,3", "tea (0 of 20); jam (0 of 3) !columns_guessed"),
             ("Item,Units,Amount\nrice,kg,2", "rice (0 of 2 kg)"),
             ("Type,Count\ntea,2", "tea (0 of 2) !columns_guessed"),
