@@ -5,6 +5,12 @@ extension Outline {
     mutating func guessHeadings() {
         guessParents()
         guessNumbered()
+        // If nothing else is written, “#” is a bullet.
+        if lines.allSatisfy({ $0.role == .heading && $0.notice != nil }) {
+            for index in lines.indices {
+                (lines[index].role, lines[index].notice) = (.item, .markGuessed)
+            }
+        }
         let plain = items.filter { lines[$0].isPlain && canHead($0) }
         // Not the plain items among which some are ticked.
         let above = plain.filter { index in
@@ -54,10 +60,11 @@ extension Outline {
     /// Several titles without headings between them may be meant as the categories of one list.
     mutating func weighTitles() {
         let titles = lines.indices.filter { lines[$0].role == .title }
-        guard titles.count > 1, !lines.contains(where: { $0.role == .heading }) else { return }
+        guard titles.count > 1 else { return }
         let unnamed = titles.filter { !ListWords.isTitle(lines[$0].text) }
         let areCategories =
             2 * unnamed.count { ListWords.isCategory(lines[$0].text) } > unnamed.count
+            && !lines.contains { $0.role == .heading }
         for index in unnamed { lines[index].guess(areCategories ? .heading : .title) }
     }
 

@@ -108,7 +108,7 @@ extension TextLine {
         }
     }
 
-    /// Moves to the notes what is no part of the name: addresses, and remarks behind a bold name or a long dash.
+    /// Moves to the notes what is no part of the name: addresses, and remarks behind a bold name or a dash.
     mutating func readAsides() {
         if let (name, rest) = text.after("**")?.cut(at: "**"),
             let more = (name.hasSuffix(":") ? rest : rest.after(any: [":", " - ", " – ", " — "]))?
@@ -128,7 +128,9 @@ extension TextLine {
             }
         }
         readMarkdown()
-        if role == .item, let (name, remark) = text.cut(at: " — "), remark.first?.isLetter == true,
+        let sentence = text.cut(at: " - ").flatMap { ListWords.isSentence($0.tail) ? $0 : nil }
+        if role == .item, let (name, remark) = text.cut(at: " — ") ?? sentence,
+            remark.first?.isLetter == true,
             !ListWords.words(name).isEmpty, !ListWords.isGroup(name), !ListWords.hasAmount(remark)
         {
             (text, notes) = (name, [remark] + notes)

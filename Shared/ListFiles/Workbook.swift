@@ -24,21 +24,21 @@ struct Workbook {
     private var (cellsLeft, bytesLeft) = (FileReader.partsMax, FileReader.bytesMax)
 
     init(_ files: [Archive.File]) throws(Unreadable) {
-        var parts: [Text: Bytes] = [:]
-        for file in files { parts[file.name.folded] = file.bytes }
+        var parts: [Text: Text] = [:]
+        for file in files { parts[file.name.folded] = Text(bytes: file.bytes) }
         var targets: [Text: Text] = [:]
-        for tag in XMLTags(parts["xl/_rels/workbook.xml.rels"] ?? Bytes()) {
+        for tag in XMLTags(parts["xl/_rels/workbook.xml.rels"]?.bytes ?? Bytes()) {
             guard let id = tag["Id"], let target = tag["Target"]?.folded else { continue }
             targets[id] = target.after("/") ?? "xl/" + target
         }
-        try readStrings(parts["xl/sharedstrings.xml"] ?? Bytes())
-        readStyles(parts["xl/styles.xml"] ?? Bytes())
-        for tag in XMLTags(parts[Self.index] ?? Bytes()) {
+        try readStrings(parts["xl/sharedstrings.xml"]?.bytes ?? Bytes())
+        readStyles(parts["xl/styles.xml"]?.bytes ?? Bytes())
+        for tag in XMLTags(parts[Self.index]?.bytes ?? Bytes()) {
             if tag.name == "workbookPr", tag["date1904"] == "1" || tag["date1904"] == "true" {
                 epoch = -24_107
             }
             guard tag.name == "sheet" else { continue }
-            let part = targets[tag["id"] ?? ""].flatMap { parts.removeValue(forKey: $0) }
+            let part = targets[tag["id"] ?? ""].flatMap { parts.removeValue(forKey: $0)?.bytes }
             let isShown = (tag["state"] ?? "visible") == "visible"
             sheets.append(
                 (tag["name"] ?? "", isShown && part != nil ? try grid(part ?? Bytes()) : nil))

@@ -37,6 +37,10 @@ struct HandMadeTests {
             ("1.Meat:\n+ ham\n2.Veg\n+ leek", "ham #Meat; leek #Veg !heading_guessed"),
             ("1. hat\n- wool\n2. map\n3. rope", "hat; wool; map; rope"),
             ("# Write one item on each line.\ntea\njam", "tea; jam !row_left_out"),
+            (
+                "# Food\n## Cold\n- ice\n# Decor\n- cups",
+                "Food: ice #Cold / Decor: cups !heading_guessed"
+            ),
             ("Dairy:\n- milk\n- kefir", "milk #Dairy; kefir #Dairy"),
             ("#Kit:\n- hat\n\n##Food:\n- tea", "hat #Kit; tea #Food"),
             ("## Kit\nhat; 2 maps; rope", "hat #Kit; maps (0 of 2) #Kit; rope #Kit !mark_guessed"),
@@ -81,6 +85,11 @@ struct HandMadeTests {
             ("- feta (2 bags) — for the salad", "feta (0 of 2 bags) – for the salad"),
             ("# A\n- [ ] feta (2 bags) — salad", "A: feta (0 of 2 bags) – salad !mark_guessed"),
             ("- ham\t|\n- jam |", "ham; jam"),
+            (
+                "- phone - For the maps and photos.\n- hat - red",
+                "phone – For the maps and photos.; hat - red"
+            ),
+            ("#tea\n#jam", "tea; jam !mark_guessed"),
             ("tea^2\njam", "tea^2; jam !item_in_doubt"),
             ("- lamp: https://a.example/b_(c)", "lamp – https://a.example/b_(c)"),
             ("# A\n\n- [ ] [lamp](b)", "A: lamp – b !mark_guessed"),
