@@ -44,7 +44,7 @@ extension Fields {
     }
 
     private static func lastSignature(_ amendedBy: Value) -> UInt64 {
-        (amendedBy.text ?? "").utf8.reduce(0) { $1 == 0x20 ? 0 : $0 << 8 | UInt64($1) }
+        amendedBy.text?.withBytes { $0.reduce(0) { $1 == 0x20 ? 0 : $0 << 8 | UInt64($1) } } ?? 0
     }
 
     /// If a tick is outgrown, the untick before it still overrules earlier ticks.
