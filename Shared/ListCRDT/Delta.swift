@@ -29,8 +29,9 @@ package struct Delta: Hashable, Sendable {
         if Delta.areInOrder(entries) {
             self.entries = entries
         } else {
-            for entry in entries.sorted(by: { $0.key < $1.key }) where !entry.value.isEmpty {
-                add(entry)
+            for index in EntryKey.order(of: entries.map { $0.key })
+            where !entries[index].value.isEmpty {
+                add(entries[index])
             }
         }
         guard !loose.isEmpty else { return }

@@ -23,7 +23,9 @@ package struct Document: Hashable, Sendable {
         self.kind = kind
         self.context = context
         (self.entries, hidden) = (EntryTable(reservingCapacity: entries.count), EntryTable())
-        for (key, entry) in entries.sorted(by: { $0.key < $1.key }) {
+        let all = Array(entries)
+        for index in EntryKey.order(of: all.map { $0.key }) {
+            let (key, entry) = all[index]
             if entry.isVisible {
                 self.entries.append(key, entry)
             } else if !entry.isEmpty {

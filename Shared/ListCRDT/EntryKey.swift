@@ -58,3 +58,10 @@ package struct EntryKey: Hashable, Comparable, Sendable {
         hasher.combine(id.low ^ UInt64(collection.rawValue) << 56)
     }
 }
+
+extension EntryKey {
+    /// The indices by ascending key. Each type that is sorted would add its own code to WebAssembly.
+    @inline(never) static func order(of keys: [EntryKey]) -> [Int] {
+        keys.indices.sorted { keys[$0] < keys[$1] }
+    }
+}
