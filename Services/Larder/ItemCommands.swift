@@ -10,8 +10,8 @@ struct AddCommand: AsyncParsableCommand {
         abstract: "Add items at the end of a list.",
         discussion: """
             Amounts and dates may be typed with the names: larder add Groceries "2 kg apples" "eggs 12" "cake tomorrow". \
-            An argument with several lines is read as a pasted recipe. Amounts add up with what is on the list. Without \
-            one, what is there is not added again, and what was checked off is open again.
+            An argument with several lines is read as a pasted recipe. Amounts add up with what is on the list. A name \
+            without one is listed once, beside any amount of it, and what was checked off is open again.
             """)
     @OptionGroup var edit: EditOptions
     @Argument(help: "The list.") var list: String

@@ -10,9 +10,7 @@ extension Role: ExpressibleByArgument {
         self = role
     }
 
-    package var defaultValueDescription: String { word }
     package static var allValueStrings: [String] { allCases.map(\.word) }
-    package static var allValueDescriptions: [String: String] { [:] }
 }
 
 struct ShareCommand: AsyncParsableCommand {
@@ -21,12 +19,14 @@ struct ShareCommand: AsyncParsableCommand {
         abstract: "Invite somebody to a list. Prints the token to give them.")
     @OptionGroup var device: DeviceOptions
     @Argument(help: "The list.") var list: String
-    @Option(help: "What they may do.") var role = Role.editor
+    // The parser would print a default as its number.
+    @Option(help: "What they may do. (default: editor)") var role: Role?
 
     func run() async throws {
         let store = try await device.open()
         let id = try await device.list(named: list, store)
         try await store.deliver()
+        let role = role ?? .editor
         let invitation = try await store.invite(to: id, as: role)
         try device.write(
             invitation,
