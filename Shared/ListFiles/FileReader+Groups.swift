@@ -85,7 +85,8 @@ extension FileReader {
             if next[0].isEmpty { notice(.headingGuessed, row: line.number, words) }
             return words
         }
-        guard line.filled.count == 1, !line[0].isEmpty, !table[next, .name].isEmpty,
+        guard line.filled.count == 1, words == line[0] || words == table[line, .name],
+            !table[next, .name].isEmpty,
             !ListWords.isTotal(words)
         else { return nil }
         let standsOut =

@@ -84,7 +84,7 @@ package enum ItemLine {
     /// Whether it has links, emphasis or a long dash before its note.
     static func hasMarkdown(_ line: Text) -> Bool {
         let head = line.cut(at: " – ")?.head ?? line
-        return head.cut(at: " http")?.tail.contains("://") == true || head.contains(" — ")
+        return head.cut(at: " ")?.tail.contains("://") == true || head.contains(" — ")
             || InlineMarkdown.hasSigns(head) && InlineMarkdown(line).text != line
     }
 

@@ -18,6 +18,12 @@ extension Outline {
             return (next.role == .table || next.role == .item && next.isMarked)
                 && (beginsBlock(index) || !lines[index - 1].isPlain || index == 1)
         }
+        for index in plain
+        where index > 0 && lines[index].text.count > 3 && ListWords.isCapitalised(lines[index].text)
+            && TextLine.ticks.has(lines[index].text)
+        {
+            lines[index].guess(.heading)
+        }
         if isMarked {
             let isHabit = above.contains(where: beginsBlock)
             for index in above

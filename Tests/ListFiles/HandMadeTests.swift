@@ -90,6 +90,11 @@ struct HandMadeTests {
                 "phone – For the maps and photos.; hat - red"
             ),
             ("#tea\n#jam", "tea; jam !mark_guessed"),
+            (
+                "milk\njam\nDone\ntea",
+                "milk; jam; ✓tea #Done !item_in_doubt !heading_guessed !mark_guessed"
+            ),
+            ("# A\n- [ ] lamp <https://a.example>", "A: lamp – <https://a.example> !mark_guessed"),
             ("tea^2\njam", "tea^2; jam !item_in_doubt"),
             ("- lamp: https://a.example/b_(c)", "lamp – https://a.example/b_(c)"),
             ("# A\n\n- [ ] [lamp](b)", "A: lamp – b !mark_guessed"),
@@ -141,6 +146,10 @@ struct HandMadeTests {
                 "tea #Aisle 2; jam #Aisle 4; rye #Aisle 1; ham #Aisle 2 !columns_guessed"
             ),
             ("Chore Name,Description\nDishes,wash and dry", "Dishes – wash and dry"),
+            (
+                "Packed,Item,Qty\n,CLOTHES,\nTRUE,Socks,5\n,Dairy,\nFALSE,Milk,1",
+                "✓Socks (0 of 5) #CLOTHES; Milk (0 of 1) #Dairy !heading_guessed"
+            ),
             ("Item,Units\ntea,20\njam,3", "tea (0 of 20); jam (0 of 3) !columns_guessed"),
             ("Item,Units,Amount\nrice,kg,2", "rice (0 of 2 kg)"),
             ("Type,Count\ntea,2", "tea (0 of 2) !columns_guessed"),
