@@ -105,11 +105,11 @@ class App:
         self._with_all("Check off")
 
     def untick(self, name: str) -> None:
-        self.device.expand_completed()
+        self._open_completed()
         self.device.checkbox(name).click()
 
     def clear(self, name: str) -> None:
-        self.device.expand_completed()
+        self._open_completed()
         self.device.remove(name)
 
     def move(self, name: str, to: SharedList) -> None:
@@ -123,6 +123,11 @@ class App:
 
     def undo_add(self, name: str) -> None:
         self.device.undo(f"Added {name}")
+
+    def _open_completed(self) -> None:
+        """A ticked row keeps its place for a moment, and only then is there a section to open."""
+        expect(self.page.locator(".completed-head")).to_be_visible()
+        self.device.expand_completed()
 
     def _edit(self, name: str, field: str, text: str) -> None:
         with self.device.editor(name) as sheet:
