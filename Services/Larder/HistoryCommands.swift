@@ -32,8 +32,8 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await device.list(named: list, store)
+        let copy = try await LocalCopy(device, pulling: .named([list]))
+        let (store, id) = (copy.store, try await copy.list(named: list))
         let pending = try await store.pendingChanges(of: id).reversed().map {
             Pending(item: $0.item, what: IntentWords.say($0.intent), at: $0.at)
         }
@@ -99,7 +99,7 @@ struct WhyCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
         abstract: "Show an item's concurrent versions, and whose value stands in each field.")
-    @OptionGroup var device: DeviceOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String
 
@@ -118,9 +118,9 @@ struct WhyCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await device.list(named: list, store)
-        let item = try await device.find(in: list, store) {
+        let copy = try await options.open(pulling: .named([list]))
+        let (store, id) = (copy.store, try await copy.list(named: list))
+        let item = try await copy.find(in: [list]) {
             try await store.item(named: self.item, in: id)
         }
         guard let document = try await store.document(id),
@@ -128,7 +128,7 @@ struct WhyCommand: AsyncParsableCommand {
         else { return }
         let report = Self.report(item, entry, in: document.list)
         let own = try await store.status().replica
-        try device.write(report, Self.lines(report, own: own).joined(separator: "\n"))
+        try await copy.write(report, Self.lines(report, own: own).joined(separator: "\n"))
     }
 
     private static func report(_ item: EntryID, _ entry: Entry, in list: ListView) -> Report {

@@ -13,7 +13,7 @@ struct AddCommand: AsyncParsableCommand {
             An argument with several lines is read as a pasted recipe. Amounts add up with what is on the list. A name \
             without one is listed once, beside any amount of it, and what was checked off is open again.
             """)
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The items.") var items: [String]
     @Option(help: "How many of each are wanted. Names are taken as they are then.") var target:
@@ -30,19 +30,18 @@ struct AddCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await edit.device.open()
-        let (named, command) = (list, self)
-        let (list, ids, done) = try await edit.edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
+        let copy = try await options.open(pulling: .named([list]))
+        let command = self
+        let (list, (ids, done)) = try await copy.edit(list) { writer, list in
             let assignee = try command.plan.assignee(in: list, writer)
             let shops = try command.shops.chosen(in: list, writer)
             let drafts = try command.items.flatMap {
                 try command.drafts($0, for: assignee, at: shops)
             }
             let added = try writer.add(writer.sorting(drafts, into: list), to: list, on: .today)
-            return (list, added.map(\.item), zip(added, drafts).map { Self.words($0.outcome, $1) })
+            return (added.map(\.item), zip(added, drafts).map { Self.words($0.outcome, $1) })
         }
-        try await edit.finish(store, list, items: ids, done)
+        try await copy.finish(list, items: ids, done)
     }
 
     private func drafts(_ text: String, for assignee: UserID?, at shops: ShopSet?) throws
@@ -83,7 +82,7 @@ struct AddCommand: AsyncParsableCommand {
 
 /// The arguments of commands that take a list and some of its items.
 struct ItemOptions: ParsableArguments {
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The items.") var items: [String]
 
@@ -92,23 +91,22 @@ struct ItemOptions: ParsableArguments {
     /// - Parameter done: which is meant if a thing is both open and done.
     /// - Parameter body: returns what else to say of the item, or nil.
     func each(
-        _ word: String, done: Bool = false,
+        _ word: String, done: Bool = false, to purpose: NameChoice.Purpose = .use,
         _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, ItemRow) throws -> String?
     ) async throws {
         guard !items.isEmpty else {
             throw DeviceError(.usage, "no_item", "Name at least one item.")
         }
-        let store = try await edit.device.open()
-        let (named, items) = (list, items)
-        let (list, ids, names) = try await edit.edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
-            let rows = try writer.rows(named: items, in: list, done: done)
+        let copy = try await options.open(pulling: .named([list]))
+        let items = items
+        let (list, (ids, names)) = try await copy.edit(list, to: purpose) { writer, list in
+            let rows = try writer.rows(named: items, in: list, done: done, to: purpose)
             let told = try rows.map { row in
                 try row.name.string + (body(&writer, list, row).map { " (\($0))" } ?? "")
             }
-            return (list, rows.map(\.id), told)
+            return (rows.map(\.id), told)
         }
-        try await edit.finish(store, list, items: ids, ["\(word) " + names.joined(separator: ", ")])
+        try await copy.finish(list, items: ids, ["\(word) " + names.joined(separator: ", ")])
     }
 }
 
@@ -146,7 +144,7 @@ struct RemoveCommand: AsyncParsableCommand {
     @OptionGroup var items: ItemOptions
 
     func run() async throws {
-        try await items.each("removed") { writer, list, item in
+        try await items.each("removed", to: .destroy) { writer, list, item in
             try writer.perform(.remove, on: item, of: list)
             return nil
         }
@@ -160,28 +158,27 @@ struct TakeCommand: AsyncParsableCommand {
         discussion:
             "Two people who each take one of three leave one. To put some back, write: larder take LIST ITEM -- -1"
     )
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String
     @Argument(help: "How many.") var count: Int64 = 1
 
     func run() async throws {
-        let store = try await edit.device.open()
-        let (named, item, count) = (list, item, count)
-        let (list, ids) = try await edit.edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
+        let copy = try await options.open(pulling: .named([list]))
+        let (item, count) = (item, count)
+        let (list, (ids, name)) = try await copy.edit(list) { writer, list in
             let row = try writer.rows(named: [item], in: list)[0]
             try writer.perform(.take(count), on: row, of: list)
-            return (list, row.wishes.map(\.id))
+            return (row.wishes.map(\.id), row.name.string)
         }
-        let document = try await store.document(list)
+        let document = try await copy.store.document(list)
         let row = ItemRow(seen: ids.compactMap { document?.item($0) }.map(Wish.init))
         let left = row?.summed[0].draft.remaining
         let words =
-            "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(item)"
+            "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(name)"
             + (left.map { ", \($0) left" } ?? "")
             + (row?.counted?.unit.map { " (counted in \($0))" } ?? "")
-        try await edit.finish(store, list, items: [ids[0]], [words])
+        try await copy.finish(list, items: [ids[0]], [words])
     }
 }
 
@@ -189,7 +186,7 @@ struct EditCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "edit",
         abstract: "Change an item's quantity, note, category, shops, or who does it and when.")
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String
     @Option(help: "How many are wanted. Counts from here anew.") var target: Int64?
@@ -210,50 +207,47 @@ struct EditCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await edit.device.open()
+        let copy = try await options.open(pulling: .named([list]))
         var changes: [FieldChange] = []
         if let note { changes.append(.set(.note, note.isEmpty ? .null : .string(note))) }
         if let category {
             changes.append(.set(.category, category.isEmpty ? .null : .string(category)))
         }
-        let (named, item, plan, others) = (list, item, plan, changes)
+        let (item, plan, others) = (item, plan, changes)
         let (target, unit, shops) = (target, unit, shops)
-        let (list, id) = try await edit.edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
-            let row = try writer.rows(named: [item], in: list)[0]
+        let (list, (id, name)) = try await copy.edit(list, to: .destroy) { writer, list in
+            let row = try writer.rows(named: [item], in: list, to: .destroy)[0]
             let details =
                 try others + plan.changes(in: list, writer) + shops.changes(in: list, writer)
             let amount = NewAmount.stored(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
             try writer.perform(.change(amount: amount, details: details), on: row, of: list)
-            return (list, row.id)
+            return (row.id, row.name.string)
         }
-        try await edit.finish(store, list, items: [id], ["changed \(item)"])
+        try await copy.finish(list, items: [id], ["changed \(name)"])
     }
 }
 
 struct MoveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mv", abstract: "Move an item within its list.")
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String
     @Option(help: "The item that it comes after. (default: to the top)") var after: String?
 
     func run() async throws {
-        let store = try await edit.device.open()
-        let (named, item, after) = (list, item, after)
-        let (list, id) = try await edit.edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
+        let copy = try await options.open(pulling: .named([list]))
+        let (item, after) = (item, after)
+        let (list, (id, names)) = try await copy.edit(list) { writer, list in
             let rows = try writer.rows(named: [item] + (after.map { [$0] } ?? []), in: list)
             var before = rows.dropFirst().first?.id
             for wish in rows[0].wishes {
                 try writer.move(wish.id, of: list, after: before)
                 before = wish.id
             }
-            return (list, rows[0].id)
+            return (rows[0].id, rows.map(\.name.string))
         }
-        try await edit.finish(
-            store, list, items: [id],
-            ["moved \(item) " + (after.map { "after \($0)" } ?? "to the top")])
+        let place = names.dropFirst().first.map { "after \($0)" } ?? "to the top"
+        try await copy.finish(list, items: [id], ["moved \(names[0]) \(place)"])
     }
 }

@@ -9,7 +9,7 @@ import SyncProtocol
 struct ListsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "lists", abstract: "Show all lists on your shelf.")
-    @OptionGroup var device: DeviceOptions
+    @OptionGroup var options: ListOptions
 
     @Flag(help: "Those in the trash too.")
     var all = false
@@ -23,7 +23,8 @@ struct ListsCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await device.open()
+        let copy = try await options.open(pulling: .all)
+        let store = copy.store
         let lists = try await store.lists().filter { all || !$0.trashed }
         let shelf = try await store.document(Shelf.document(of: store.user))
         let rows = lists.map {
@@ -38,7 +39,7 @@ struct ListsCommand: AsyncParsableCommand {
             lists.isEmpty
             ? "No lists yet. Make one with: larder new NAME"
             : zip(lists, rows).map(Self.line).joined(separator: "\n")
-        try device.write(["lists": rows], text)
+        try await copy.write(["lists": rows], text)
     }
 
     private static func line(_ list: ListSummary, _ row: Row) -> TerminalText {
@@ -58,32 +59,32 @@ struct ListsCommand: AsyncParsableCommand {
 struct NewCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "new", abstract: "Make a list.")
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "Its name.") var name: String
 
     func run() async throws {
-        let store = try await edit.device.open()
-        let (name, username) = (name, store.username)
-        let list = try await store.edit { writer in
+        let copy = try await options.open(pulling: .named([]))
+        let (name, username) = (name, copy.store.username)
+        let list = try await copy.store.edit { writer in
             try writer.newList(named: name, username: username)
         }
-        try await edit.finish(store, list, ["new list \(name)"])
+        try await copy.finish(list, ["new list \(name)"])
     }
 }
 
 struct ShowCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show", abstract: "Show a list.")
-    @OptionGroup var device: DeviceOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await device.list(named: list, store)
-        guard let view = try await store.document(id)?.list else { return }
-        let trouble = try await store.status().troubles.first { $0.list == id }
+        let copy = try await options.open(pulling: .named([list]))
+        let id = try await copy.list(named: list)
+        guard let view = try await copy.store.document(id)?.list else { return }
+        let trouble = try await copy.store.status().troubles.first { $0.list == id }
         let note = trouble.map { "\n" + Terminal.yellow(TroubleWords.whole($0)) } ?? ""
-        try device.write(FileList(id, view).json, ListPicture.draw(view) + note)
+        try await copy.write(FileList(id, view).json, ListPicture.draw(view) + note)
     }
 }
 
@@ -91,7 +92,7 @@ struct RenameCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rename",
         abstract: "Rename a list, or an item of it.", usage: "larder rename LIST [ITEM] NAME")
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Argument(help: "The new name; before it, the item that gets it.") var rest: [String]
 
@@ -102,49 +103,48 @@ struct RenameCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await edit.device.open()
-        let (named, rest) = (list, rest)
-        let list = try await edit.edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
+        let copy = try await options.open(pulling: .named([list]))
+        let rest = rest
+        let (list, _) = try await copy.edit(list, to: .destroy) { writer, list in
             if rest.count == 1 {
                 try writer.renameList(list, to: rest[0])
             } else {
-                let row = try writer.rows(named: [rest[0]], in: list)[0]
+                let row = try writer.rows(named: [rest[0]], in: list, to: .destroy)[0]
                 let name = try ReplicaWriter.checked(rest[1], of: "item")
                 try writer.perform(.change(name: Text(name)), on: row, of: list)
             }
-            return list
         }
-        try await edit.finish(store, list, ["renamed to \(rest.last ?? "")"])
+        try await copy.finish(list, ["renamed to \(rest.last ?? "")"])
     }
 }
 
 struct TrashCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "trash", abstract: "Put a list in the trash.")
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
 
-    func run() async throws { try await edit.setTrashed(list, true) }
+    func run() async throws { try await options.setTrashed(list, true) }
 }
 
 struct RestoreCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore", abstract: "Take a list out of the trash.")
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
 
-    func run() async throws { try await edit.setTrashed(list, false) }
+    func run() async throws { try await options.setTrashed(list, false) }
 }
 
-extension EditOptions {
+extension ListOptions {
     fileprivate func setTrashed(_ named: String, _ trashed: Bool) async throws {
-        let store = try await device.open()
-        let (list, name) = try await edit(in: named, store) { writer in
-            let list = try writer.list(named: named)
+        let copy = try await open(pulling: .named([named]))
+        let (list, name) = try await copy.edit(named, to: trashed ? .trash : .restore) {
+            writer, list in
             try writer.setTrashed(list, trashed)
-            return (list, try writer.name(of: list))
+            return try writer.name(of: list)
         }
-        try await finish(store, list, [trashed ? "\(name) is in the trash" : "\(name) is back"])
+        try await copy.finish(
+            list, warnsOfTrash: false, [trashed ? "\(name) is in the trash" : "\(name) is back"])
     }
 }

@@ -23,8 +23,8 @@ struct ShareCommand: AsyncParsableCommand {
     @Option(help: "What they may do. (default: editor)") var role: Role?
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await device.list(named: list, store)
+        let copy = try await LocalCopy(device, pulling: .named([list]))
+        let (store, id) = (copy.store, try await copy.list(named: list))
         try await store.deliver()
         let role = role ?? .editor
         let invitation = try await store.invite(to: id, as: role)
@@ -69,7 +69,7 @@ struct JoinCommand: AsyncParsableCommand {
 struct MembersCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "members", abstract: "Show who shares a list, or change what they may do.")
-    @OptionGroup var device: DeviceOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list.") var list: String
     @Option(help: "The member to change, by name.") var member: String?
     @Option(help: "What they may do from now on.") var role: Role?
@@ -81,28 +81,33 @@ struct MembersCommand: AsyncParsableCommand {
             throw ValidationError(
                 "To change a member: --member NAME and either --role or --remove.")
         }
+        if options.offline, member != nil {
+            throw ValidationError("Only the server can change a member. Leave out --offline.")
+        }
     }
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await device.list(named: list, store)
-        if let member { try await change(member, of: id, store) }
-        let members = try await store.document(id)?.list.members ?? []
+        let copy = try await options.open(pulling: .named([list]))
+        let id = try await copy.list(named: list, to: remove ? .destroy : .use)
+        if let member { try await change(member, of: id, copy) }
+        let members = try await copy.store.document(id)?.list.members ?? []
         let rows = members.map { FileWriter.json(FileList.Member($0)) }
         let lines: [TerminalText] = members.map { "\($0.name)  \(Terminal.dim($0.role.word))" }
-        try device.write(["members": rows], lines.joined(separator: "\n"))
+        try await copy.write(["members": rows], lines.joined(separator: "\n"))
     }
 
-    private func change(_ member: String, of list: DocumentID, _ store: ReplicaStore) async throws {
-        let user = try await device.find(in: self.list, store) {
+    private func change(_ member: String, of list: DocumentID, _ copy: LocalCopy) async throws {
+        let store = copy.store
+        let user = try await copy.find(in: [self.list]) {
             let members = try await store.document(list)?.list.members ?? []
             return try NameChoice.choose(
                 member, "member",
-                from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) })
+                from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) }, to: .destroy
+            )
         }
         try await store.deliver()
         try await store.set(remove ? nil : role, of: user, in: list)
-        _ = try await store.sync(.only([list]), patience: .zero, limit: EditOptions.timeLeft)
+        try await copy.pullAgain([list])
     }
 }
 

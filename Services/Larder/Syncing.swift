@@ -12,11 +12,11 @@ extension ReplicaStore {
     /// move has failed, standard error says so, whatever the command is. With `--json` it has only
     /// errors.
     func sync(
-        _ scope: SyncScope, patience: Duration, limit: Duration? = nil,
+        _ scope: SyncScope, isPull: Bool = false, patience: Duration, limit: Duration? = nil,
         progress: @escaping @Sendable (Int) -> Void = { _ in }
     ) async throws -> SyncEngine.Report {
         let report = try await SyncEngine(store: self, transport: GatewayTransport(self))
-            .run(scope, patience: patience, limit: limit, progress: progress)
+            .run(scope, isPull: isPull, patience: patience, limit: limit, progress: progress)
         if report.returned > 0, !CommandLine.arguments.contains("--json") {
             let since = report.returnedSinceMilliseconds.map { " since \(Terminal.day($0))" } ?? ""
             Terminal.err(
@@ -28,5 +28,16 @@ extension ReplicaStore {
             )
         }
         return report
+    }
+}
+
+extension SyncMachine.Outcome {
+    /// Why a sync did not complete, or nil if it did.
+    var words: String? {
+        switch self {
+        case .complete: nil
+        case .unfinished(let why), .refused(let why): why
+        case .signedOut: "Your session has ended. Log in again."
+        }
     }
 }

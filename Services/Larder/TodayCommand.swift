@@ -10,7 +10,7 @@ struct TodayCommand: AsyncParsableCommand {
         commandName: "today",
         abstract: "Show what is due, on all lists.",
         discussion: "Lists in the archive and in the trash are left out, and templates.")
-    @OptionGroup var device: DeviceOptions
+    @OptionGroup var options: ListOptions
     @Option(help: "The last day to show: tomorrow, friday, 2025-02-28. (default: today)")
     var until: String?
 
@@ -29,13 +29,14 @@ struct TodayCommand: AsyncParsableCommand {
     private var day: CivilDate? { until.flatMap { CivilDate(typed: $0, today: .today) } }
 
     func run() async throws {
-        let due = try await device.open().dueItems(until: day ?? .today)
+        let copy = try await options.open(pulling: .all)
+        let due = try await copy.store.dueItems(until: day ?? .today)
         let rows = due.flatMap { due in
             FileWriter.commandLine.json(due.item).map {
                 Row(list: due.list.hex, listName: due.listName, item: $0)
             }
         }
-        try device.write(
+        try await copy.write(
             ["items": rows],
             due.isEmpty ? "Nothing is due." : due.map(Self.line).joined(separator: "\n"))
     }

@@ -47,9 +47,10 @@ struct NewTokenCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await device.open()
+        let copy = try await LocalCopy(device, pulling: .named(list))
+        let store = copy.store
         var lists: [DocumentID] = []
-        for name in list { lists.append(try await device.list(named: name, store)) }
+        for name in list { lists.append(try await copy.list(named: name)) }
         // The server has to know a list that was made here.
         _ = try await store.sync(.pending, patience: .zero, limit: .seconds(10))
         let token = try await store.makeToken(

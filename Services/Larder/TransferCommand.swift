@@ -12,7 +12,7 @@ struct TransferCommand: AsyncParsableCommand {
             the other list. A moved item leaves its list for others only when the server has it on the other \
             one. If the server refuses that, it stays where it was.
             """)
-    @OptionGroup var edit: EditOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list that has the items.") var list: String
     @Argument(help: "The items.") var items: [String]
     @Option(help: ArgumentHelp("The list that they go to.", valueName: "list")) var to: String
@@ -23,23 +23,18 @@ struct TransferCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await edit.device.open()
+        let local = try await options.open(pulling: .named([list, to]))
         let (named, items, to, copy) = (list, items, to, copy)
-        let target = try await edit.edit(in: to, store) { writer in
-            let target = try writer.list(named: to)
-            _ = try writer.destination(target, from: writer.list(named: named))
-            return target
+        let purpose: NameChoice.Purpose = copy ? .use : .destroy
+        let (target, _) = try await local.edit(to) { writer, target in
+            _ = try writer.destination(target, from: writer.list(named: named, to: purpose))
         }
-        let (source, made, words) = try await edit.edit(in: named, store) { writer in
-            let source = try writer.list(named: named)
-            let rows = try writer.rows(named: items, in: source)
+        let (source, (made, words)) = try await local.edit(named, to: purpose) { writer, source in
+            let rows = try writer.rows(named: items, in: source, to: purpose)
             let made = try writer.transfer(rows, from: source, to: target, copying: copy)
             let names = rows.map(\.name.string).joined(separator: ", ")
-            return (
-                source, made,
-                "\(copy ? "copied" : "moved") \(names) to \(try writer.name(of: target))"
-            )
+            return (made, "\(copy ? "copied" : "moved") \(names) to \(try writer.name(of: target))")
         }
-        try await edit.finish(store, target, from: copy ? nil : source, items: made, [words])
+        try await local.finish(target, from: copy ? nil : source, items: made, [words])
     }
 }

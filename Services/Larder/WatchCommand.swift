@@ -16,8 +16,9 @@ struct WatchCommand: AsyncParsableCommand {
     static let pollInterval = Duration.seconds(2)
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await device.list(named: list, store)
+        // The news since the last sync are the first changes that it tells.
+        let copy = try await LocalCopy(device, pulling: .named([]))
+        let (store, id) = (copy.store, try await copy.list(named: list))
         let screen = try await WatchScreen(store, id, json: device.json)
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await Self.lookHere(store, screen) }

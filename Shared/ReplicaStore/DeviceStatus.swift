@@ -63,6 +63,18 @@ extension ReplicaStore {
         }
     }
 
+    /// When the oldest copy among these lists was last synced, or nil if that is not known.
+    ///
+    /// - Parameter lists: nil for all.
+    package func syncedAt(_ lists: Set<DocumentID>?) async throws -> UInt64? {
+        let times = try await read { db in
+            try db.rows("SELECT * FROM document WHERE \(Database.shownLists)").map(DocumentRow.init)
+                .filter { lists?.contains($0.id) != false && !$0.acknowledged.isEmpty }
+                .map(\.syncedAtMilliseconds)
+        }
+        return times.contains(nil) ? nil : times.compactMap(\.self).min()
+    }
+
     /// Forgets the refused operations, after their author has seen them.
     package func forgetRefused() async throws {
         try await edit { writer in try writer.db.run("DELETE FROM setAside") }

@@ -29,6 +29,8 @@ struct DocumentRow {
     var role: Role?
     /// Whether the person's shelf (their list of lists) names this list.
     var shelved = false
+    /// When the server last told all that it has of the document, by this device's clock.
+    var syncedAtMilliseconds: UInt64?
 
     /// Whether the server takes no changes of the document for now. The device then only asks for
     /// it.
@@ -67,6 +69,8 @@ struct DocumentRow {
         trashed = try row.decode(forColumn: "trashed")
         role = try row.decode(Int64?.self, forColumn: "role").flatMap(Role.init)
         shelved = try row.decode(forColumn: "shelved")
+        syncedAtMilliseconds = try row.decode(Int64?.self, forColumn: "syncedAt").map(
+            UInt64.init(bitPattern:))
     }
 
     static func load(_ db: Database, _ id: DocumentID) throws -> DocumentRow? {
@@ -78,13 +82,14 @@ struct DocumentRow {
             """
             INSERT OR REPLACE INTO document
                 (id, kind, context, acknowledged, counter, replay, trouble, held, wasRefused, name, trashed,
-                role, shelved)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                role, shelved, syncedAt)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
                 id.blob, kind.rawValue, context.blob, acknowledged.blob, counter.column,
                 replay?.rawValue ?? 0,
                 trouble?.rawValue, held?.blob, wasRefused, name, trashed, role?.rawValue, shelved,
+                syncedAtMilliseconds?.column,
             ])
     }
 

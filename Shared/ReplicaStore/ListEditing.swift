@@ -9,6 +9,7 @@ extension ReplicaWriter {
     /// Creates a list that this person owns, and puts it on their shelf (their list of lists).
     package mutating func newList(named name: String, username: String) throws -> DocumentID {
         let name = try Self.checked(name, of: "list")
+        try checkMayMakeLists()
         let id = DocumentID(ofListBy: user, random: .random(in: .min ... .max))
         keep(DocumentRow(id: id, kind: .list))
         try edit(
@@ -90,6 +91,15 @@ extension ReplicaWriter {
     }
 
     // MARK: Checks
+
+    /// A token for certain lists may not sync the shelf, and the server would never take a new one.
+    package func checkMayMakeLists() throws {
+        guard try row(Shelf.document(of: user))?.trouble == .forbidden else { return }
+        throw DeviceError.refused(
+            "forbidden",
+            "This token is for certain lists, and cannot make new ones. Log in with your password or a token for all lists."
+        )
+    }
 
     func editable(_ list: DocumentID) throws {
         let row = try require(list)

@@ -44,8 +44,19 @@ extension ReplicaStore {
         try await read { db in try DocumentRow.load(db, id).map(db.view) }
     }
 
-    package func list(named name: String) async throws -> DocumentID {
-        try await read { db in try db.list(named: name) }
+    package func list(named name: String, to purpose: NameChoice.Purpose = .use) async throws
+        -> DocumentID
+    {
+        try await read { db in try db.list(named: name, to: purpose) }
+    }
+
+    /// All lists that the name could mean.
+    package func lists(fitting name: String) async throws -> [DocumentID] {
+        try await read { db in NameChoice.fitting(name, among: try db.listNames()).map(\.id) }
+    }
+
+    package func isTrashed(_ list: DocumentID) async throws -> Bool {
+        try await read { db in try DocumentRow.load(db, list)?.trashed == true }
     }
 
     package func item(named name: String, in list: DocumentID) async throws -> EntryID {
@@ -54,7 +65,11 @@ extension ReplicaStore {
 }
 
 extension ReplicaWriter {
-    package func list(named name: String) throws -> DocumentID { try db.list(named: name) }
+    package func list(named name: String, to purpose: NameChoice.Purpose = .use) throws
+        -> DocumentID
+    {
+        try db.list(named: name, to: purpose)
+    }
 
     package func member(named name: String, in list: DocumentID) throws -> UserID {
         let members = try db.view(of: require(list)).list.members
@@ -87,16 +102,34 @@ extension Database {
         return Document(kind: row.kind, context: row.context, entries: entries)
     }
 
-    func list(named name: String) throws -> DocumentID {
-        let rows = try rows(
-            "SELECT id, name FROM document WHERE \(Self.shownLists) ORDER BY name COLLATE NOCASE, id"
-        )
-        return try NameChoice.choose(name, "list", from: rows.map(Self.candidate))
+    func list(named name: String, to purpose: NameChoice.Purpose) throws -> DocumentID {
+        try NameChoice.choose(name, "list", from: listNames(), to: purpose) {
+            try rank(of: $0, for: purpose)
+        }
     }
 
-    private static func candidate(_ row: Row) throws -> NameChoice.Candidate {
-        NameChoice.Candidate(
-            id: try row.identifier("id"),
-            name: try row.decode(String?.self, forColumn: "name") ?? "")
+    /// A list in use comes before a template or an archived one, and those before one in the trash.
+    /// Not so for trashing, which would take the template when it is repeated.
+    private func rank(of list: DocumentID, for purpose: NameChoice.Purpose) throws -> Int {
+        let isTrashed = try DocumentRow.load(self, list)?.trashed == true
+        switch purpose {
+        case .restore: return isTrashed ? 0 : 1
+        case .trash: return isTrashed ? 1 : 0
+        case .use, .destroy:
+            let shelf = Shelf.document(of: try DeviceRow.load(self).user)
+            let place = try EntryRow.load(self, shelf, EntryKey(.items, list))?.shown
+            let isPutAway = place?[.archived]?.truth == true || place?[.template]?.truth == true
+            return isTrashed ? 2 : isPutAway ? 1 : 0
+        }
+    }
+
+    fileprivate func listNames() throws -> [NameChoice.Candidate] {
+        try rows(
+            "SELECT id, name FROM document WHERE \(Self.shownLists) ORDER BY name COLLATE NOCASE, id"
+        ).map { row in
+            NameChoice.Candidate(
+                id: try row.identifier("id"),
+                name: try row.decode(String?.self, forColumn: "name") ?? "")
+        }
     }
 }

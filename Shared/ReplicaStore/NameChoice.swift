@@ -12,16 +12,24 @@ package enum NameChoice {
         }
     }
 
+    /// What is to be done with what is named.
+    package enum Purpose: Sendable {
+        case use
+        /// To remove or overwrite it, or something in it.
+        case destroy
+        case trash
+        case restore
+
+        var isDestructive: Bool { self == .destroy || self == .trash }
+    }
+
     /// Fewest digits that count as the beginning of an id.
     static let idDigitsMin = 4
     static let namedCandidatesMax = 8
 
     /// Tries these rules in turn, and the first that matches anything decides: whole id, exact
-    /// name, name in any case, beginning of the name, beginning of the id. Throws if nothing
-    /// matches, or if several candidates do.
-    package static func choose(_ text: String, _ what: String, from candidates: [Candidate]) throws
-        -> Identifier
-    {
+    /// name, name in any case, beginning of the name, beginning of the id.
+    static func fitting(_ text: String, among candidates: [Candidate]) -> [Candidate] {
         let lowered = text.lowercased()
         let rules: [(Candidate) -> Bool] = [
             { $0.id.hex == lowered },
@@ -30,15 +38,46 @@ package enum NameChoice {
             { $0.name.lowercased().hasPrefix(lowered) },
             { lowered.count >= idDigitsMin && $0.id.hex.hasPrefix(lowered) },
         ]
+        for rule in rules where !text.isEmpty {
+            let found = candidates.filter(rule)
+            if !found.isEmpty { return found }
+        }
+        return []
+    }
+
+    /// Throws if nothing fits, or if several candidates do. A destructive purpose does not take a
+    /// name of which `text` is only a part of a word.
+    ///
+    /// - Parameter rank: of several that fit, only those with the lowest count.
+    package static func choose(
+        _ text: String, _ what: String, from candidates: [Candidate], to purpose: Purpose = .use,
+        rank: (Identifier) throws -> Int = { _ in 0 }
+    ) throws -> Identifier {
         guard !text.isEmpty else {
             throw DeviceError.refused("unknown_\(what)", "Which \(what)? The name is empty.")
         }
-        for rule in rules {
-            let found = candidates.filter(rule)
-            if found.count == 1 { return found[0].id }
-            if found.count > 1 { throw ambiguous(text, what, found) }
+        var found = fitting(text, among: candidates)
+        if found.count > 1 {
+            let ranks = try found.map { try rank($0.id) }
+            let best = ranks.min()
+            found = zip(found, ranks).filter { $1 == best }.map(\.0)
         }
-        throw DeviceError.refused("unknown_\(what)", "There is no \(what) “\(text)” here.")
+        if found.count > 1 { throw ambiguous(text, what, found) }
+        let unknown = "There is no \(what) “\(text)” here."
+        guard let one = found.first else { throw DeviceError.refused("unknown_\(what)", unknown) }
+        if purpose.isDestructive, endsInsideWord(text, of: one.name) {
+            throw DeviceError.refused(
+                "unknown_\(what)", "\(unknown) If you mean “\(one.name.visible)”, type it out.")
+        }
+        return one.id
+    }
+
+    private static func endsInsideWord(_ text: String, of name: String) -> Bool {
+        let (text, name) = (text.lowercased(), name.lowercased())
+        guard name.hasPrefix(text), let next = name.dropFirst(text.count).first else {
+            return false
+        }
+        return next.isLetter || next.isNumber || "-'’".contains(next)
     }
 
     private static func ambiguous(_ text: String, _ what: String, _ found: [Candidate])

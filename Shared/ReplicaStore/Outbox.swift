@@ -108,6 +108,7 @@ extension ReplicaWriter {
         var part = SyncRequest.Part(
             id: row.id, kind: row.kind, context: replaying ? Context() : row.context,
             acknowledgedCounter: acknowledged)
+        if claim.attempt.isPull { return (part, sent) }
         if row.held != nil || row.isOffered && claim.operations == 0 {
             return try returnLost(row, part, sent, &returnBytes)
         }

@@ -71,11 +71,12 @@ extension ReplicaWriter {
     }
 
     /// - Parameter done: which is meant if a thing is both open and done.
-    package func rows(named names: [String], in list: DocumentID, done: Bool = false) throws
-        -> [ItemRow]
-    {
+    package func rows(
+        named names: [String], in list: DocumentID, done: Bool = false,
+        to purpose: NameChoice.Purpose = .use
+    ) throws -> [ItemRow] {
         let rows = try db.view(of: require(list)).list.rows
-        return try names.map { try NameChoice.row($0, of: rows, done: done) }
+        return try names.map { try NameChoice.row($0, of: rows, done: done, to: purpose) }
     }
 }
 
@@ -87,7 +88,9 @@ extension ListView {
 extension NameChoice {
     /// The id of a row's first wish means the row, that of another one means that wish alone.
     /// A name with its amount, as it is shown, means that row among those of the name.
-    static func row(_ text: String, of shown: [ItemRow], done: Bool) throws -> ItemRow {
+    static func row(_ text: String, of shown: [ItemRow], done: Bool, to purpose: Purpose = .use)
+        throws -> ItemRow
+    {
         if let id = EntryID(hex: text.lowercased()),
             let row = shown.first(where: { $0.wishes.contains { $0.id == id } })
         {
@@ -109,7 +112,8 @@ extension NameChoice {
         let thing = Sameness.thing(ItemDraft(name: text).said.name)
         let same = meant.filter { $0.1 == thing }
         let candidates = meant.map { Candidate(id: $0.0.id, name: $0.0.name.string) }
-        let id = same.count == 1 ? same[0].0.id : try choose(text, "item", from: candidates)
+        let id =
+            same.count == 1 ? same[0].0.id : try choose(text, "item", from: candidates, to: purpose)
         return meant.first { $0.0.id == id }?.0 ?? meant[0].0
     }
 }

@@ -21,6 +21,9 @@ enum Schema {
                     ALTER TABLE departure ADD COLUMN follows INTEGER NOT NULL DEFAULT 0;
                     """)
         }
+        migrator.registerMigration("0005-age-of-copies") { db in
+            try db.execute(sql: "ALTER TABLE document ADD COLUMN syncedAt INTEGER")
+        }
         return migrator
     }
 

@@ -43,6 +43,8 @@ extension ReplicaWriter {
             case .verify: try verify(answer, of: sent, &attempt.portion)
             case .tryAgain: try change(answer.id) { $0.wasRefused = true }
             case .setAside: try setAside(answer.id, sent.trouble ?? .invalid, attempt.portion)
+            // The server cannot know a list that is still to be pushed.
+            case .note where attempt.isPull && sent.acknowledged.isEmpty && before > 0: break
             case .note(let status): try note(status, of: answer.id)
             case .returnLost: try change(answer.id) { $0.held = answer.context }
             }
@@ -56,11 +58,12 @@ extension ReplicaWriter {
             return try work(on: answer.id).map { SyncMachine.Verdict.more($0).after(attempt) }
                 ?? .settled
         }
-        return try verdict(on: answer, of: sent, before: before).after(attempt)
+        return try verdict(on: answer, of: sent, before: before, isPull: attempt.isPull)
+            .after(attempt)
     }
 
     private mutating func verdict(
-        on answer: SyncResponse.Part, of sent: SentPart, before: Int
+        on answer: SyncResponse.Part, of sent: SentPart, before: Int, isPull: Bool
     ) throws -> SyncMachine.Verdict {
         guard let work = try work(on: answer.id), let row = try row(answer.id) else {
             return .settled
@@ -71,9 +74,10 @@ extension ReplicaWriter {
             && work.operations >= before && row.replay == nil
         if fruitless { return .unconfirmed(work) }
         // The server may take back what it has lost. It is asked once in each sync.
-        if row.held != nil || row.isOffered && sent.returned == nil { return .more(work) }
+        if !isPull, row.held != nil || row.isOffered && sent.returned == nil { return .more(work) }
         // After `staleReplica` the device still lacks what others have done.
-        let isOpen = work.operations > 0 || row.replay != nil || answer.status == .staleReplica
+        let isOpen =
+            !isPull && work.operations > 0 || row.replay != nil || answer.status == .staleReplica
         return !row.isRefused && isOpen ? .more(work) : .settled
     }
 
@@ -126,6 +130,7 @@ extension ReplicaWriter {
         try change(id) {
             $0.acknowledged.formUnion(answer.context)
             ($0.trouble, $0.held, $0.wasRefused) = (nil, nil, false)
+            if answer.status == .ok { $0.syncedAtMilliseconds = clocks.device }
         }
         // Remember the difference, so that later offline edits get the right time even if this
         // device's clock is wrong.

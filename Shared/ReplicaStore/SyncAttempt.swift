@@ -9,6 +9,8 @@ struct SyncAttempt: Hashable, Sendable {
     /// Most operations in a push, after one was refused. The server refuses a whole push because of
     /// one operation; pushing fewer and fewer finds it, so that only that one is set aside.
     var portion: Int?
+    /// Whether the device only fetches news: it neither pushes nor returns anything.
+    var isPull = false
     private var idleRounds = 0
     private var refusal: SyncStatus?
 

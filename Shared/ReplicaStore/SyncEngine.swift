@@ -46,11 +46,13 @@ package struct SyncEngine: Sendable {
     }
 
     /// - Parameters:
+    ///   - isPull: whether it only fetches news, and leaves the outbox to a later sync. A list
+    ///     that the news make it mend is pushed all the same.
     ///   - patience: how long it goes on without any progress.
     ///   - limit: the longest it may take altogether; nil for no limit while there is progress.
     ///   - progress: called now and then with the number of operations that still wait.
     package func run(
-        _ scope: SyncScope, patience: Duration, limit: Duration? = nil,
+        _ scope: SyncScope, isPull: Bool = false, patience: Duration, limit: Duration? = nil,
         progress: @escaping @Sendable (Int) -> Void = { _ in }
     ) async throws -> Report {
         guard let lock = try await store.folder.lock("sync", patience: limit ?? patience) else {
@@ -63,7 +65,8 @@ package struct SyncEngine: Sendable {
         let before = try await store.acknowledgedCount()
         let refusedBefore = try await store.refusedCount()
         let deadline = limit.map { clock.now + $0 }
-        var (outcome, returned) = try await drive(scope, patience, deadline, progress)
+        var (outcome, returned) = try await drive(
+            scope, isPull: isPull, patience, deadline, progress)
         var (stayed, sought): ([String], Set<DocumentID>) = ([], [])
         for _ in 0..<Self.mendingRoundsMax {
             let settled = try await store.settle()
@@ -75,7 +78,7 @@ package struct SyncEngine: Sendable {
             outcome = more.0
             returned.add(more.1)
         }
-        if outcome == .complete { try await store.noteSynced() }
+        if outcome == .complete, !isPull { try await store.noteSynced() }
         return Report(
             outcome: outcome, acknowledged: try await store.acknowledgedCount() - before,
             pending: try await store.pendingCount(),
@@ -90,14 +93,15 @@ package struct SyncEngine: Sendable {
     }
 
     private func drive(
-        _ scope: SyncScope, _ patience: Duration, _ deadline: ContinuousClock.Instant?,
+        _ scope: SyncScope, isPull: Bool = false, _ patience: Duration,
+        _ deadline: ContinuousClock.Instant?,
         _ progress: @escaping @Sendable (Int) -> Void
     ) async throws -> (SyncMachine.Outcome, ReturnedChanges) {
         var limits = SyncMachine.Limits()
         limits.patienceMilliseconds = patience.milliseconds
         var returned = ReturnedChanges()
         var machine = SyncMachine(limits: limits, seed: .random(in: 1...(.max)), now: now)
-        let work = try await store.work(in: scope)
+        let work = try await store.work(in: scope, isPull: isPull)
         var wanted = Set(work.map(\.id))
         var effects = machine.handle(.wanted(work), now: now)
         return try await withThrowingTaskGroup(of: Step.self) { group in
@@ -114,7 +118,7 @@ package struct SyncEngine: Sendable {
                 case .answered(let batch, let verdicts, let taken, let shelf):
                     returned.add(taken)
                     if shelf, scope == .everything {
-                        let found = try await store.work(in: scope).filter {
+                        let found = try await store.work(in: scope, isPull: isPull).filter {
                             wanted.insert($0.id).inserted
                         }
                         effects = machine.handle(.wanted(found), now: now)

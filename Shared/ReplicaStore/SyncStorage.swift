@@ -14,8 +14,14 @@ struct PackedRequest {
 
 /// What `SyncEngine` needs from the store.
 extension ReplicaStore {
-    func work(in scope: SyncScope) async throws -> [SyncMachine.Work] {
-        try await read { db in try ReplicaWriter(db, wallClock: 0).work(in: scope) }
+    func work(in scope: SyncScope, isPull: Bool) async throws -> [SyncMachine.Work] {
+        let works = try await read { db in try ReplicaWriter(db, wallClock: 0).work(in: scope) }
+        guard isPull else { return works }
+        return works.map { work in
+            var pull = SyncMachine.Work(id: work.id, kind: work.kind)
+            pull.attempt.isPull = true
+            return pull
+        }
     }
 
     func pack(_ claims: [SyncMachine.Claim]) async throws -> PackedRequest {

@@ -221,7 +221,7 @@ class CommandLine:
         self.run(command, self._list, *arguments, *(["--offline"] if self._is_offline else []))
 
     def _items(self) -> list[dict]:
-        return json.loads(self.run("show", self._list, "--json"))["items"]
+        return json.loads(self.run("show", self._list, "--json", "--offline"))["items"]
 
     @staticmethod
     def _row(item: dict) -> Row:

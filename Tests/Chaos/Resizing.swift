@@ -51,7 +51,7 @@ package struct Resizing: Sendable {
         var exports: Set<[Substring]> = []
         for device in ["first", "second"] {
             try await larder(["sync"], as: device)
-            let lines = try await larder(["export"], as: device).split(separator: "\n")
+            let lines = try await larder(["export", "--offline"], as: device).split(separator: "\n")
             exports.insert(lines.sorted())
         }
         guard exports.count == 1 else {

@@ -15,7 +15,8 @@ extension Stack {
     /// The lines of a list's items as a person's device prints them, each with its mark for checked
     /// or not.
     func items(of list: String, as person: String) async throws -> Set<String> {
-        let lines = try await larder("show", list, as: person).output.split(separator: "\n")
+        let lines = try await larder("show", list, "--offline", as: person).output.split(
+            separator: "\n")
         return Set(
             lines.map { $0.trimmingCharacters(in: .whitespaces) }.filter {
                 $0.hasPrefix("○") || $0.hasPrefix("✓")

@@ -15,7 +15,7 @@ struct ExportCommand: AsyncParsableCommand {
             Without a list, the file has everything: also what is in the archive and in the trash, and who shares \
             it. `larder import` and the app read it.
             """)
-    @OptionGroup var device: DeviceOptions
+    @OptionGroup var options: ListOptions
     @Argument(help: "The list. (default: all of them)") var list: String?
     @Option(help: "The form of a single list. (default: text)") var format: FileFormat?
     @Option(name: .shortAndLong, help: "The file. (default: standard output)", completion: .file())
@@ -28,7 +28,13 @@ struct ExportCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let text = try await text(try await device.open())
+        let copy = try await options.open(pulling: list.map { .named([$0]) } ?? .all)
+        try write(await text(copy))
+        // Also with --json, because the output is a file to keep.
+        try await copy.staleness()?.warn()
+    }
+
+    private func write(_ text: String) throws {
         guard let output else { return Terminal.data(text) }
         do {
             try text.write(toFile: output, atomically: true, encoding: .utf8)
@@ -37,13 +43,14 @@ struct ExportCommand: AsyncParsableCommand {
         }
     }
 
-    private func text(_ store: ReplicaStore) async throws -> String {
+    private func text(_ copy: LocalCopy) async throws -> String {
+        let store = copy.store
         guard let list else {
             return try JSONText.write(FileWriter.commandLine.json(all: try await store.allLists()))
         }
-        let id = try await device.list(named: list, store)
+        let id = try await copy.list(named: list)
         guard let view = try await store.document(id)?.list else { return "" }
-        guard !device.json, format != .json else {
+        guard !options.device.json, format != .json else {
             return try JSONText.write(FileList(id, view).json)
         }
         return FileWriter.commandLine.write([FileList(id, view)], as: format ?? .text).string

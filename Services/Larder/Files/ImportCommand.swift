@@ -63,6 +63,8 @@ struct ImportCommand: AsyncParsableCommand {
             .run(into: store) { bar.show("saved here", $0.done, of: $0.total, unit: "lists") }
         let sent = offline ? nil : try await send(store, bar)
         bar.end()
+        // The device may have learnt only now that its token is for certain lists.
+        if made > 0 { try await store.edit { try $0.checkMayMakeLists() } }
         let report = Report(
             lists: lists.count, items: lists.reduce(0) { $0 + $1.wishes.count }, made: made,
             acknowledged: sent?.acknowledged ?? 0,

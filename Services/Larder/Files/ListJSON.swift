@@ -52,8 +52,9 @@ extension JSON: Encodable {
         case .string(let text): try container.encode(text.string)
         case .array(let elements): try container.encode(elements)
         case .object(let members):
-            try container.encode(
-                Dictionary(members.map { ($0.0.string, $0.1) }) { first, _ in first })
+            // In a keyed container, to which `Staleness.Marked` can add.
+            try Dictionary(members.map { ($0.0.string, $0.1) }) { first, _ in first }
+                .encode(to: encoder)
         }
     }
 }

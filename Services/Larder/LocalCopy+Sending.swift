@@ -1,0 +1,67 @@
+import ArgumentParser
+import ListCRDT
+import ReplicaStore
+
+extension LocalCopy {
+    private struct Report: Encodable {
+        var done: [String]
+        var list: String
+        var items: [String]?
+        /// `here` if the edit is only on this device, `shards` if it is on two of three shards,
+        /// `refused` if the server has not taken all of it.
+        var saved: String
+        var pending: Int
+        /// True if the list is in the trash, and absent otherwise.
+        var trashed: Bool?
+    }
+
+    /// Tries for a moment to send the edit to the server, then reports what was done and how far it
+    /// got.
+    ///
+    /// - Parameters:
+    ///   - source: the list from which the edit moves items.
+    ///   - warnsOfTrash: false if the command is about the trash.
+    func finish(
+        _ list: DocumentID, from source: DocumentID? = nil, items: [EntryID]? = nil,
+        warnsOfTrash: Bool = true, _ done: [String]
+    ) async throws {
+        let lists = [list, source]
+        // The edit was made on the copy as it is now, whatever the sync brings.
+        let stale = try await staleness()
+        let refusedBefore = try await store.status().refused.count { lists.contains($0.list) }
+        let sync = offline ? nil : try await store.sync(.pending, patience: .zero, limit: timeLeft)
+        let status = try await store.status()
+        let pending = status.waiting.filter { lists.contains($0.list) }.reduce(0) {
+            $0 + $1.operations
+        }
+        let isRefused =
+            status.refused.count { lists.contains($0.list) } > refusedBefore
+            || source != nil && sync?.stayed.isEmpty == false
+        let isTrashed = warnsOfTrash ? try await store.isTrashed(list) : false
+        let report = Report(
+            done: done, list: list.hex, items: items?.map(\.hex),
+            saved: isRefused ? "refused" : pending == 0 ? "shards" : "here",
+            pending: pending, trashed: isTrashed ? true : nil)
+        let quiet = Terminal.dim(
+            Self.words(sync?.outcome, pending: pending, isRefused: isRefused))
+        let text = (done.map { TerminalText($0) } + [quiet]).joined(separator: "\n")
+        try write(report, text, stale: stale)
+        if isTrashed, !device.json {
+            Terminal.err(
+                "larder: this list is in the trash. To keep it: larder restore \(list.hex)")
+        }
+        if isRefused { throw ExitCode(ExitStatus.refused) }
+    }
+
+    private static func words(_ outcome: SyncMachine.Outcome?, pending: Int, isRefused: Bool)
+        -> String
+    {
+        if isRefused { return "not accepted by the server · see: larder status" }
+        if pending == 0 { return "saved here · on 2 of 3 shards" }
+        switch outcome {
+        case .signedOut: return "saved here · waiting: your session has ended, log in again"
+        case .refused(let why): return "saved here · waiting: \(why)"
+        default: return "saved here · waiting for the server"
+        }
+    }
+}

@@ -1,0 +1,137 @@
+import ListCRDT
+import ReplicaStore
+
+/// This device's lists as one command uses them: pulled from the server first, or known to be stale.
+final class LocalCopy {
+    /// The lists that a command is about to use.
+    enum Lists {
+        case all
+        case named([String])
+    }
+
+    /// How long a command waits for news before it goes on with what the device has.
+    private static let pullLimit = Duration.seconds(1)
+    /// How long it may wait for the server after that, altogether.
+    private static let syncLimit = Duration.seconds(2)
+
+    let store: ReplicaStore
+    let device: DeviceOptions
+    let offline: Bool
+    private let used: Lists
+    private var pulled: Set<DocumentID> = []
+    /// Why the last pull did not complete.
+    private var failure: String?
+    private lazy var deadline = ContinuousClock.now + Self.syncLimit
+
+    /// What is left of `syncLimit`, which counts from the first use of this.
+    var timeLeft: Duration { max(.zero, deadline - .now) }
+
+    init(_ device: DeviceOptions, offline: Bool = false, pulling lists: Lists) async throws {
+        store = try await device.open()
+        (self.device, self.offline, used) = (device, offline, lists)
+        guard !offline else { return }
+        switch lists {
+        case .all: try await pull(.everything, within: Self.pullLimit)
+        case .named(let names): try await pull(names, until: .now + Self.pullLimit)
+        }
+    }
+
+    // MARK: Pulling
+
+    /// News may change what a name means, so this goes on until all that fit the names are fresh.
+    private func pull(_ names: [String], until deadline: ContinuousClock.Instant) async throws {
+        let shelf = names.isEmpty ? [] : [Shelf.document(of: store.user)]
+        repeat {
+            let wanted = try await (shelf + fitting(names).sorted()).filter { !pulled.contains($0) }
+            if wanted.isEmpty { return }
+            try await pull(.only(wanted), within: max(.zero, deadline - .now))
+            if failure == nil { pulled.formUnion(wanted) }
+        } while failure == nil
+    }
+
+    private func pull(_ scope: SyncScope, within limit: Duration) async throws {
+        failure = try await store.sync(scope, isPull: true, patience: .zero, limit: limit)
+            .outcome.words
+    }
+
+    /// Fetches what the command has had the server change.
+    func pullAgain(_ lists: [DocumentID]) async throws {
+        try await pull(.only(lists), within: Self.syncLimit)
+    }
+
+    private func fitting(_ names: [String]) async throws -> Set<DocumentID> {
+        var lists: Set<DocumentID> = []
+        for name in names { lists.formUnion(try await store.lists(fitting: name)) }
+        return lists
+    }
+
+    // MARK: Finding
+
+    /// Runs `body`, which looks up names in these lists. If this device lacks what they name, there
+    /// is nothing to fall back on. So the server gets more time, and `body` runs once more.
+    func find<Found>(in names: [String], _ body: () async throws -> Found) async throws -> Found {
+        do { return try await body() } catch let lack as DeviceError where lack.isOfLack {
+            if offline { throw lack.adding("The server was not asked.") }
+            // Any list may have been given the name.
+            if lack.code == "unknown_list" {
+                try await pull(.everything, within: timeLeft)
+            } else {
+                try await pull(names, until: .now + timeLeft)
+            }
+            do { return try await body() } catch let lack as DeviceError where lack.isOfLack {
+                throw failure.map { lack.adding("The server could not be asked: \($0)") } ?? lack
+            }
+        }
+    }
+
+    func list(named name: String, to purpose: NameChoice.Purpose = .use) async throws -> DocumentID
+    {
+        try await find(in: [name]) { try await store.list(named: name, to: purpose) }
+    }
+
+    /// Edits a list in one transaction.
+    func edit<Result: Sendable>(
+        _ name: String, to purpose: NameChoice.Purpose = .use,
+        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID) throws -> Result
+    ) async throws -> (list: DocumentID, result: Result) {
+        try await find(in: [name]) {
+            try await store.edit { writer in
+                let list = try writer.list(named: name, to: purpose)
+                return (list, try body(&writer, list))
+            }
+        }
+    }
+
+    // MARK: Reporting
+
+    /// Nil if the lists are fresh, or if the server was not to be asked.
+    func staleness() async throws -> Staleness? {
+        guard let failure else { return nil }
+        switch used {
+        case .all: return Staleness(syncedAt: try await store.syncedAt(nil), reason: failure)
+        case .named(let names):
+            return Staleness(syncedAt: try await store.syncedAt(fitting(names)), reason: failure)
+        }
+    }
+
+    /// Writes the result of a command that reads.
+    func write(_ json: some Encodable, _ text: @autoclosure () -> TerminalText) async throws {
+        try write(json, text(), stale: await staleness())
+    }
+
+    func write(_ json: some Encodable, _ text: @autoclosure () -> TerminalText, stale: Staleness?)
+        throws
+    {
+        try device.write(Staleness.Marked(result: json, stale: stale), text())
+        if !device.json { stale?.warn() }
+    }
+}
+
+extension DeviceError {
+    /// Whether the command named something that this device does not have.
+    fileprivate var isOfLack: Bool { code.hasPrefix("unknown_") || code == "not_here" }
+
+    fileprivate func adding(_ sentence: String) -> DeviceError {
+        DeviceError(kind, code, "\(description) \(sentence)")
+    }
+}

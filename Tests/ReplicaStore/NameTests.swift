@@ -1,0 +1,50 @@
+import ListCRDT
+import ReplicaStore
+import Testing
+
+@Suite("Which list or item a name means, by what is to be done with it")
+struct NameTests {
+    @Test(
+        "What destroys takes whole words only",
+        arguments: [
+            ("butter", "buttermilk", false), ("Basket 1", "Basket 10", false),
+            ("men", "men's socks", false), ("t", "T-shirt", false), ("牛", "牛乳", false),
+            ("BUTTER", "butter", true), ("oat", "oat milk", true), ("0100", "buttermilk", true),
+        ])
+    func words(text: String, name: String, isTaken: Bool) throws {
+        let id = Identifier(high: 1 << 56, low: 0)
+        let candidates = [NameChoice.Candidate(id: id, name: name)]
+        #expect(try NameChoice.choose(text, "item", from: candidates) == id)
+        for purpose in [NameChoice.Purpose.destroy, .trash] {
+            let chosen = Result {
+                try NameChoice.choose(text, "item", from: candidates, to: purpose)
+            }
+            switch chosen {
+            case .success(let found): #expect(isTaken && found == id)
+            case .failure(let error): #expect(!isTaken && "\(error)".contains("“\(name)”"))
+            }
+        }
+    }
+
+    @Test("A list in use comes before its template, and that before one in the trash")
+    func namesakes() async throws {
+        let device = try await Device(ModelServer())
+        let store = device.store
+        let (old, template) = (try await device.newList("Week"), try await device.newList("Week"))
+        try await store.edit { writer in
+            try writer.setTrashed(old, true)
+            try writer.edit(
+                Shelf.document(of: Device.alice), EntryKey(.items, template),
+                [.set(.template, .bool(true))])
+        }
+        #expect(try await store.list(named: "Week") == template)
+        let current = try await device.newList("Week")
+        #expect(try await store.list(named: "we") == current)
+        #expect(try await store.list(named: "Week", to: .destroy) == current)
+        #expect(try await store.list(named: "Week", to: .restore) == old)
+        let trashing = await #expect(throws: DeviceError.self) {
+            try await store.list(named: "Week", to: .trash)
+        }
+        #expect(trashing?.description.hasPrefix("“Week” could be any of 2 lists") == true)
+    }
+}
