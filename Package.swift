@@ -116,6 +116,7 @@ let package = Package(
     products: [
         .executable(name: "larderd", targets: ["LarderdMain"]),
         .executable(name: "larder", targets: ["LarderMain"]),
+        .library(name: "LarderKit", targets: ["LarderKit"]),
     ] + services.map { .executable(name: $0.program, targets: ["\($0.part)Main"]) },
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
@@ -185,6 +186,14 @@ let package = Package(
                 asyncHTTPClient,
                 crypto, grdb, nioCore, nioHTTP1, nioPosix, nioSSL, nioWebSocket,
             ]),
+        .target(
+            name: "LarderKit",
+            dependencies: ["ItemRules", "ListCRDT", "PlainText", "ReplicaStore", "SyncProtocol"],
+            path: "Shared/LarderKit", exclude: ["README.md", "Example"], swiftSettings: settings),
+        // It sees only what other packages see.
+        .executableTarget(
+            name: "larder-kit-example", dependencies: ["LarderKit"],
+            path: "Shared/LarderKit/Example", packageAccess: false),
         system("CMimalloc", in: "Launch", apt: "libmimalloc-dev"),
         .plugin(name: "StampCommit", capability: .buildTool(), path: "Shared/Launch/Plugin"),
         .target(
@@ -237,7 +246,8 @@ let package = Package(
             part(
                 "Larder",
                 [
-                    "Accounts", "Bus", "CZlib", "ItemRules", "JobQueue", "ListCRDT", "ListFiles",
+                    "Accounts", "Bus", "CZlib", "ItemRules", "JobQueue", "LarderKit", "ListCRDT",
+                    "ListFiles",
                     "Observability", "PlainText", "Postgres", "Redis", "WebPush",
                     "ReplicaCore", "ReplicaStore", "Ring", "ShardStore", "SyncProtocol", crypto,
                     hummingbird, logging, nioCore, serviceLifecycle,
@@ -368,7 +378,8 @@ let package = Package(
             tests(
                 "Integration",
                 [
-                    "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "ListCRDT", "Redis",
+                    "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "LarderKit", "ListCRDT",
+                    "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", logging,
                 ],
                 excluding: ["OpenAPI"]),

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ItemRules
+import LarderKit
 import ListCRDT
 import PlainText
 import ReplicaStore
@@ -47,14 +48,10 @@ struct AddCommand: AsyncParsableCommand {
     private func drafts(_ text: String, for assignee: UserID?, at shops: ShopSet?) throws
         -> [ItemDraft]
     {
-        let name = try ReplicaWriter.checked(text, of: "item")
         let read =
-            target == nil && unit == nil
-            ? ItemDraft.all(typed: Text(text), today: .today)
-            : [ItemDraft(name: name, target: target, unit: unit)]
-        guard !read.isEmpty else {
-            throw DeviceError.refused("empty_name", "These lines have only headings, and no item.")
-        }
+            try target == nil && unit == nil
+            ? ItemDraft.checked(typed: text)
+            : [ItemDraft(name: ReplicaWriter.checked(text, of: "item"), target: target, unit: unit)]
         return read.map { typed in
             // With a date from the options, words such as “tomorrow” are part of the name.
             var draft =

@@ -114,13 +114,6 @@ struct MembersCommand: AsyncParsableCommand {
 extension ReplicaStore {
     /// Sends all waiting operations, because the server has to know a list before it can share it.
     func deliver() async throws {
-        let report = try await sync(.pending, patience: .seconds(3), limit: .seconds(15))
-        switch report.outcome {
-        case .complete: break
-        case .unfinished(let why): throw DeviceError.tryAgain("unreachable", why)
-        case .signedOut:
-            throw DeviceError.refused("logged_out", "Your session has ended. Log in again.")
-        case .refused(let why): throw DeviceError.refused("refused", why)
-        }
+        try await sync(.pending, patience: .seconds(3), limit: .seconds(15)).outcome.check()
     }
 }

@@ -5,28 +5,32 @@ extension SyncEngine.Report {
     var refusalWords: String? {
         refused == 0 ? nil : "\(refused) not accepted by the server · see: larder status"
     }
+
+    /// If the server had lost changes and this device has returned them, or if a move has failed,
+    /// standard error says so, whatever the command is. With `--json` it has only errors.
+    func tell() {
+        if returned > 0, !CommandLine.arguments.contains("--json") {
+            let since = returnedSinceMilliseconds.map { " since \(Terminal.day($0))" } ?? ""
+            Terminal.err(
+                "The server had lost changes\(since). This device returned \(returned).")
+        }
+        if !stayed.isEmpty, !CommandLine.arguments.contains("--json") {
+            Terminal.err(
+                "Not moved, because a list is in the trash or refuses the change: \(stayed.joined(separator: ", "))"
+            )
+        }
+    }
 }
 
 extension ReplicaStore {
-    /// Syncs with the server. If that had lost changes and this device has returned them, or if a
-    /// move has failed, standard error says so, whatever the command is. With `--json` it has only
-    /// errors.
+    /// Syncs with the server, and tells what people have to know of it.
     func sync(
         _ scope: SyncScope, isPull: Bool = false, patience: Duration, limit: Duration? = nil,
         progress: @escaping @Sendable (Int) -> Void = { _ in }
     ) async throws -> SyncEngine.Report {
-        let report = try await SyncEngine(store: self, transport: GatewayTransport(self))
+        let report = try await SyncEngine(self)
             .run(scope, isPull: isPull, patience: patience, limit: limit, progress: progress)
-        if report.returned > 0, !CommandLine.arguments.contains("--json") {
-            let since = report.returnedSinceMilliseconds.map { " since \(Terminal.day($0))" } ?? ""
-            Terminal.err(
-                "The server had lost changes\(since). This device returned \(report.returned).")
-        }
-        if !report.stayed.isEmpty, !CommandLine.arguments.contains("--json") {
-            Terminal.err(
-                "Not moved, because a list is in the trash or refuses the change: \(report.stayed.joined(separator: ", "))"
-            )
-        }
+        report.tell()
         return report
     }
 }

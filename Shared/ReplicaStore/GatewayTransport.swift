@@ -43,3 +43,22 @@ package struct GatewayTransport: SyncTransport {
         }
     }
 }
+
+extension SyncEngine {
+    /// Syncs with the store's own server.
+    package init(_ store: ReplicaStore) {
+        self.init(store: store, transport: GatewayTransport(store))
+    }
+}
+
+extension SyncMachine.Outcome {
+    /// Throws unless the sync is complete.
+    package func check() throws {
+        switch self {
+        case .complete: break
+        case .unfinished(let why): throw DeviceError.tryAgain("unreachable", why)
+        case .signedOut: throw ReplicaStore.signedOut
+        case .refused(let why): throw DeviceError.refused("refused", why)
+        }
+    }
+}

@@ -39,6 +39,11 @@ package struct ReplicaStore: Sendable {
         try await open(user, in: folder, founding: (username, server), clock: clock)
     }
 
+    /// The same store, over another connection.
+    package func reopened() async throws -> Self {
+        try await Self.open(user, in: folder, founding: nil, clock: wallClock)
+    }
+
     private static func open(
         _ user: UserID, in folder: DataFolder, founding: (username: String, server: String)?,
         clock: @escaping WallClock

@@ -141,7 +141,7 @@ extension ReplicaStore {
         try await keep(try JSONDecoder().decode(SessionAnswer.self, from: Data(answer.body)))
     }
 
-    static let signedOut = DeviceError.refused(
+    package static let signedOut = DeviceError.refused(
         "logged_out", "Your session has ended. Log in again with: larder login NAME")
 
     /// Sends a request with this person's access token. If the token has expired, it refreshes the

@@ -1,0 +1,65 @@
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+internal import ReplicaStore
+
+extension LarderStore {
+    /// A list as it was when it was read.
+    public struct List: Hashable, Sendable, Identifiable {
+        /// The same on every device. As text it has 32 hexadecimal digits, as in the HTTP API.
+        public struct ID: Hashable, Sendable, LosslessStringConvertible {
+            let document: DocumentID
+
+            /// The id as text.
+            public var description: String { document.hex }
+
+            /// Nil if the text is no id.
+            public init?(_ description: String) {
+                guard let document = DocumentID(hex: description) else { return nil }
+                self.document = document
+            }
+
+            init(_ document: DocumentID) { self.document = document }
+        }
+
+        /// What the store's methods take.
+        public let id: ID
+        /// Several lists may have the same name.
+        public let name: String
+        /// A list in the trash can be edited, until the server purges it.
+        public let isTrashed: Bool
+
+        init(_ list: ListSummary) {
+            (id, name, isTrashed) = (ID(list.id), list.name, list.trashed)
+        }
+    }
+
+    /// What people see as one line of a list, as it was when it was read. If two people each add
+    /// six eggs, there is one row of twelve.
+    public struct Row: Hashable, Sendable, Identifiable {
+        /// That of the row's first item in the HTTP API.
+        public let id: String
+        /// The list that it is on.
+        public let list: List.ID
+        /// Without the amount.
+        public let name: String
+        /// In words, such as “12” or “1 kg + 2 tbsp”.
+        public let amount: String?
+        /// Free text.
+        public let note: String?
+        /// The aisle.
+        public let category: String?
+        /// A day, as `2027-02-28`.
+        public let due: String?
+        /// Whether it is checked off. A row that repeats is done until it is due again.
+        public let isDone: Bool
+
+        init(_ row: ItemRow, in list: List.ID) {
+            (id, self.list, name) = (row.id.hex, list, row.name.string)
+            amount =
+                row.amounts.isEmpty ? nil : row.amounts.map(\.words.string).joined(separator: " + ")
+            (note, category, due) = (row.details.note, row.details.category, row.details.due?.text)
+            isDone = row.state != .open
+        }
+    }
+}

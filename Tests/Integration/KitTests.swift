@@ -1,0 +1,92 @@
+import Foundation
+import LarderKit
+import TestStack
+import TestSupport
+import Testing
+
+extension Integration {
+    @Suite("Programs that use LarderKit")
+    struct KitTests {
+        @Test("The example adds an item, and prints another device's tick", .timeLimit(.minutes(3)))
+        func example() async throws {
+            try await Stack.run { stack in
+                try await stack.sharedList("Groceries")
+                let token = try await stack.larder("tokens", "new", "fridge", as: "ana").output
+                let environment = [
+                    "LARDER_SERVER": stack.address, "LARDER_TOKEN": token,
+                    "LARDER_DATA": stack.directory.file("fridge").path,
+                ]
+                async let example = CommandResult.of(
+                    Programs.path("larder-kit-example"), [], environment: environment)
+                try await eventually(within: .seconds(30), "Bob can check the apples") {
+                    try await stack.larder("check", "Groceries", "apples", as: "bob").status == 0
+                }
+                let result = try await example
+                #expect(
+                    result.status == 0 && result.output == "bob has checked apples\n", "\(result)")
+            }
+        }
+
+        @Test(
+            "Edits outlast the server and the process; errors say what to do",
+            .timeLimit(.minutes(3)))
+        func store() async throws {
+            try await Stack.run { stack in
+                try await stack.sharedList("Shop")
+                let folder = stack.directory.file("kit")
+                let server = try #require(URL(string: stack.address))
+                let nobody = await #expect(throws: LarderError.self) {
+                    try await LarderStore.open(in: folder)
+                }
+                #expect(nobody?.kind == .loggedOut)
+                let first = try await LarderStore.logIn(
+                    to: server, username: "bob", password: "a password of bob", in: folder)
+                let shop = try await first.list(named: "shop")
+
+                try await stack.end("gateway", SIGTERM)
+                try await first.add("6 eggs\n1 kg sugar\n2 tbsp sugar\njam", to: shop)
+                _ = try await first.makeList(named: "Party")
+                let away = await #expect(throws: LarderError.self) {
+                    try await first.sync(patience: .zero)
+                }
+                #expect(away?.kind == .unavailable)
+                let store = try await LarderStore.open(in: folder)
+                #expect(try await store.lists().map(\.name) == ["Party", "Shop"])
+                try await Self.edit(shop, in: store)
+                var changes = try await store.changes(of: shop).makeAsyncIterator()
+                try stack.start("gateway")
+                try await stack.awaitReady("gateway")
+                #expect(try await store.sync(patience: .seconds(20)).pending == 0)
+
+                try await stack.larder("check", "Shop", "eggs", as: "ana")
+                let tick = try await changes.next()
+                #expect(tick?.kind == .checked && tick?.item == "eggs" && tick?.author == "ana")
+                try await store.add("tea", to: shop)
+                let own = try await changes.next()
+                #expect(own?.kind == .added && own?.item == "tea" && own?.author == "bob")
+
+                try await stack.larder("members", "Shop", "--member", "bob", "--remove", as: "ana")
+                let removed = await #expect(throws: LarderError.self) {
+                    while let change = try await changes.next() { #expect(change.kind == .other) }
+                }
+                #expect(removed?.code == "forbidden" && removed?.kind == .refused)
+            }
+        }
+
+        private static func edit(_ list: LarderStore.List.ID, in store: LarderStore) async throws {
+            let rows = try await store.rows(of: list)
+            try #require(rows.map(\.name) == ["eggs", "sugar", "jam"])
+            #expect(rows.map(\.amount) == ["6", "1 kg + 2 tbsp", nil])
+            for row in rows { try await store.check(row) }
+            try await store.uncheck(rows[0])
+            try await store.remove(rows[2])
+            #expect(try await store.rows(of: list).map(\.isDone) == [false, true])
+            let gone = await #expect(throws: LarderError.self) { try await store.remove(rows[2]) }
+            #expect(gone?.code == "unknown_item")
+            let empty = await #expect(throws: LarderError.self) {
+                try await store.add(" ", to: list)
+            }
+            #expect(empty?.kind == .refused)
+        }
+    }
+}
