@@ -36,7 +36,10 @@ struct ListOptions: ParsableArguments {
     @Flag(help: "Do not try to reach the server now.")
     var offline = false
 
+    @Flag(help: "Do not take the beginning of a name for the name.")
+    var exact = false
+
     func open(pulling lists: LocalCopy.Lists) async throws -> LocalCopy {
-        try await LocalCopy(device, offline: offline, pulling: lists)
+        try await LocalCopy(device, offline: offline, exact: exact, pulling: lists)
     }
 }

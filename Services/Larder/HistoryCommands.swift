@@ -121,7 +121,7 @@ struct WhyCommand: AsyncParsableCommand {
         let copy = try await options.open(pulling: .named([list]))
         let (store, id) = (copy.store, try await copy.list(named: list))
         let item = try await copy.find(in: [list]) {
-            try await store.item(named: self.item, in: id)
+            try await store.item(named: self.item, in: id, exactly: copy.exact)
         }
         guard let document = try await store.document(id),
             let entry = document.entries[EntryKey(.items, item)]

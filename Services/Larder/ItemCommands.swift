@@ -163,19 +163,25 @@ struct TakeCommand: AsyncParsableCommand {
     func run() async throws {
         let copy = try await options.open(pulling: .named([list]))
         let (item, count) = (item, count)
-        let (list, (ids, name)) = try await copy.edit(list) { writer, list in
+        let (list, before) = try await copy.edit(list) { writer, list in
             let row = try writer.rows(named: [item], in: list)[0]
             try writer.perform(.take(count), on: row, of: list)
-            return (row.wishes.map(\.id), row.name.string)
+            return row
         }
         let document = try await copy.store.document(list)
-        let row = ItemRow(seen: ids.compactMap { document?.item($0) }.map(Wish.init))
+        let wishes = before.wishes.compactMap { old in
+            // Of amounts that do not add up, tell the one that was taken from.
+            document?.item(old.id).map(Wish.init).flatMap {
+                before.amounts.count < 2 || $0.draft.acquired != old.draft.acquired ? $0 : nil
+            }
+        }
+        let row = ItemRow(seen: wishes)
         let left = row?.summed[0].draft.remaining
         let words =
-            "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(name)"
+            "\(count < 0 ? "put back" : "took") \(count.magnitude) of \(before.name.string)"
             + (left.map { ", \($0) left" } ?? "")
             + (row?.counted?.unit.map { " (counted in \($0))" } ?? "")
-        try await copy.finish(list, items: [ids[0]], [words])
+        try await copy.finish(list, items: [before.id], [words])
     }
 }
 
@@ -212,15 +218,20 @@ struct EditCommand: AsyncParsableCommand {
         }
         let (item, plan, others) = (item, plan, changes)
         let (target, unit, shops) = (target, unit, shops)
-        let (list, (id, name)) = try await copy.edit(list, to: .destroy) { writer, list in
+        let (list, before) = try await copy.edit(list, to: .destroy) { writer, list in
             let row = try writer.rows(named: [item], in: list, to: .destroy)[0]
             let details =
                 try others + plan.changes(in: list, writer) + shops.changes(in: list, writer)
             let amount = NewAmount.stored(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
             try writer.perform(.change(amount: amount, details: details), on: row, of: list)
-            return (row.id, row.name.string)
+            return row
         }
-        try await copy.finish(list, items: [id], ["changed \(name)"])
+        // With several units, a bare number does not say what it has become.
+        let isUnclear = target != nil && Set(before.wishes.map(\.draft.unit)).count > 1
+        let rows = isUnclear ? try await copy.store.document(list)?.list.rows ?? [] : []
+        let now = rows.first { row in row.wishes.contains { $0.id == before.id } }
+        let words = "changed \(before.name.string)" + (now.map { " to \($0.words.string)" } ?? "")
+        try await copy.finish(list, items: [before.id], [words])
     }
 }
 

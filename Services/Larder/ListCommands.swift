@@ -145,6 +145,6 @@ extension ListOptions {
             return try writer.name(of: list)
         }
         try await copy.finish(
-            list, warnsOfTrash: false, [trashed ? "\(name) is in the trash" : "\(name) is back"])
+            list, warnsOfPlace: false, [trashed ? "\(name) is in the trash" : "\(name) is back"])
     }
 }

@@ -11,8 +11,8 @@ extension LocalCopy {
         /// `refused` if the server has not taken all of it.
         var saved: String
         var pending: Int
-        /// True if the list is in the trash, and absent otherwise.
-        var trashed: Bool?
+        /// True if the list is that, and absent otherwise.
+        var trashed, template, archived: Bool?
     }
 
     /// Tries for a moment to send the edit to the server, then reports what was done and how far it
@@ -20,10 +20,10 @@ extension LocalCopy {
     ///
     /// - Parameters:
     ///   - source: the list from which the edit moves items.
-    ///   - warnsOfTrash: false if the command is about the trash.
+    ///   - warnsOfPlace: false if the command is about the trash.
     func finish(
         _ list: DocumentID, from source: DocumentID? = nil, items: [EntryID]? = nil,
-        warnsOfTrash: Bool = true, _ done: [String]
+        warnsOfPlace: Bool = true, _ done: [String]
     ) async throws {
         let lists = [list, source]
         // The edit was made on the copy as it is now, whatever the sync brings.
@@ -37,18 +37,19 @@ extension LocalCopy {
         let isRefused =
             status.refused.count { lists.contains($0.list) } > refusedBefore
             || source != nil && sync?.stayed.isEmpty == false
-        let isTrashed = warnsOfTrash ? try await store.isTrashed(list) : false
+        let place = warnsOfPlace ? try await store.place(of: list) : nil
         let report = Report(
             done: done, list: list.hex, items: items?.map(\.hex),
             saved: isRefused ? "refused" : pending == 0 ? "shards" : "here",
-            pending: pending, trashed: isTrashed ? true : nil)
+            pending: pending, trashed: place == .trash ? true : nil,
+            template: place == .template ? true : nil, archived: place == .archive ? true : nil)
         let quiet = Terminal.dim(
             Self.words(sync?.outcome, pending: pending, isRefused: isRefused))
         let text = (done.map { TerminalText($0) } + [quiet]).joined(separator: "\n")
         try write(report, text, stale: stale)
-        if isTrashed, !device.json {
-            Terminal.err(
-                "larder: this list is in the trash. To keep it: larder restore \(list.hex)")
+        if let place, !device.json {
+            let remedy = place == .trash ? " To keep it: larder restore \(list.hex)" : ""
+            Terminal.err("larder: this list is \(place.words).\(remedy)")
         }
         if isRefused { throw ExitCode(ExitStatus.refused) }
     }

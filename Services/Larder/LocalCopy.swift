@@ -1,5 +1,6 @@
 import ListCRDT
 import ReplicaStore
+import SyncProtocol
 
 /// This device's lists as one command uses them: pulled from the server first, or known to be stale.
 final class LocalCopy {
@@ -17,7 +18,9 @@ final class LocalCopy {
     let store: ReplicaStore
     let device: DeviceOptions
     let offline: Bool
-    private let used: Lists
+    let exact: Bool
+    /// The lists that the command's names have meant, or nil if it uses all.
+    private var used: Set<DocumentID>? = []
     private var pulled: Set<DocumentID> = []
     /// Why the last pull did not complete.
     private var failure: String?
@@ -26,12 +29,16 @@ final class LocalCopy {
     /// What is left of `syncLimit`, which counts from the first use of this.
     var timeLeft: Duration { max(.zero, deadline - .now) }
 
-    init(_ device: DeviceOptions, offline: Bool = false, pulling lists: Lists) async throws {
+    init(_ device: DeviceOptions, offline: Bool = false, exact: Bool = false, pulling lists: Lists)
+        async throws
+    {
         store = try await device.open()
-        (self.device, self.offline, used) = (device, offline, lists)
+        (self.device, self.offline, self.exact) = (device, offline, exact)
         guard !offline else { return }
         switch lists {
-        case .all: try await pull(.everything, within: Self.pullLimit)
+        case .all:
+            used = nil
+            try await pull(.everything, within: Self.pullLimit)
         case .named(let names): try await pull(names, until: .now + Self.pullLimit)
         }
     }
@@ -86,7 +93,11 @@ final class LocalCopy {
 
     func list(named name: String, to purpose: NameChoice.Purpose = .use) async throws -> DocumentID
     {
-        try await find(in: [name]) { try await store.list(named: name, to: purpose) }
+        let list = try await find(in: [name]) {
+            try await store.list(named: name, to: purpose, exactly: exact)
+        }
+        used?.insert(list)
+        return list
     }
 
     /// Edits a list in one transaction.
@@ -94,24 +105,28 @@ final class LocalCopy {
         _ name: String, to purpose: NameChoice.Purpose = .use,
         _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID) throws -> Result
     ) async throws -> (list: DocumentID, result: Result) {
-        try await find(in: [name]) {
+        let exact = exact
+        let (list, result) = try await find(in: [name]) {
             try await store.edit { writer in
+                writer.takesExactNames = exact
                 let list = try writer.list(named: name, to: purpose)
                 return (list, try body(&writer, list))
             }
         }
+        used?.insert(list)
+        return (list, result)
     }
 
     // MARK: Reporting
 
     /// Nil if the lists are fresh, or if the server was not to be asked.
     func staleness() async throws -> Staleness? {
-        guard let failure else { return nil }
-        switch used {
-        case .all: return Staleness(syncedAt: try await store.syncedAt(nil), reason: failure)
-        case .named(let names):
-            return Staleness(syncedAt: try await store.syncedAt(fitting(names)), reason: failure)
+        guard !offline else { return nil }
+        let refused = try await store.status().troubles.first {
+            used?.contains($0.list) == true && [.forbidden, .gone].contains($0.status)
         }
+        guard let reason = failure ?? refused.map(TroubleWords.whole) else { return nil }
+        return Staleness(syncedAt: try await store.syncedAt(used), reason: reason)
     }
 
     /// Writes the result of a command that reads.

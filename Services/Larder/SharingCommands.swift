@@ -102,8 +102,8 @@ struct MembersCommand: AsyncParsableCommand {
             let members = try await store.document(list)?.list.members ?? []
             return try NameChoice.choose(
                 member, "member",
-                from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) }, to: .destroy
-            )
+                from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) },
+                to: .destroy, exactly: copy.exact)
         }
         try await store.deliver()
         try await store.set(remove ? nil : role, of: user, in: list)

@@ -28,7 +28,9 @@ struct SyncCommand: AsyncParsableCommand {
         let report = try await store.sync(.everything, patience: .seconds(max(0, patience)))
         let reason: String? =
             switch report.outcome {
-            case .complete: report.refusalWords
+            case .complete:
+                report.refusalWords
+                    ?? (report.pending > 0 ? "not taken for now · see: larder status" : nil)
             case .unfinished(let why), .refused(let why): why
             case .signedOut:
                 "Your session has ended. Log in again with: larder login \(store.username)"

@@ -19,7 +19,8 @@ extension LarderStore {
         }
     }
 
-    /// Checks a row off, as it is on this device now. One that repeats moves on to its next date.
+    /// Checks off as much as the row showed when it was read. One that repeats moves on to its next
+    /// date.
     public func check(_ row: Row) async throws(LarderError) { try await perform(.tick, on: row) }
 
     /// Opens a row that was checked off.
@@ -27,16 +28,11 @@ extension LarderStore {
         try await perform(.untick(anew: false), on: row)
     }
 
-    /// Removes a row, as it is on this device now.
+    /// Removes a row, but not what has been added to it since it was read.
     public func remove(_ row: Row) async throws(LarderError) { try await perform(.remove, on: row) }
 
     private func perform(_ action: RowAction, on row: Row) async throws(LarderError) {
-        try await edit { writer in
-            let list = row.list.document
-            for now in try writer.rows(named: [row.id], in: list) {
-                try writer.perform(action, on: now, of: list)
-            }
-        }
+        try await edit { try $0.perform(action, onSeen: row.seen.row, of: row.list.document) }
     }
 
     private func edit<Value: Sendable>(

@@ -45,6 +45,8 @@ extension LarderStore {
         public let name: String
         /// In words, such as “12” or “1 kg + 2 tbsp”.
         public let amount: String?
+        /// What is still to be got of the amount, in words, or nil if nothing is.
+        public let remaining: String?
         /// Free text.
         public let note: String?
         /// The aisle.
@@ -53,13 +55,34 @@ extension LarderStore {
         public let due: String?
         /// Whether it is checked off. A row that repeats is done until it is due again.
         public let isDone: Bool
+        let seen: Seen
 
         init(_ row: ItemRow, in list: List.ID) {
             (id, self.list, name) = (row.id.hex, list, row.name.string)
-            amount =
-                row.amounts.isEmpty ? nil : row.amounts.map(\.words.string).joined(separator: " + ")
+            amount = Self.words(row.amounts)
+            let left = row.summed.compactMap { wish in
+                wish.draft.acquired == 0
+                    ? wish.draft.said.amount
+                    : wish.draft.remaining.flatMap { $0 > 0 ? Amount($0, wish.draft.unit) : nil }
+            }
+            remaining = row.state == .open ? Self.words(left) : nil
             (note, category, due) = (row.details.note, row.details.category, row.details.due?.text)
-            isDone = row.state != .open
+            (isDone, seen) = (row.state != .open, Seen(row: row))
         }
+
+        private static func words(_ amounts: [Amount]) -> String? {
+            amounts.isEmpty ? nil : amounts.map(\.words.string).joined(separator: " + ")
+        }
+    }
+
+    /// The wishes behind a row.
+    struct Seen: Hashable, Sendable {
+        let row: ItemRow
+
+        private var ids: [EntryID] { row.wishes.map(\.id) }
+
+        static func == (one: Seen, other: Seen) -> Bool { one.ids == other.ids }
+
+        func hash(into hasher: inout Hasher) { hasher.combine(ids) }
     }
 }

@@ -44,10 +44,10 @@ extension ReplicaStore {
         try await read { db in try DocumentRow.load(db, id).map(db.view) }
     }
 
-    package func list(named name: String, to purpose: NameChoice.Purpose = .use) async throws
-        -> DocumentID
-    {
-        try await read { db in try db.list(named: name, to: purpose) }
+    package func list(
+        named name: String, to purpose: NameChoice.Purpose = .use, exactly: Bool = false
+    ) async throws -> DocumentID {
+        try await read { db in try db.list(named: name, to: purpose, exactly: exactly) }
     }
 
     /// All lists that the name could mean.
@@ -55,12 +55,11 @@ extension ReplicaStore {
         try await read { db in NameChoice.fitting(name, among: try db.listNames()).map(\.id) }
     }
 
-    package func isTrashed(_ list: DocumentID) async throws -> Bool {
-        try await read { db in try DocumentRow.load(db, list)?.trashed == true }
-    }
-
-    package func item(named name: String, in list: DocumentID) async throws -> EntryID {
-        try NameChoice.row(name, of: await document(list)?.list.rows ?? [], done: false).id
+    package func item(named name: String, in list: DocumentID, exactly: Bool = false) async throws
+        -> EntryID
+    {
+        let rows = try await document(list)?.list.rows ?? []
+        return try NameChoice.row(name, of: rows, done: false, to: .use, exactly: exactly).id
     }
 }
 
@@ -68,13 +67,14 @@ extension ReplicaWriter {
     package func list(named name: String, to purpose: NameChoice.Purpose = .use) throws
         -> DocumentID
     {
-        try db.list(named: name, to: purpose)
+        try db.list(named: name, to: purpose, exactly: takesExactNames)
     }
 
     package func member(named name: String, in list: DocumentID) throws -> UserID {
         let members = try db.view(of: require(list)).list.members
         return try NameChoice.choose(
-            name, "member", from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) })
+            name, "member", from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) },
+            exactly: takesExactNames)
     }
 
     /// Nil for none.
@@ -82,7 +82,10 @@ extension ReplicaWriter {
         guard !names.isEmpty else { return nil }
         let shops = try db.view(of: require(list)).list.allShops
         let candidates = shops.map { NameChoice.Candidate(id: $0.id, name: $0.title) }
-        return ShopSet(try names.map { try NameChoice.choose($0, "shop", from: candidates) })
+        return ShopSet(
+            try names.map {
+                try NameChoice.choose($0, "shop", from: candidates, exactly: takesExactNames)
+            })
     }
 
     package func name(of list: DocumentID) throws -> String { try row(list)?.name ?? list.hex }
@@ -102,25 +105,11 @@ extension Database {
         return Document(kind: row.kind, context: row.context, entries: entries)
     }
 
-    func list(named name: String, to purpose: NameChoice.Purpose) throws -> DocumentID {
-        try NameChoice.choose(name, "list", from: listNames(), to: purpose) {
-            try rank(of: $0, for: purpose)
-        }
-    }
-
-    /// A list in use comes before a template or an archived one, and those before one in the trash.
-    /// Not so for trashing, which would take the template when it is repeated.
-    private func rank(of list: DocumentID, for purpose: NameChoice.Purpose) throws -> Int {
-        let isTrashed = try DocumentRow.load(self, list)?.trashed == true
-        switch purpose {
-        case .restore: return isTrashed ? 0 : 1
-        case .trash: return isTrashed ? 1 : 0
-        case .use, .destroy:
-            let shelf = Shelf.document(of: try DeviceRow.load(self).user)
-            let place = try EntryRow.load(self, shelf, EntryKey(.items, list))?.shown
-            let isPutAway = place?[.archived]?.truth == true || place?[.template]?.truth == true
-            return isTrashed ? 2 : isPutAway ? 1 : 0
-        }
+    func list(named name: String, to purpose: NameChoice.Purpose, exactly: Bool) throws
+        -> DocumentID
+    {
+        try NameChoice.choose(
+            name, "list", from: listNames(), to: purpose, exactly: exactly, place: place)
     }
 
     fileprivate func listNames() throws -> [NameChoice.Candidate] {

@@ -21,6 +21,16 @@ package enum NameChoice {
         case restore
 
         var isDestructive: Bool { self == .destroy || self == .trash }
+
+        /// A list in use comes before a template or an archived one, and those before one in the
+        /// trash. Not so for trashing, which would take the template when it is repeated.
+        fileprivate func rank(_ place: ListPlace?) -> Int {
+            switch self {
+            case .restore: place == .trash ? 0 : 1
+            case .trash: place == .trash ? 1 : 0
+            case .use, .destroy: place == .trash ? 2 : place == nil ? 0 : 1
+            }
+        }
     }
 
     /// Fewest digits that count as the beginning of an id.
@@ -48,46 +58,53 @@ package enum NameChoice {
     /// Throws if nothing fits, or if several candidates do. A destructive purpose does not take a
     /// name of which `text` is only a part of a word.
     ///
-    /// - Parameter rank: of several that fit, only those with the lowest count.
+    /// - Parameters:
+    ///   - exactly: whether the beginning of a name is not enough.
+    ///   - place: asked only if several fit.
     package static func choose(
         _ text: String, _ what: String, from candidates: [Candidate], to purpose: Purpose = .use,
-        rank: (Identifier) throws -> Int = { _ in 0 }
+        exactly: Bool = false, place: (Identifier) throws -> ListPlace? = { _ in nil }
     ) throws -> Identifier {
         guard !text.isEmpty else {
             throw DeviceError.refused("unknown_\(what)", "Which \(what)? The name is empty.")
         }
         var found = fitting(text, among: candidates)
         if found.count > 1 {
-            let ranks = try found.map { try rank($0.id) }
+            let ranks = try found.map { purpose.rank(try place($0.id)) }
             let best = ranks.min()
             found = zip(found, ranks).filter { $1 == best }.map(\.0)
         }
-        if found.count > 1 { throw ambiguous(text, what, found) }
+        if found.count > 1 { throw try ambiguous(text, what, found, place) }
         let unknown = "There is no \(what) “\(text)” here."
         guard let one = found.first else { throw DeviceError.refused("unknown_\(what)", unknown) }
-        if purpose.isDestructive, endsInsideWord(text, of: one.name) {
+        if let next = character(after: text, in: one.name),
+            exactly || purpose.isDestructive && continuesWord(next)
+        {
             throw DeviceError.refused(
                 "unknown_\(what)", "\(unknown) If you mean “\(one.name.visible)”, type it out.")
         }
         return one.id
     }
 
-    private static func endsInsideWord(_ text: String, of name: String) -> Bool {
+    private static func character(after text: String, in name: String) -> Character? {
         let (text, name) = (text.lowercased(), name.lowercased())
-        guard name.hasPrefix(text), let next = name.dropFirst(text.count).first else {
-            return false
-        }
-        return next.isLetter || next.isNumber || "-'’".contains(next)
+        return name.hasPrefix(text) ? name.dropFirst(text.count).first : nil
     }
 
-    private static func ambiguous(_ text: String, _ what: String, _ found: [Candidate])
-        -> DeviceError
-    {
+    private static func continuesWord(_ character: Character) -> Bool {
+        character.isLetter || character.isNumber || "-'’".contains(character)
+    }
+
+    private static func ambiguous(
+        _ text: String, _ what: String, _ found: [Candidate],
+        _ place: (Identifier) throws -> ListPlace?
+    ) throws -> DeviceError {
         // Items made on one device have ids that begin alike. If the first digits do not tell them
         // apart, show the ids whole.
         let shown = Set(found.map { $0.id.hex.prefix(12) }).count == found.count ? 12 : 32
-        var lines = found.prefix(namedCandidatesMax).map {
+        var lines = try found.prefix(namedCandidatesMax).map {
             "  \($0.id.hex.prefix(shown))  \($0.name.visible)"
+                + (try place($0.id).map { "  (\($0.words))" } ?? "")
         }
         if found.count > namedCandidatesMax {
             lines.append("  … and \(found.count - namedCandidatesMax) more")

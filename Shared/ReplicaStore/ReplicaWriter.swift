@@ -17,6 +17,8 @@ package struct ReplicaWriter {
     var clock: HybridClock
     /// What this transaction learnt that the server has taken back from this device.
     var returned = ReturnedChanges()
+    /// Whether what is looked up by name needs all of its name.
+    package var takesExactNames = false
     private var rows: [DocumentID: DocumentRow] = [:]
     private var opened: [DocumentID] = []
 

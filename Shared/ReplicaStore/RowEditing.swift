@@ -37,6 +37,27 @@ extension ReplicaWriter {
         return Aisles.sorting(drafts, beside: latest.reversed())
     }
 
+    /// Acts on a row that was read earlier, and leaves what has been added to it since.
+    package mutating func perform(_ action: RowAction, onSeen seen: ItemRow, of list: DocumentID)
+        throws
+    {
+        let ids = Set(seen.wishes.map(\.id))
+        let rows = try db.view(of: require(list)).list.rows.filter {
+            $0.wishes.contains { ids.contains($0.id) }
+        }
+        guard !rows.isEmpty else {
+            throw DeviceError.refused(
+                "unknown_item", "“\(seen.name.string.visible)” is no longer on the list.")
+        }
+        for row in rows {
+            if case .tick = action {
+                try apply(row.ticking(having: seen.amounts, by: Hand(user, on: .today)), to: list)
+            } else if let part = ItemRow(seen: row.wishes.filter { ids.contains($0.id) }) {
+                try perform(action, on: part, of: list)
+            }
+        }
+    }
+
     package mutating func perform(
         _ action: RowAction, on row: ItemRow, of list: DocumentID, today: CivilDate = .today
     ) throws {
@@ -76,7 +97,9 @@ extension ReplicaWriter {
         to purpose: NameChoice.Purpose = .use
     ) throws -> [ItemRow] {
         let rows = try db.view(of: require(list)).list.rows
-        return try names.map { try NameChoice.row($0, of: rows, done: done, to: purpose) }
+        return try names.map {
+            try NameChoice.row($0, of: rows, done: done, to: purpose, exactly: takesExactNames)
+        }
     }
 }
 
@@ -88,7 +111,9 @@ extension ListView {
 extension NameChoice {
     /// The id of a row's first wish means the row, that of another one means that wish alone.
     /// A name with its amount, as it is shown, means that row among those of the name.
-    static func row(_ text: String, of shown: [ItemRow], done: Bool, to purpose: Purpose = .use)
+    static func row(
+        _ text: String, of shown: [ItemRow], done: Bool, to purpose: Purpose, exactly: Bool
+    )
         throws -> ItemRow
     {
         if let id = EntryID(hex: text.lowercased()),
@@ -113,7 +138,9 @@ extension NameChoice {
         let same = meant.filter { $0.1 == thing }
         let candidates = meant.map { Candidate(id: $0.0.id, name: $0.0.name.string) }
         let id =
-            same.count == 1 ? same[0].0.id : try choose(text, "item", from: candidates, to: purpose)
+            same.count == 1
+            ? same[0].0.id
+            : try choose(text, "item", from: candidates, to: purpose, exactly: exactly)
         return meant.first { $0.0.id == id }?.0 ?? meant[0].0
     }
 }

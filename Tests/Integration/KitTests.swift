@@ -77,10 +77,23 @@ extension Integration {
             let rows = try await store.rows(of: list)
             try #require(rows.map(\.name) == ["eggs", "sugar", "jam"])
             #expect(rows.map(\.amount) == ["6", "1 kg + 2 tbsp", nil])
+            #expect(rows.map(\.remaining) == rows.map(\.amount))
             for row in rows { try await store.check(row) }
             try await store.uncheck(rows[0])
             try await store.remove(rows[2])
             #expect(try await store.rows(of: list).map(\.isDone) == [false, true])
+            for name in ["leeks", "pears"] {
+                try await store.add("2 \(name)", to: list)
+                let seen = try #require(try await store.rows(of: list).last)
+                try await store.add("3 \(name)", to: list)
+                if name == "leeks" {
+                    try await store.check(seen)
+                } else {
+                    try await store.remove(seen)
+                }
+                let open = try await store.rows(of: list).filter { $0.name == name && !$0.isDone }
+                #expect(open.map(\.remaining) == ["3"], "only what was seen of the \(name)")
+            }
             let gone = await #expect(throws: LarderError.self) { try await store.remove(rows[2]) }
             #expect(gone?.code == "unknown_item")
             let empty = await #expect(throws: LarderError.self) {

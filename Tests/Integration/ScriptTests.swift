@@ -45,6 +45,14 @@ extension Integration {
                     #expect(members.count > 1 && told.errors == "", "\(told)")
                 }
                 stack.signal("gateway", SIGCONT)
+
+                // An edit that waits keeps the list on Bob's device.
+                try await stack.larder("add", "Shop", "oats", "--offline", as: "bob")
+                try await stack.larder("members", "Shop", "--member", "bob", "--remove", as: "ana")
+                try await eventually(within: .seconds(20), "Bob's copy is said to be stale") {
+                    let errors = try await stack.larder("export", "Shop", as: "bob").errors
+                    return errors.contains(" ago. This list is no longer shared with you.")
+                }
             }
         }
 
@@ -60,10 +68,19 @@ extension Integration {
                     ["edit", "Shop", "butter", "--note", ""], ["trash", "Part"],
                     ["transfer", "Shop", "butter", "--to", "Party"], ["rm", "Sho", "buttermilk"],
                     ["members", "Shop", "--member", "bo", "--remove"],
+                    ["check", "Shop", "butter", "--exact"], ["show", "Sho", "--exact"],
                 ] {
                     let refused = try await stack.larder(words, as: "ana")
                     #expect(refused.status == 1 && refused.errors.contains("type it"), "\(words)")
                 }
+
+                try await stack.larder(
+                    "add", "Party", "2 kg rice", "500 g rice", "1 cup rice", as: "ana")
+                let taken = try await stack.larder("take", "Party", "ri", as: "ana").output
+                #expect(taken.hasPrefix("took 1 of rice, 1 left (counted in kg)\n"))
+                let set = try await stack.larder(
+                    "edit", "Party", "rice", "--target", "3", as: "ana")
+                #expect(set.output.hasPrefix("changed rice to 3 g rice\n"))
 
                 try await stack.larder("trash", "Shop", as: "ana")
                 let warned = try await stack.larder("add", "Shop", "jam", as: "bob")

@@ -15,6 +15,8 @@ struct NameTests {
         let id = Identifier(high: 1 << 56, low: 0)
         let candidates = [NameChoice.Candidate(id: id, name: name)]
         #expect(try NameChoice.choose(text, "item", from: candidates) == id)
+        let exact = try? NameChoice.choose(text, "item", from: candidates, exactly: true)
+        #expect((exact == id) == ["BUTTER", "0100"].contains(text))
         for purpose in [NameChoice.Purpose.destroy, .trash] {
             let chosen = Result {
                 try NameChoice.choose(text, "item", from: candidates, to: purpose)
@@ -46,5 +48,6 @@ struct NameTests {
             try await store.list(named: "Week", to: .trash)
         }
         #expect(trashing?.description.hasPrefix("“Week” could be any of 2 lists") == true)
+        #expect(trashing?.description.contains("Week  (a template)") == true)
     }
 }
