@@ -265,7 +265,8 @@ struct SyncEndpointTests {
             #expect(await idle.read().hasEnded)
             _ = await slow.send(question.suffix(1))
             let (answer, isOver) = await slow.read()
-            #expect(isOver && parse(answer).map(\.status) == [200])
+            #expect(isOver)
+            #expect(parse(answer).map(\.status) == [200])
             try await end
             let (rest, hasEnded) = await hasty.read()
             #expect(hasEnded && parse(first + rest).count < requests.count)
