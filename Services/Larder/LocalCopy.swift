@@ -1,3 +1,4 @@
+import Foundation
 import ListCRDT
 import ReplicaStore
 import SyncProtocol
@@ -10,21 +11,20 @@ final class LocalCopy {
         case named([String])
     }
 
-    /// How long a command waits for news before it goes on with what the device has.
-    private static let pullLimit = Duration.seconds(1)
-    /// How long it may wait for the server after that, altogether.
-    private static let syncLimit = Duration.seconds(2)
-
     let store: ReplicaStore
     let device: DeviceOptions
     let offline: Bool
     let exact: Bool
+    /// How long a command waits for news before it goes on with what the device has.
+    private let pullLimit: Duration
+    /// How long it may wait for the server after that, altogether.
+    private var syncLimit: Duration { pullLimit * 2 }
     /// The lists that the command's names have meant, or nil if it uses all.
     private var used: Set<DocumentID>? = []
     private var pulled: Set<DocumentID> = []
     /// Why the last pull did not complete.
     private var failure: String?
-    private lazy var deadline = ContinuousClock.now + Self.syncLimit
+    private lazy var deadline = ContinuousClock.now + syncLimit
 
     /// What is left of `syncLimit`, which counts from the first use of this.
     var timeLeft: Duration { max(.zero, deadline - .now) }
@@ -32,15 +32,23 @@ final class LocalCopy {
     init(_ device: DeviceOptions, offline: Bool = false, exact: Bool = false, pulling lists: Lists)
         async throws
     {
+        pullLimit = try Self.wait(ProcessInfo.processInfo.environment["LARDER_WAIT_SECONDS"] ?? "1")
         store = try await device.open()
         (self.device, self.offline, self.exact) = (device, offline, exact)
         guard !offline else { return }
         switch lists {
         case .all:
             used = nil
-            try await pull(.everything, within: Self.pullLimit)
-        case .named(let names): try await pull(names, until: .now + Self.pullLimit)
+            try await pull(.everything, within: pullLimit)
+        case .named(let names): try await pull(names, until: .now + pullLimit)
         }
+    }
+
+    private static func wait(_ text: String) throws -> Duration {
+        guard let seconds = Int(text), (1...3_600).contains(seconds) else {
+            throw DeviceError(.usage, "bad_wait", "LARDER_WAIT_SECONDS is a number from 1 to 3600.")
+        }
+        return .seconds(seconds)
     }
 
     // MARK: Pulling
@@ -63,7 +71,7 @@ final class LocalCopy {
 
     /// Fetches what the command has had the server change.
     func pullAgain(_ lists: [DocumentID]) async throws {
-        try await pull(.only(lists), within: Self.syncLimit)
+        try await pull(.only(lists), within: syncLimit)
     }
 
     private func fitting(_ names: [String]) async throws -> Set<DocumentID> {

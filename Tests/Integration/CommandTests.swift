@@ -243,13 +243,13 @@ extension Integration {
                 #expect(
                     lines.sorted()
                         == ["", " · archived", " · template"].map { "Week  1 of 1 open\($0)" })
-                #expect(try await stack.larder("rm", "Week", "pinned", as: "ana").errors == "")
+                #expect(try await stack.patiently("rm", "Week", "pinned", as: "ana").errors == "")
                 try await stack.larder("rename", "Week", "Now", as: "ana")
                 let asked = try await stack.larder("add", "Week", "tea", as: "ana").errors
                 let line = try #require(
                     asked.split(separator: "\n").first { $0.contains("template") })
                 let id = String(line.split(separator: " ")[0])
-                let added = try await stack.larder("add", id, "tea", as: "ana")
+                let added = try await stack.patiently("add", id, "tea", as: "ana")
                 #expect(added.errors == "larder: this list is a template.\n")
             }
         }

@@ -11,7 +11,7 @@ extension Integration {
         func example() async throws {
             try await Stack.run { stack in
                 try await stack.sharedList("Groceries")
-                let token = try await stack.larder("tokens", "new", "fridge", as: "ana").output
+                let token = try await stack.patiently("tokens", "new", "fridge", as: "ana").output
                 let environment = [
                     "LARDER_SERVER": stack.address, "LARDER_TOKEN": token,
                     "LARDER_DATA": stack.directory.file("fridge").path,
@@ -19,7 +19,7 @@ extension Integration {
                 async let example = CommandResult.of(
                     Programs.path("larder-kit-example"), [], environment: environment)
                 try await eventually(within: .seconds(30), "Bob can check the apples") {
-                    try await stack.larder("check", "Groceries", "apples", as: "bob").status == 0
+                    try await stack.patiently("check", "Groceries", "apples", as: "bob").status == 0
                 }
                 let result = try await example
                 #expect(
@@ -58,14 +58,15 @@ extension Integration {
                 try await stack.awaitReady("gateway")
                 #expect(try await store.sync(patience: .seconds(20)).pending == 0)
 
-                try await stack.larder("check", "Shop", "eggs", as: "ana")
+                try await stack.patiently("check", "Shop", "eggs", as: "ana")
                 let tick = try await changes.next()
                 #expect(tick?.kind == .checked && tick?.item == "eggs" && tick?.author == "ana")
                 try await store.add("tea", to: shop)
                 let own = try await changes.next()
                 #expect(own?.kind == .added && own?.item == "tea" && own?.author == "bob")
 
-                try await stack.larder("members", "Shop", "--member", "bob", "--remove", as: "ana")
+                try await stack.patiently(
+                    "members", "Shop", "--member", "bob", "--remove", as: "ana")
                 let removed = await #expect(throws: LarderError.self) {
                     while let change = try await changes.next() { #expect(change.kind == .other) }
                 }

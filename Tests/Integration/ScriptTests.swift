@@ -3,6 +3,18 @@ import TestStack
 import TestSupport
 import Testing
 
+extension Stack {
+    /// Runs `larder` where it has to reach the server, however busy the machine is.
+    @discardableResult
+    func patiently(_ arguments: String..., as person: String) async throws -> CommandResult {
+        try await patiently(arguments, as: person)
+    }
+
+    func patiently(_ arguments: [String], as person: String) async throws -> CommandResult {
+        try await larder(arguments, as: person, environment: ["LARDER_WAIT_SECONDS": "30"])
+    }
+}
+
 extension Integration {
     @Suite("The command line in a script that runs again and again")
     struct ScriptTests {
@@ -15,20 +27,25 @@ extension Integration {
         func fresh() async throws {
             try await Stack.run { stack in
                 try await stack.sharedList("Shop")
-                try await stack.larder("add", "Shop", "milk", as: "ana")
-                try await stack.larder("check", "Shop", "milk", as: "bob")
-                let again = try await stack.larder("add", "Shop", "milk", as: "ana")
+                try await stack.patiently("add", "Shop", "milk", as: "ana")
+                try await stack.patiently("check", "Shop", "milk", as: "bob")
+                let again = try await stack.patiently("add", "Shop", "milk", as: "ana")
                 #expect(again.output.hasPrefix("opened again: milk"), "\(again)")
 
                 for (read, name) in zip(Self.reads, ["jam", "tea", "rye", "bins"]) {
-                    try await stack.larder("add", "Shop", name, "--due", "today", as: "bob")
-                    let stored = try await stack.larder(read + ["--offline"], as: "ana")
+                    try await stack.patiently("add", "Shop", name, "--due", "today", as: "bob")
+                    let stored = try await stack.patiently(read + ["--offline"], as: "ana")
                     #expect(stored.status == 0 && !stored.output.contains(name), "\(stored)")
-                    let pulled = try await stack.larder(read, as: "ana")
+                    let pulled = try await stack.patiently(read, as: "ana")
                     #expect(pulled.output.contains(name) && pulled.errors == "", "\(pulled)")
                 }
-                try await stack.larder("check", "Shop", "jam", as: "bob")
-                #expect(try await stack.larder("lists", as: "ana").output.contains("4 of 5 open"))
+                try await stack.patiently("check", "Shop", "jam", as: "bob")
+                #expect(
+                    try await stack.patiently("lists", as: "ana").output.contains("4 of 5 open"))
+
+                let wrong = try await stack.larder(
+                    "lists", as: "ana", environment: ["LARDER_WAIT_SECONDS": "soon"])
+                #expect(wrong.status == 2 && wrong.errors.contains("1 to 3600"), "\(wrong)")
 
                 try await stack.pause("gateway")
                 for read in Self.reads + [["add", "Shop", "figs"]] {
@@ -47,10 +64,11 @@ extension Integration {
                 stack.signal("gateway", SIGCONT)
 
                 // An edit that waits keeps the list on Bob's device.
-                try await stack.larder("add", "Shop", "oats", "--offline", as: "bob")
-                try await stack.larder("members", "Shop", "--member", "bob", "--remove", as: "ana")
+                try await stack.patiently("add", "Shop", "oats", "--offline", as: "bob")
+                try await stack.patiently(
+                    "members", "Shop", "--member", "bob", "--remove", as: "ana")
                 try await eventually(within: .seconds(20), "Bob's copy is said to be stale") {
-                    let errors = try await stack.larder("export", "Shop", as: "bob").errors
+                    let errors = try await stack.patiently("export", "Shop", as: "bob").errors
                     return errors.contains(" ago. This list is no longer shared with you.")
                 }
             }
@@ -60,9 +78,9 @@ extension Integration {
         func names() async throws {
             try await Stack.run { stack in
                 try await stack.sharedList("Shop")
-                try await stack.larder("new", "Party", as: "ana")
-                try await stack.larder("add", "Shop", "butter", "buttermilk", as: "ana")
-                #expect(try await stack.larder("rm", "Shop", "butter", as: "ana").status == 0)
+                try await stack.patiently("new", "Party", as: "ana")
+                try await stack.patiently("add", "Shop", "butter", "buttermilk", as: "ana")
+                #expect(try await stack.patiently("rm", "Shop", "butter", as: "ana").status == 0)
                 for words in [
                     ["rm", "Shop", "butter"], ["rename", "Shop", "butter", "ghee"],
                     ["edit", "Shop", "butter", "--note", ""], ["trash", "Part"],
@@ -70,45 +88,45 @@ extension Integration {
                     ["members", "Shop", "--member", "bo", "--remove"],
                     ["check", "Shop", "butter", "--exact"], ["show", "Sho", "--exact"],
                 ] {
-                    let refused = try await stack.larder(words, as: "ana")
+                    let refused = try await stack.patiently(words, as: "ana")
                     #expect(refused.status == 1 && refused.errors.contains("type it"), "\(words)")
                 }
 
-                try await stack.larder(
+                try await stack.patiently(
                     "add", "Party", "2 kg rice", "500 g rice", "1 cup rice", as: "ana")
-                let taken = try await stack.larder("take", "Party", "ri", as: "ana").output
+                let taken = try await stack.patiently("take", "Party", "ri", as: "ana").output
                 #expect(taken.hasPrefix("took 1 of rice, 1 left (counted in kg)\n"))
-                let set = try await stack.larder(
+                let set = try await stack.patiently(
                     "edit", "Party", "rice", "--target", "3", as: "ana")
                 #expect(set.output.hasPrefix("changed rice to 3 g rice\n"))
 
-                try await stack.larder("trash", "Shop", as: "ana")
-                let warned = try await stack.larder("add", "Shop", "jam", as: "bob")
+                try await stack.patiently("trash", "Shop", as: "ana")
+                let warned = try await stack.patiently("add", "Shop", "jam", as: "bob")
                 #expect(warned.status == 0 && warned.errors.contains("in the trash"), "\(warned)")
-                try await stack.larder("restore", "Shop", as: "ana")
+                try await stack.patiently("restore", "Shop", as: "ana")
                 let login = ["LARDER_PASSWORD": "a password of ana"]
                 try await stack.larder("login", "ana", as: "cron", environment: login)
-                try await stack.larder("trash", "Shop", as: "ana")
-                try await stack.larder("new", "Shop", as: "ana")
-                let added = try await stack.larder("add", "Shop", "soap", as: "cron")
+                try await stack.patiently("trash", "Shop", as: "ana")
+                try await stack.patiently("new", "Shop", as: "ana")
+                let added = try await stack.patiently("add", "Shop", "soap", as: "cron")
                 #expect(added.status == 0 && added.errors == "", "\(added)")
-                let new = try await stack.larder("export", "Shop", as: "ana").output
+                let new = try await stack.patiently("export", "Shop", as: "ana").output
                 #expect(new == "Shop\n[ ] soap #Health & beauty\n")
 
-                let token = try await stack.larder(
+                let token = try await stack.patiently(
                     "tokens", "new", "fridge", "--list", "Shop", as: "ana")
                 try await stack.larder(
                     "login", "--token", as: "fridge", environment: ["LARDER_TOKEN": token.output])
                 let file = stack.directory.file("picnic.txt")
                 try "tea\njam\n".write(to: file, atomically: true, encoding: .utf8)
                 for words in [["import", file.path], ["new", "Picnic"]] {
-                    let refused = try await stack.larder(words, as: "fridge")
+                    let refused = try await stack.patiently(words, as: "fridge")
                     #expect(refused.status == 1 && refused.errors.contains("token"), "\(refused)")
                 }
-                let status = try await stack.larder("status", as: "fridge").output
+                let status = try await stack.patiently("status", as: "fridge").output
                 #expect(status.contains("nothing waits"), "\(status)")
                 try await stack.larder("login", "ana", as: "fridge", environment: login)
-                #expect(try await stack.larder("import", file.path, as: "fridge").status == 0)
+                #expect(try await stack.patiently("import", file.path, as: "fridge").status == 0)
             }
         }
     }
