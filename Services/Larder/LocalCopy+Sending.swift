@@ -54,7 +54,7 @@ extension LocalCopy {
         if isRefused { throw ExitCode(ExitStatus.refused) }
     }
 
-    private static func words(_ outcome: SyncMachine.Outcome?, pending: Int, isRefused: Bool)
+    private static func words(_ outcome: SyncOutcome?, pending: Int, isRefused: Bool)
         -> String
     {
         if isRefused { return "not accepted by the server · see: larder status" }

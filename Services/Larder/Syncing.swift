@@ -35,7 +35,7 @@ extension ReplicaStore {
     }
 }
 
-extension SyncMachine.Outcome {
+extension SyncOutcome {
     /// Why a sync did not complete, or nil if it did.
     var words: String? {
         switch self {

@@ -119,7 +119,7 @@ package struct ListFollower: Sendable {
     }
 
     @discardableResult
-    private func sync(_ tell: Tell) async throws -> SyncMachine.Outcome {
+    private func sync(_ tell: Tell) async throws -> SyncOutcome {
         let report = try await SyncEngine(store)
             .run(.only([list]), patience: .zero, limit: .seconds(10))
         await tell(.synced(report))

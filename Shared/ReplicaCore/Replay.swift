@@ -40,7 +40,7 @@ package struct Replay {
 
     /// The server's document with the pending operations done again. It replaces the device's
     /// document.
-    package struct Redone {
+    package struct Redone: Sendable {
         package var document: Document
         /// The highest counter that the replica has used in it.
         package var counter: UInt64
@@ -103,9 +103,8 @@ package struct Replay {
     private func recognised(of pending: [PendingOperation], in told: Delta) -> Outcome? {
         let known = told.context
         let same = pending.filter { known.contains($0.dot) }
-        var waiting = Delta(kind: told.kind)
-        for operation in same { waiting.merge(operation.delta) }
-        return waiting == told ? Outcome(delivered: same, takesNewReplica: false) : nil
+        guard Delta(told.kind, joining: same) == told else { return nil }
+        return Outcome(delivered: same, takesNewReplica: false)
     }
 }
 

@@ -14,8 +14,7 @@ package struct SentPart: Hashable, Sendable {
     package var pushedThrough: UInt64
     /// The refusal or the trouble that was last noted for the document.
     package var trouble: SyncStatus?
-    /// Whether a push was refused, and after that the server showed that it has all that was
-    /// durable. The next refusal counts.
+    /// As in `Standing`.
     package var wasRefused: Bool
     /// Set if the device returned what the server has lost.
     package var returned: Return?
@@ -85,11 +84,14 @@ package enum SyncConsequence: Hashable, Sendable {
     /// The server has taken what the device returned. Tell the person.
     case tellReturned
 
+    /// Whether the server knows operations of this replica that it never acknowledged to the device.
+    static func isUnknown(_ answer: SyncResponse.Part, to sent: SentPart) -> Bool {
+        answer.knownCounter > sent.acknowledgedCounter || answer.status == .staleReplica
+    }
+
     package static func read(_ answer: SyncResponse.Part, of sent: SentPart) -> [SyncConsequence] {
-        let unknown =
-            answer.knownCounter > sent.acknowledgedCounter || answer.status == .staleReplica
         let showsAll = sent.acknowledged.isSubset(of: answer.context)
-        if unknown, sent.replay == nil {
+        if isUnknown(answer, to: sent), sent.replay == nil {
             let isTold = answer.status == .staleReplica && answer.delta != nil
             let steps: [SyncConsequence] = isTold ? [.findOut, .replay, .acknowledge] : [.findOut]
             // The return was taken before, with the edits that waited, but its answer was lost.

@@ -60,25 +60,6 @@ func contextHighest(_ start: UnsafeRawPointer, _ count: Int32, _ replica: Int64)
     return Int64(clamping: context.highest(of: ReplicaID(rawValue: UInt64(bitPattern: replica))))
 }
 
-/// Whether a context has each of some dots, `n × (replica: 8 bytes · counter)`. Returns one byte
-/// for each, 1 or 0.
-@_expose(wasm, "larder_context_holds") @_cdecl("larder_context_holds")
-func contextHolds(
-    _ start: UnsafeRawPointer, _ count: Int32, _ dotsStart: UnsafeRawPointer, _ dotsCount: Int32
-) -> Int32 {
-    answer { () throws(CallFailure) in
-        try decoding { () throws(DecodingFailure) in
-            let context = try context(array(start, count))
-            var reader = ByteReader(array(dotsStart, dotsCount))
-            var held: [UInt8] = []
-            for _ in 0..<(try reader.count()) {
-                held.append(context.contains(try reader.dot()) ? 1 : 0)
-            }
-            return held
-        }
-    }
-}
-
 /// Whether a context has all dots of another one: 1 or 0.
 @_expose(wasm, "larder_context_covers") @_cdecl("larder_context_covers")
 func contextCovers(

@@ -25,10 +25,7 @@ func documentOpen(_ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
             var reader = ByteReader(array(start, count))
             let kind = try reader.kind()
             let context = try reader.bytes()
-            var entries: [EntryKey: Entry] = [:]
-            for _ in 0..<(try reader.count()) {
-                entries[try reader.key()] = try Entry(decoding: try reader.bytes())
-            }
+            let entries = try reader.entries()
             try reader.finish()
             let seen = context.isEmpty ? Context() : try Context(decoding: context)
             return Document(kind: kind, context: seen, entries: entries)
@@ -45,40 +42,6 @@ func documentFree(_ handle: Int32) {
 @_expose(wasm, "larder_document_context") @_cdecl("larder_document_context")
 func documentContext(_ handle: Int32) -> Int32 {
     answer(about: handle) { (document) throws(CallFailure) in document.context.encoded() }
-}
-
-/// What a device returns to a server that has lost it (see `ReturnPart`). Takes:
-///
-///     what the server has: bytes · what was durable: bytes
-///     · 0, or 1 if the device may have a clone, then n × delta that waits: bytes
-///
-/// Returns what people are told of it (see `ReturnedChanges`) before the delta:
-///
-///     1 if it is the last part, else 0 · number of changes
-///     · when the oldest was made, or 0 · delta: the rest
-@_expose(wasm, "larder_document_return") @_cdecl("larder_document_return")
-func documentReturn(_ handle: Int32, _ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
-    answer(about: handle) { (document) throws(CallFailure) in
-        let (bytes, whole) = (array(start, count), document)
-        let (returned, changes) = try decoding { () throws(DecodingFailure) in
-            var reader = ByteReader(bytes)
-            let held = try context(reader.bytes())
-            let durable = try context(reader.bytes())
-            let returned =
-                try reader.byte() == 1
-                ? ReturnPart(
-                    of: whole, lackedBy: held, durable: durable, waiting: reader.deltas())
-                : ReturnPart(of: whole, lackedBy: held)
-            let changes = ReturnedChanges(in: returned.delta, lackedBy: held, durable: durable)
-            return (returned, changes)
-        }
-        var writer = ByteWriter()
-        writer.byte(returned.isLast ? 1 : 0)
-        writer.varint(changes.count)
-        writer.varint(changes.sinceMilliseconds ?? 0)
-        writer.raw(returned.delta.encoded())
-        return writer.bytes
-    }
 }
 
 /// All that has to be stored of a document beside its context: `n × (key · entry: bytes)`.

@@ -1,7 +1,6 @@
 import ListCRDT
-import SyncProtocol
 
-/// What the exported functions keep between calls: open documents, the last answer to a sync, and
+/// What the exported functions keep between calls: open documents, sync machines, and
 /// the bytes of the last result.
 struct Memory {
     private struct Slot {
@@ -16,7 +15,7 @@ struct Memory {
     private static let generationsMax: Int32 = (1 << 20) - 1
 
     private var slots: [Slot] = []
-    var response = SyncResponse(serverTimeMilliseconds: 0, documents: [])
+    var syncs: [Sync] = []
     private(set) var result = UnsafeMutableRawBufferPointer(start: nil, count: 0)
 
     /// Keeps a document and returns its handle. Handles are only used again after a long time.

@@ -32,8 +32,16 @@ extension ByteReader {
         EntryKey(DocumentCollection(rawValue: try byte()), try identifier())
     }
 
-    mutating func dot() throws(DecodingFailure) -> Dot {
-        Dot(ReplicaID(rawValue: try fixed64()), try varint())
+    mutating func replica() throws(DecodingFailure) -> ReplicaID {
+        ReplicaID(rawValue: try fixed64())
+    }
+
+    mutating func dot() throws(DecodingFailure) -> Dot { Dot(try replica(), try varint()) }
+
+    mutating func entries() throws(DecodingFailure) -> [EntryKey: Entry] {
+        var entries: [EntryKey: Entry] = [:]
+        for _ in 0..<(try count()) { entries[try key()] = try Entry(decoding: try bytes()) }
+        return entries
     }
 
     /// Reads deltas and joins them. Without any, the result is empty.

@@ -2,183 +2,159 @@ import ListCRDT
 import ReplicaCore
 import SyncProtocol
 
-// Functions about syncing: making a request, interpreting its answer, and doing operations again.
-// DocumentExports.swift explains how they are called.
+// `SyncMachine` for the page. DocumentExports.swift explains how functions are called, and
+// SyncPacking.swift describes `need`, `stored`, `device` and `writes`.
 
-/// Makes a sync request. An empty context asks for the whole document. Without deltas the request
-/// only asks.
-///
-///     replica: 8 bytes · n × document
-///     document: id: 16 bytes · kind: byte · context: bytes · n × delta: bytes
-///               · 1 if it returns something, else 0 · acknowledged counter
-@_expose(wasm, "larder_sync_request") @_cdecl("larder_sync_request")
-func syncRequest(_ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
-    answer { () throws(CallFailure) in
-        try decoding { () throws(DecodingFailure) in
-            var reader = ByteReader(array(start, count))
-            var request = SyncRequest(
-                replica: ReplicaID(rawValue: try reader.fixed64()), documents: [])
-            for _ in 0..<(try reader.count()) {
-                let id = try reader.identifier()
-                let kind = try reader.kind()
-                let had = try context(reader.bytes())
-                var delta = try reader.deltas()
-                let isReturn = try reader.byte() == 1
-                if delta.isEmpty { delta = Delta(kind: kind) }
-                request.documents.append(
-                    .init(
-                        id: id, kind: kind, context: had,
-                        delta: delta.isEmpty && !isReturn ? nil : delta, isReturn: isReturn,
-                        acknowledgedCounter: try reader.varint()))
-            }
-            try reader.finish()
-            return request.encoded()
-        }
+/// A machine with at most one exchange under way.
+struct Sync {
+    /// Each with what it takes, and what it returns.
+    enum Call: Int32 {
+        /// `patience`. The page chooses the handle.
+        case open
+        case close
+        /// `n × id`
+        case want
+        case hurry
+        /// Returns milliseconds.
+        case pause
+        /// Returns `step: byte · time`. The steps are 0 exchange, 1 wait, 2 complete, 3 unconfirmed,
+        /// 4 stalled and 5 failed.
+        case next
+        /// `replica: 8 bytes · wall clock`. Returns `n × need`, at most one.
+        case begin
+        /// `n × stored`, at most one. Returns the same as `begin`.
+        case pack
+        /// Returns the request, or no bytes if there is none.
+        case packed
+        /// The server's answer. Returns `server's time · n × need`.
+        case hear
+        /// `device · wall clock · spare replica: 8 bytes · n × stored`. Returns `writes`.
+        case writes
+        /// `n × id` of the lists that were edited.
+        case stored
+        /// `failure: byte · seconds to wait`. The failures are 0 outdated, 1 refused and 2 busy.
+        case failed
     }
-}
 
-/// Decodes an answer and keeps it for `larder_sync_answer`. Returns the server's time in
-/// milliseconds, then `n × (id: 16 bytes · status: byte)`.
-@_expose(wasm, "larder_sync_response") @_cdecl("larder_sync_response")
-func syncResponse(_ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
-    answer { () throws(CallFailure) in
-        let bytes = array(start, count)
-        memory.response = try decoding { () throws(DecodingFailure) in
-            try SyncResponse(decoding: bytes)
-        }
+    let handle: Int32
+    var machine: SyncMachine
+    var exchange: Exchange?
+
+    fileprivate mutating func answer(_ call: Call, _ bytes: [UInt8], now: UInt64)
+        throws(DecodingFailure) -> [UInt8]
+    {
+        var reader = ByteReader(bytes)
         var writer = ByteWriter()
-        writer.varint(memory.response.serverTimeMilliseconds)
-        writer.varint(UInt64(memory.response.documents.count))
-        for part in memory.response.documents {
-            writer.raw(part.id.bytes)
-            writer.byte(part.status.rawValue)
+        switch call {
+        case .open, .close: break
+        case .want: machine.want(try reader.identifiers(), now: now)
+        case .hurry: machine.hurry()
+        case .pause: writer.varint(machine.pause())
+        case .next: next(now, &writer)
+        case .begin, .pack, .packed, .hear, .writes, .stored, .failed:
+            guard var exchange else { throw .malformed(.shape) }
+            self.exchange = nil
+            defer { if call != .stored, call != .failed { self.exchange = exchange } }
+            try answer(call, about: &exchange, &reader, &writer, now)
         }
         return writer.bytes
     }
-}
 
-/// Tells what the answer about one document means. The arguments describe what the device asked and
-/// knew, as `SentPart` does: `returned` is 0 for nothing, 1 if the device offered to return
-/// something, and 2 if it returned what a copy with the second context lacks, or 3 if that was not
-/// the last part. The first context is what the device knows to have been durable, and `wasRefused`
-/// is 1 if the next refusal counts. Returns:
-///
-///     n × meaning: byte · what is now known to have been durable: bytes
-///     · what the server has, if it takes back what it has lost: bytes · delta: the rest
-///
-/// The meanings are those of `SyncConsequence`, to be carried out in this order: 1 find out, 2
-/// join, 3 acknowledge, 4 replay, 5 restamp, 6 verify, 7 set aside, 16 return what is lost, 17 try
-/// again, 18 tell what was returned. From 8 to 15: note the status, which is the number less 8.
-@_expose(wasm, "larder_sync_answer") @_cdecl("larder_sync_answer")
-func syncAnswer(
-    _ index: Int32, _ counter: Int64, _ replay: Int32, _ pushedThrough: Int64, _ trouble: Int32,
-    _ wasRefused: Int32, _ returned: Int32, _ start: UnsafeRawPointer, _ count: Int32,
-    _ heldStart: UnsafeRawPointer,
-    _ heldCount: Int32
-) -> Int32 {
-    answer { () throws(CallFailure) in
-        let part = try part(index)
-        let (known, held) = try decoding { () throws(DecodingFailure) in
-            (try context(array(start, count)), try context(array(heldStart, heldCount)))
+    private mutating func next(_ now: UInt64, _ writer: inout ByteWriter) {
+        var (step, time): (UInt8, UInt64) = (1, 0)
+        switch machine.next(now: now) {
+        case .exchange(let next): (exchange, step) = (next, 0)
+        case .wait(let until): time = until
+        case .refreshSession: break  // the page does that within each request
+        case .finish(.complete, _): step = 2
+        case .finish(.unconfirmed, let retryAt): (step, time) = (3, retryAt)
+        case .finish(.stalled, let retryAt): (step, time) = (4, retryAt)
+        case .finish(.failed, let retryAt): (step, time) = (5, retryAt)
         }
-        let sent = SentPart(
-            acknowledged: known, acknowledgedCounter: UInt64(clamping: counter),
-            replay: Replay.Reason(rawValue: UInt8(clamping: replay)),
-            pushedThrough: UInt64(clamping: pushedThrough),
-            trouble: UInt8(exactly: trouble).flatMap(SyncStatus.init(rawValue:)),
-            wasRefused: wasRefused == 1,
-            returned: returned == 0
-                ? nil : returned == 1 ? .offered : .made(lackedBy: held, isLast: returned == 2))
-        let consequences = SyncConsequence.read(part, of: sent)
-        let durable = known.union(part.context)
-        var writer = ByteWriter()
-        writer.varint(UInt64(consequences.count))
-        for consequence in consequences { writer.byte(consequence.number) }
-        writer.bytes(durable.isEmpty ? [] : durable.encoded())
-        writer.bytes(consequences.contains(.returnLost) ? part.context.encoded() : [])
-        writer.raw(part.delta?.encoded() ?? [])
-        return writer.bytes
+        writer.byte(step)
+        writer.varint(time)
     }
-}
 
-extension SyncConsequence {
-    fileprivate var number: UInt8 {
-        switch self {
-        case .findOut: 1
-        case .join: 2
-        case .acknowledge: 3
-        case .replay: 4
-        case .restamp: 5
-        case .verify: 6
-        case .setAside: 7
-        case .note(let status): 8 | status.rawValue
-        case .returnLost: 16
-        case .tryAgain: 17
-        case .tellReturned: 18
+    private mutating func answer(
+        _ call: Call, about exchange: inout Exchange, _ reader: inout ByteReader,
+        _ writer: inout ByteWriter, _ now: UInt64
+    ) throws(DecodingFailure) {
+        switch call {
+        case .begin, .pack:
+            let need =
+                call == .begin
+                ? exchange.begin(as: try reader.replica(), wallClock: try reader.varint())
+                : exchange.pack(try reader.stored().first)
+            writer.needs(need.map { [$0] } ?? [])
+        case .packed: if machine.packed(exchange) { writer.raw(exchange.request.encoded()) }
+        case .hear:
+            let response = try SyncResponse(decoding: Array(try reader.raw(reader.remaining)))
+            writer.varint(response.serverTimeMilliseconds)
+            writer.needs(exchange.hear(response))
+        case .writes:
+            let (device, time, spare) = (
+                try reader.device(), try reader.varint(), try reader.replica()
+            )
+            writer.writes(
+                exchange.writes(to: device, try reader.stored(), wallClock: time, spare: spare))
+        case .stored: machine.stored(exchange, edited: try reader.identifiers(), now: now)
+        default:
+            let (kind, seconds) = (try reader.byte(), UInt32(clamping: try reader.varint()))
+            machine.failed(
+                exchange,
+                kind == 0 ? .outdated : kind == 1 ? .refused : .busy(retryAfterSeconds: seconds),
+                now: now)
         }
     }
 }
 
-private func part(_ index: Int32) throws(CallFailure) -> SyncResponse.Part {
-    guard memory.response.documents.indices.contains(Int(index)) else { throw .unknownHandle }
-    return memory.response.documents[Int(index)]
+/// - Parameter now: milliseconds of a monotonic clock.
+@_expose(wasm, "larder_sync") @_cdecl("larder_sync")
+func sync(_ handle: Int32, _ call: Int32, _ now: Int64, _ start: UnsafeRawPointer, _ count: Int32)
+    -> Int32
+{
+    answer { () throws(CallFailure) in
+        let (bytes, call) = (array(start, count), Sync.Call(rawValue: call))
+        if call == .open {
+            var (limits, reader) = (SyncLimits.browser, ByteReader(bytes))
+            limits.patience = (try? reader.varint()) ?? 0
+            if limits.patience > 0 { limits.firstPause = SyncLimits().firstPause }
+            memory.syncs.append(
+                Sync(handle: handle, machine: SyncMachine(limits, seed: .random(in: 1...(.max)))))
+        }
+        guard let call, let index = memory.syncs.firstIndex(where: { $0.handle == handle }) else {
+            throw .unknownHandle
+        }
+        defer { if call == .close { memory.syncs.remove(at: index) } }
+        return try decoding { () throws(DecodingFailure) in
+            try memory.syncs[index].answer(call, bytes, now: UInt64(clamping: now))
+        }
+    }
 }
 
-/// Does again those pending operations that the server does not have (see `Replay`). Takes:
-///
-///     reason: byte · kind: byte · acknowledged: bytes · counter · whole delta: bytes
-///     · replica: 8 bytes · spare replica: 8 bytes · clock's latest time · now · n × operation
-///
-/// Returns no bytes if nothing can be done yet. Otherwise:
-///
-///     1 if the device takes the spare replica, else 0 · clock's latest time
-///     · n × sequence of a delivered operation · redone
-///
-/// `redone` is 0 if the pending operations stay as they are. If they were done again, it is:
-///
-///     1 · counter · context: bytes · n × (key · entry: bytes) · n × operation
-@_expose(wasm, "larder_replay") @_cdecl("larder_replay")
-func replay(_ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
-    answer { () throws(CallFailure) in
+/// What `StoredDocument` says of rows with these values: 1 if it is due, plus 2 if the person may
+/// edit it, plus 4 if it is mendable.
+@_expose(wasm, "larder_standing") @_cdecl("larder_standing")
+func standing(_ replay: Int32, _ trouble: Int32, _ flags: Int32, _ waiting: Int32) -> Int32 {
+    var stored = StoredDocument(Standing(id: .zero, kind: .list), waiting: Int(waiting))
+    stored.take(replay: UInt8(clamping: replay), UInt8(clamping: trouble), UInt8(clamping: flags))
+    return (stored.isDue ? 1 : 0) + (stored.mayEdit ? 2 : 0) + (stored.isMendable ? 4 : 0)
+}
+
+/// Returns a `MoveEnding`. Takes `2 · source: stored · target: stored · 1 if a copy waits, else 0
+/// · n × dot of a copy`.
+@_expose(wasm, "larder_move_ending") @_cdecl("larder_move_ending")
+func moveEnding(_ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
+    number { () throws(CallFailure) in
         try decoding { () throws(DecodingFailure) in
             var reader = ByteReader(array(start, count))
-            guard let reason = Replay.Reason(rawValue: try reader.byte()) else {
-                throw .malformed(.tag)
-            }
-            let kind = try reader.kind()
-            let replay = Replay(
-                reason, acknowledged: try context(reader.bytes()), counter: try reader.varint())
-            let bytes = try reader.bytes()
-            let whole = bytes.isEmpty ? Delta(kind: kind) : try Delta(decoding: bytes)
-            var clock = HybridClock(replica: ReplicaID(rawValue: try reader.fixed64()))
-            let spare = ReplicaID(rawValue: try reader.fixed64())
-            clock.observe(Stamp(time: try reader.varint(), replica: clock.replica))
-            let now = try reader.varint()
-            var pending: [PendingOperation] = []
-            for _ in 0..<(try reader.count()) { pending.append(try reader.operation()) }
-            try reader.finish()
-            let found = replay.outcome(
-                of: pending, in: whole, clock: &clock, spare: spare, now: now)
-            guard let outcome = found else { return [] }
-            var writer = ByteWriter()
-            writer.outcome(outcome, clock.next(now: 0).time)
-            return writer.bytes
+            let (lists, areWaiting) = (try reader.stored(), try reader.byte() == 1)
+            var copies: [Dot] = []
+            for _ in 0..<(try reader.count()) { copies.append(try reader.dot()) }
+            guard lists.count == 2 else { throw .malformed(.shape) }
+            return Int32(
+                MoveEnding(copies: copies, areWaiting: areWaiting, from: lists[0], to: lists[1])
+                    .rawValue)
         }
-    }
-}
-
-extension ByteWriter {
-    fileprivate mutating func outcome(_ outcome: Replay.Outcome, _ latest: UInt64) {
-        byte(outcome.takesNewReplica ? 1 : 0)
-        varint(latest)
-        varint(UInt64(outcome.delivered.count))
-        for operation in outcome.delivered { varint(UInt64(bitPattern: operation.sequence)) }
-        guard let redone = outcome.redone else { return byte(0) }
-        byte(1)
-        varint(redone.counter)
-        bytes(redone.document.context.encoded())
-        entries(of: redone.document)
-        varint(UInt64(redone.operations.count))
-        for each in redone.operations { operation(each) }
     }
 }

@@ -69,74 +69,13 @@ export interface Operation extends Key, Dot {
     at: number;
 }
 
-export interface RequestPart {
-    id: string;
-    kind: Kind;
-    /** The operations that this device already has. Empty asks for the whole document. */
-    context: Uint8Array;
-    deltas: readonly Uint8Array[];
-    /**
-     * Whether the delta is a part of the document that this device returns, because the server has
-     * lost it. None asks whether the server takes anything back.
-     */
-    isReturn: boolean;
-    acknowledgedCounter: number;
-}
-
-/** What a request said about one document. It is needed to interpret the answer. */
-export interface SentPart {
-    /**
-     * Everything that this device knows to have been durable, and this replica's
-     * highest counter in it.
-     */
-    acknowledged: Uint8Array;
-    acknowledgedCounter: number;
-    /** Why the whole document was asked for, numbered as in `Replay.Reason`; 0 if it was not. */
-    replay: number;
-    /** The highest counter that was pushed; 0 if nothing was pushed. */
-    pushedThrough: number;
-    /** The status that was last noted as the document's `trouble`; null if it has none. */
-    trouble: number | null;
-    /** Whether the next refusal of a push counts; see `SentPart` in Shared/ReplicaCore. */
-    wasRefused: boolean;
-    returned: number;
-    /** If something was returned: what the server had of the document. */
-    held: Uint8Array;
-}
-
-/** Whether this device offered the server what it has lost, or returned it, as a whole or in part. */
-export const returns = { none: 0, offered: 1, made: 2, part: 3 } as const;
-
-/**
- * What an answer can mean for a document, numbered as in `SyncConsequence`. Numbers from `note` to
- * `returnLost` carry a status to remember: `note` plus the status.
- */
-export const consequences = {
-    findOut: 1, join: 2, acknowledge: 3, replay: 4, restamp: 5, verify: 6, setAside: 7, note: 8, returnLost: 16, tryAgain: 17,
-    tellReturned: 18,
-} as const;
-
-/** A part of a document to return to a server that has lost it. `ReturnedChanges` counts the changes. */
-export interface ReturnPart {
-    isLast: boolean;
-    changes: number;
-    /** When the oldest change was made, in milliseconds; 0 if that is not known. */
-    since: number;
-    delta: Uint8Array;
-}
-
-export interface Outcome {
-    takesSpare: boolean;
-    time: bigint;
-    delivered: number[];
-    /** Null if the waiting operations stay as they are; the server's delta is then to be joined. */
-    redone: { counter: number; context: Uint8Array; entries: EntryState[]; operations: Operation[] } | null;
-}
-
 export const writeKey = (writer: Writer, key: Key): Writer => writer.byte(key.collection).hex(key.id);
 export const readKey = (reader: Reader): Key => ({ collection: reader.byte(), id: reader.hex(16) });
 export const readDot = (reader: Reader): Dot => ({ replica: reader.hex(8), counter: reader.number() });
 export const readEntries = (reader: Reader): EntryState[] => reader.list(() => ({ ...readKey(reader), state: reader.counted() }));
+
+export const writeEntries = (writer: Writer, entries: readonly EntryState[]): Writer =>
+    entries.reduce((each, entry) => writeKey(each, entry).counted(entry.state), writer.varint(entries.length));
 
 export function readFields(reader: Reader): Fields {
     const registers = reader.list(() => [reader.number(), { value: readValue(reader), time: reader.big() }] as const);

@@ -3,8 +3,7 @@
 // that the module refuses throws a ListError with the module's code.
 import { Reader, Writer } from "./bytes";
 import {
-    readDot, readEntries, readFields, readKey, readOperation, writeKey, writeOperation, type Dot, type EntryState, type Fields, type Key,
-    type Kind, type Operation, type Outcome, type RequestPart, type ReturnPart, type SentPart, type ShownEntry,
+    readDot, readEntries, readFields, readKey, writeEntries, writeKey, type Dot, type EntryState, type Fields, type Key, type Kind, type ShownEntry,
 } from "./forms";
 import { instantiate } from "./instantiate";
 
@@ -35,9 +34,7 @@ export class ListModule {
      * handle after use.
      */
     open(kind: Kind, context: Uint8Array = nothing, entries: readonly EntryState[] = []): Handle {
-        const input = new Writer().byte(kind).counted(context).varint(entries.length);
-        for (const entry of entries) input.byte(entry.collection).hex(entry.id).counted(entry.state);
-        return this.number("larder_document_open", [], input.done());
+        return this.number("larder_document_open", [], writeEntries(new Writer().byte(kind).counted(context), entries).done());
     }
 
     free(handle: Handle): void {
@@ -50,18 +47,6 @@ export class ListModule {
 
     entries(handle: Handle): EntryState[] {
         return readEntries(new Reader(this.bytes("larder_document_entries", [handle])));
-    }
-
-    /**
-     * The next part of what to return to a server that has only `held` of the document. A device
-     * that may have a clone passes what waits for the server.
-     */
-    returnPart(handle: Handle, held: Uint8Array, durable: Uint8Array, waiting: readonly Uint8Array[] | null): ReturnPart {
-        const input = new Writer().counted(held).counted(durable).byte(waiting ? 1 : 0);
-        if (waiting) input.varint(waiting.length);
-        for (const delta of waiting ?? []) input.counted(delta);
-        const reader = new Reader(this.bytes("larder_document_return", [handle], input.done()));
-        return { isLast: reader.byte() === 1, changes: reader.number(), since: reader.number(), delta: reader.rest() };
     }
 
     shown(handle: Handle): ShownEntry[] {
@@ -126,12 +111,6 @@ export class ListModule {
         return this.with([context], (places) => Number(this.exports["larder_context_highest"]!(...places, asInt64(replica))));
     }
 
-    holds(context: Uint8Array, dots: readonly Dot[]): boolean[] {
-        const input = new Writer().varint(dots.length);
-        for (const dot of dots) input.hex(dot.replica).varint(dot.counter);
-        return Array.from(this.bytes("larder_context_holds", [], context, input.done()), (byte) => byte === 1);
-    }
-
     /** Whether `context` contains everything that `other` contains. */
     covers(context: Uint8Array, other: Uint8Array): boolean {
         return this.number("larder_context_covers", [], context, other) === 1;
@@ -146,64 +125,13 @@ export class ListModule {
             this.result(this.exports["larder_position_between"]!(...places, replica, BigInt(dot.counter))));
     }
 
-    // Sync
-
-    request(replica: string, parts: readonly RequestPart[]): Uint8Array {
-        const input = new Writer().hex(replica).varint(parts.length);
-        for (const part of parts) {
-            input.hex(part.id).byte(part.kind).counted(part.context).varint(part.deltas.length);
-            for (const delta of part.deltas) input.counted(delta);
-            input.byte(part.isReturn ? 1 : 0).varint(part.acknowledgedCounter);
-        }
-        return this.bytes("larder_sync_request", [], input.done());
-    }
-
-    /** Opens the server's answer to a sync. `answer` reads from the one that was opened last. */
-    response(bytes: Uint8Array): { serverMilliseconds: number; documents: { id: string; status: number }[] } {
-        const reader = new Reader(this.bytes("larder_sync_response", [], bytes));
-        return {
-            serverMilliseconds: reader.number(), documents: reader.list(() => ({ id: reader.hex(16), status: reader.byte() })),
-        };
-    }
-
-    /**
-     * What the answer about one document means (see `consequences`), what is known to be durable
-     * from now on, what the server has if it takes back what it has lost, and the delta. Empty bytes
-     * stand for nothing.
-     */
-    answer(index: number, sent: SentPart): { meanings: number[]; acknowledged: Uint8Array; held: Uint8Array; delta: Uint8Array } {
-        const { acknowledged, acknowledgedCounter, replay, pushedThrough, trouble, wasRefused, returned, held } = sent;
-        const numbers = [index, BigInt(acknowledgedCounter), replay, BigInt(pushedThrough), trouble ?? -1, wasRefused ? 1 : 0, returned];
-        const reader = new Reader(this.bytes("larder_sync_answer", numbers, acknowledged, held));
-        return { meanings: reader.list(() => reader.byte()), acknowledged: reader.counted(), held: reader.counted(), delta: reader.rest() };
-    }
-
-    replay(input: {
-        reason: number; kind: Kind; acknowledged: Uint8Array; counter: number; whole: Uint8Array; replica: string; spare: string;
-        latest: bigint; now: number; pending: readonly Operation[];
-    }): Outcome | null {
-        const writer = new Writer().byte(input.reason).byte(input.kind).counted(input.acknowledged).varint(input.counter)
-            .counted(input.whole).hex(input.replica).hex(input.spare).varint(input.latest).varint(input.now)
-            .varint(input.pending.length);
-        for (const operation of input.pending) writeOperation(writer, operation);
-        const bytes = this.bytes("larder_replay", [], writer.done());
-        const reader = new Reader(bytes);
-        return bytes.length === 0 ? null : {
-            takesSpare: reader.byte() === 1, time: reader.big(), delivered: reader.list(() => reader.number()),
-            redone: reader.byte() === 0 ? null : {
-                counter: reader.number(), context: reader.counted(), entries: readEntries(reader),
-                operations: reader.list(() => readOperation(reader)),
-            },
-        };
-    }
-
     // Calls
 
-    private number(name: string, numbers: (number | bigint)[], ...inputs: (Uint8Array | bigint)[]): number {
+    number(name: string, numbers: (number | bigint)[], ...inputs: (Uint8Array | bigint)[]): number {
         return this.call(name, numbers, inputs, (answer) => this.checked(answer));
     }
 
-    private bytes(name: string, numbers: (number | bigint)[], ...inputs: (Uint8Array | bigint)[]): Uint8Array {
+    bytes(name: string, numbers: (number | bigint)[], ...inputs: (Uint8Array | bigint)[]): Uint8Array {
         return this.call(name, numbers, inputs, (answer) => this.result(answer));
     }
 

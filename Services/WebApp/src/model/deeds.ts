@@ -151,7 +151,7 @@ export class DeedWriter {
 
     /** Discards the changes of a list that wait for the server. */
     async discardWaiting(list: ID): Promise<void> {
-        this.writer.deleteOperations(await this.writer.pending(list), true);
+        this.writer.deleteOperations(await this.writer.pending(list));
     }
 
     async newList(id: ID, name: string, draft: ListDraft): Promise<void> {

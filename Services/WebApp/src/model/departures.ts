@@ -1,10 +1,11 @@
-// Items that are on their way to another list. The server takes or refuses each list's changes by
-// themselves, so a moved entry is at first only hidden. It is removed when its copies are durable.
-// `Transfers` in Shared/ReplicaStore does the same for the command line.
+// Items that are on their way to another list. They are hidden until their `MoveEnding`
+// (Shared/ReplicaCore) is known.
 import { edits, type Edit } from "../core/edits";
 import { collections, fields } from "../core/forms";
+import { hasTrait, moveEnding, moveEndings, traits } from "../core/syncMachine";
 import { headKey, type ReplicaWriter } from "./replicaWriter";
-import { isRefused, replays, statuses, text, troubles, truth, type AsideRow, type DocumentRow, type EntryRow } from "./rows";
+import { text, troubles, type AsideRow, type DocumentRow, type EntryRow } from "./rows";
+import { readDocument } from "./syncRows";
 import { intentOf } from "./wishes";
 
 /** Shows a hidden entry again. */
@@ -35,36 +36,39 @@ export async function depart(writer: ReplicaWriter, entry: EntryRow, target: str
  */
 export async function settle(writer: ReplicaWriter, row: DocumentRow): Promise<string[]> {
     if (!row.arrivals?.length) return [];
-    const head = (await writer.transaction.get<EntryRow>("entry", [row.id, headKey.collection, headKey.id]))?.view;
-    const waiting = new Set(isRefused(row) && row.replay === replays.none ? [] : (await writer.pending(row.id)).map(({ sequence }) => sequence));
-    const due = new Set(row.arrivals.filter(({ copies }) => !copies.some(({ sequence }) => waiting.has(sequence))));
-    row.arrivals = row.arrivals.filter((arrival) => !due.has(arrival));
+    const [target, pending] = await Promise.all([readDocument(writer, row.id), writer.pending(row.id)]);
+    const waiting = new Set(pending.map(({ sequence }) => sequence));
     const nameOf = async (list: string): Promise<string> => await writer.textOf(list, headKey.collection, headKey.id) ?? "";
     const sources: string[] = [];
-    for (const { source, ids, left, since, copies, follows = false } of due) {
-        const isTaken = writer.module.holds(row.acknowledged, copies).every(Boolean);
-        const isThere = isTaken && !truth(head, fields.trashed);
-        const mayEdit = await writer.mayEdit(source) && (await writer.row(source))?.trouble !== statuses.forbidden;
+    for (const arrival of row.arrivals.splice(0)) {
+        const { source, ids, left, since, copies, follows = false } = arrival;
+        const from = (await readDocument(writer, source))!;
+        const ending = moveEnding(writer.module, copies, copies.some(({ sequence }) => waiting.has(sequence)), from, target!);
+        if (ending === moveEndings.underWay) {
+            row.arrivals.push(arrival);
+            continue;
+        }
+        const hasArrived = ending === moveEndings.arrived;
         for (const id of ids) {
             const entry = await writer.entry(source, id);
             const away = entry?.away?.since === since ? entry.away : undefined;
             // What has changed meanwhile shows again, and follows by mending.
-            const leaves = isThere && mayEdit && (away || left && !entry?.away);
+            const leaves = hasArrived && (away || left && !entry?.away);
             if (leaves) await writer.operate(source, 0, { collection: collections.items, id }, left ? { asOf: left } : null);
             if (away) await stay(writer, source, id);
-            if (mayEdit) {
-                for (const note of edits.note(id, row.id, isThere, follows)) await writer.operate(source, 0, note, intentOf(note));
+            if (hasTrait(writer.module, traits.mayEdit, from)) {
+                for (const note of edits.note(id, row.id, hasArrived, follows)) await writer.operate(source, 0, note, intentOf(note));
                 sources.push(source);
             }
-            if (!away || isThere && mayEdit) continue;
+            if (!away || hasArrived) continue;
             // If the copy was set aside, this takes its place.
             const { sequence } = copies[0];
             const refused = await writer.transaction.get<AsideRow>("aside", sequence);
-            const list = isThere ? source : row.id;
+            const list = ending === moveEndings.sourceRefuses ? source : row.id;
             const aside: AsideRow = {
                 sequence, list, listName: await nameOf(list), itemName: text(away.view, fields.name), changes: [],
                 reason: refused?.reason ?? troubles[row.trouble ?? 0] ?? "forbidden", atMilliseconds: writer.now,
-                isTrashed: isTaken && !isThere, staysOn: await nameOf(source),
+                isTrashed: ending === moveEndings.targetIsTrashed, staysOn: await nameOf(source),
             };
             writer.transaction.put("aside", aside);
         }

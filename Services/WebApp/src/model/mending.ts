@@ -1,9 +1,11 @@
 // Carries out `Mending` of Shared/ItemRules, in the transaction that has brought a late edit.
 import { edits, type Side, type Trace } from "../core/edits";
 import { collections, fields } from "../core/forms";
+import { hasTrait, traits } from "../core/syncMachine";
 import { depart } from "./departures";
-import { headKey, type ReplicaWriter } from "./replicaWriter";
-import { text, truth, type EntryRow } from "./rows";
+import type { ReplicaWriter } from "./replicaWriter";
+import { text, type EntryRow } from "./rows";
+import { readDocument } from "./syncRows";
 import { intentOf, traceOf } from "./wishes";
 
 /** Returns the lists that it has edited, and those on which it has missed a moved item for the first time. */
@@ -45,8 +47,8 @@ export async function mend(writer: ReplicaWriter): Promise<string[]> {
 }
 
 async function isMendable(writer: ReplicaWriter, list: string): Promise<boolean> {
-    const [row, mayEdit, head] = await Promise.all([writer.row(list), writer.mayEdit(list), writer.entry(list, headKey.id, headKey.collection)]);
-    return row?.trouble === null && mayEdit && !truth(head?.view, fields.trashed);
+    const stored = await readDocument(writer, list);
+    return !!stored && hasTrait(writer.module, traits.isMendable, stored);
 }
 
 async function readTrace(writer: ReplicaWriter, list: string, id: string): Promise<Trace> {

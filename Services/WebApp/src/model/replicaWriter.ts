@@ -9,7 +9,7 @@ import { ListError, type Handle, type ListModule } from "../core/listModule";
 import { equalBytes } from "../core/bytes";
 import { randomHex } from "../core/random";
 import type { Transaction } from "./database";
-import { integer, replays, text, truth, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
+import { text, truth, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
 import { viewOf } from "./views";
 import { wishOf } from "./wishes";
 
@@ -79,7 +79,7 @@ export class ReplicaWriter {
     /** Reads a document's row, or makes one if there is none. `finish` writes it. */
     async open(id: string, kind: Kind): Promise<DocumentRow> {
         const nothing = new Uint8Array();
-        const row = await this.row(id) ?? { id, kind, context: nothing, acknowledged: nothing, counter: 0, replay: replays.none, trouble: null };
+        const row = await this.row(id) ?? { id, kind, context: nothing, acknowledged: nothing, counter: 0, replay: 0, trouble: null };
         this.rows.set(id, row);
         this.changed.documents.add(id);
         return row;
@@ -90,18 +90,12 @@ export class ReplicaWriter {
         return this.transaction.all<OperationRow>("operation", id, limit);
     }
 
-    pendingCount(id: string): Promise<number> {
-        return this.transaction.count("operation", id);
-    }
-
-    /**
-     * Deletes operations of one document, given in their order. With `areAllBetween` there are no
-     * others between the first and the last, and one call deletes them all.
-     */
-    deleteOperations(operations: readonly OperationRow[], areAllBetween: boolean): void {
-        const [first, last] = [operations[0], operations.at(-1)];
-        if (!first || !last) return;
-        if (areAllBetween) this.transaction.deleteRange("operation", first.document, first.sequence, last.sequence);
+    /** Deletes operations of one document. */
+    deleteOperations(operations: readonly OperationRow[]): void {
+        const [first] = operations;
+        if (!first) return;
+        const areAdjacent = operations.every(({ sequence }, index) => sequence === first.sequence + index);
+        if (areAdjacent) this.transaction.deleteRange("operation", first.document, first.sequence, operations.at(-1)!.sequence);
         else for (const { document, sequence } of operations) this.transaction.delete("operation", [document, sequence]);
         for (const { document, collection, entry } of operations) this.wait(document, { collection, id: entry }, -1);
     }
@@ -110,12 +104,6 @@ export class ReplicaWriter {
         this.changed.documents.add(document);
         const waiting = this.changed.waiting.get(document) ?? new Map<string, number>();
         this.changed.waiting.set(document, waiting.set(keyText(key), (waiting.get(keyText(key)) ?? 0) + more));
-    }
-
-    /** Whether the person may edit the document, as far as this device knows. */
-    async mayEdit(document: string): Promise<boolean> {
-        const member = await this.transaction.get<EntryRow>("entry", [document, collections.members, this.device.user]);
-        return [1, 2].includes(integer(member?.view, fields.role) ?? 0);
     }
 
     async textOf(document: string, collection: number, id: string, field: number = fields.name): Promise<string | null> {
@@ -289,14 +277,6 @@ export class ReplicaWriter {
      */
     async takeNewReplica(replica: string): Promise<void> {
         this.device.replica = replica;
-        const [documents, operations] = await Promise.all([
-            this.transaction.all<DocumentRow>("document"), this.transaction.all<OperationRow>("operation"),
-        ]);
-        const waiting = new Set(operations.map((operation) => operation.document));
-        for (const { id, kind } of documents) {
-            const row = await this.open(id, kind);
-            row.counter = 0;
-            if (waiting.has(id) && row.replay === replays.none) row.replay = replays.findingOut;
-        }
+        for (const { id, kind } of await this.transaction.all<DocumentRow>("document")) (await this.open(id, kind)).counter = 0;
     }
 }

@@ -1,14 +1,10 @@
 // The rows of the tables in database.ts, and what an entry shows.
-import type { Fields, Kind, Value } from "../core/forms";
+import type { Fields, Value } from "../core/forms";
+import type { Standing, StoredDevice } from "../core/syncMachine";
 import type { Conflict, InvitationLink, SetAside, SyncPolicy, Tick } from "./types";
 
-/**
- * Why the next sync asks for the whole document, numbered as in `Replay.Reason`
- * (Shared/ReplicaCore). No row has `recognising`, because that needs no other request.
- */
-export const replays = { none: 0, findingOut: 1, restamping: 2, afresh: 3, recognising: 4 } as const;
-/** What the server answers about a document, numbered as in `SyncStatus` (Shared/SyncProtocol). */
-export const statuses = { ok: 0, forbidden: 1, gone: 2, clockAhead: 3, notConfirmed: 4, invalid: 5, staleReplica: 6 } as const;
+/** The troubles of a document, numbered as in `SyncStatus` (Shared/SyncProtocol). */
+export const statuses = { forbidden: 1, gone: 2, notConfirmed: 4, invalid: 5 } as const;
 
 /** What people are told when a document has `trouble`. */
 export const troubles: Record<number, SetAside["reason"]> = {
@@ -16,19 +12,11 @@ export const troubles: Record<number, SetAside["reason"]> = {
 };
 
 /** The one row that says whose database this is and which replica id its operations get. */
-export interface DeviceRow {
+export interface DeviceRow extends StoredDevice {
     one: 1;
     user: string;
     username: string;
     shelf: string;
-    replica: string;
-    /** The time of the latest stamp that was seen or given. */
-    stamp: bigint;
-    /**
-     * Milliseconds to add to this device's clock, because the server found it wrong;
-     * 0 if it is right.
-     */
-    clockOffset: number;
     /** Grows by one with each transaction. A tab that misses a number reads everything again. */
     revision: number;
     /** Grows whenever the answers that are on their way become outdated. Missing at first. */
@@ -49,25 +37,7 @@ export interface DeviceRow {
 }
 
 /** What is stored about a document, apart from its entries. */
-export interface DocumentRow {
-    id: string;
-    kind: Kind;
-    /** The dots of all operations in the document, this device's own included. */
-    context: Uint8Array;
-    /** The dots that the server ever reported as durable, which means on two of three shards. */
-    acknowledged: Uint8Array;
-    /** The highest counter that the present replica id has used in the document. */
-    counter: number;
-    replay: number;
-    /**
-     * The status with which the server refuses the document's changes; null if it takes them. With
-     * `notConfirmed` it does take them, but has lost some of what was durable.
-     */
-    trouble: number | null;
-    /** Whether the next refusal of a push counts; see `SentPart` in Shared/ReplicaCore. */
-    wasRefused?: boolean;
-    /** What the server still has, if it has lost some of the document and takes it back. */
-    held?: Uint8Array | null;
+export interface DocumentRow extends Standing {
     /** Of a list: the shop that was chosen on this device, and what was ticked off since. */
     shop?: string;
     trip?: Tick[];
@@ -89,20 +59,6 @@ export interface Arrival {
     since: number;
     copies: Pick<OperationRow, "sequence" | "replica" | "counter">[];
 }
-
-/**
- * Whether the server takes no changes of the document for now. Then nothing is pushed, and the
- * server is only asked about it.
- */
-export const isRefused = ({ trouble, replay }: DocumentRow): boolean =>
-    trouble !== null && (replay === replays.none ? trouble !== statuses.notConfirmed : replay === replays.findingOut);
-
-/**
- * Whether the device offers the server what it has lost. Who has to find out about a clone first
- * needs the whole document, so only a server that has nothing of it gets the offer.
- */
-export const isOffered = ({ trouble, replay }: DocumentRow): boolean =>
-    trouble !== null && (replay === replays.none || replay === replays.findingOut && trouble === statuses.gone);
 
 export interface EntryRow {
     document: string;

@@ -1,19 +1,21 @@
-// The documents that have to be synced. One run syncs until nothing is left; after a failure the
-// next run waits for a while.
-import { apply, pack, type Applied, type PackedRequest, type Portions } from "./exchange";
-import { GatewayError, type Gateway } from "./gateway";
+// Does what the sync machine says: reads rows, sends requests, stores answers and sets timers.
+import { ListError } from "../core/listModule";
+import { failures, hasTrait, steps, SyncMachine, traits, type Need } from "../core/syncMachine";
+import { settle } from "./departures";
+import { GatewayError, notTheServer, type Gateway } from "./gateway";
+import { mend } from "./mending";
 import type { Replica } from "./replica";
-import { ReplicaWriter } from "./replicaWriter";
-import { isRefused, replays } from "./rows";
+import { randomReplica, ReplicaWriter } from "./replicaWriter";
 import { Unconfirmed, type SyncReport } from "./syncReport";
+import { readRows, storeWrites } from "./syncRows";
 
-const pauseMillisecondsMin = 1_000;
-const pauseMillisecondsMax = 15_000;
-/**
- * Requests in a row that may get nothing of a document delivered before each further one has to
- * wait. `SyncAttempt` has the same limit for the command line.
- */
-const idleRoundsMax = 20;
+export const wait = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Why a sync has ended early, and how many milliseconds to wait before the next. */
+interface Setback {
+    error: unknown;
+    pause: number;
+}
 
 export class SyncQueue {
     /** Called after each exchange with the server. */
@@ -22,33 +24,33 @@ export class SyncQueue {
     onDone: () => void = () => undefined;
     isRunning = false;
     isClosed = false;
-    private readonly portions: Portions = new Map();
-    private readonly idleRounds = new Map<string, number>();
-    private readonly wanted = new Set<string>();
+    private readonly machine: SyncMachine;
+    /** Whether something, or everything, was wanted since the machine was last driven. */
+    private isWanted = false;
     private wantsEverything = false;
-    private pause = pauseMillisecondsMin;
     private timer = 0;
 
-    constructor(private readonly replica: Replica, private readonly gateway: Gateway, private readonly report: SyncReport) {}
+    constructor(private readonly replica: Replica, private readonly gateway: Gateway, private readonly report: SyncReport) {
+        this.machine = new SyncMachine(replica.module);
+    }
 
     close(): void {
         this.isClosed = true;
         this.forgetRetry();
     }
 
-    /** Syncs these documents now, or after the run that is under way. Only the leading tab does. */
+    /** Syncs these documents now. Only the leading tab does. */
     want(documents: "everything" | readonly string[]): void {
         if (!this.report.isLeader || this.isClosed) return;
-        if (documents === "everything") this.wantsEverything = true;
-        else for (const id of documents) this.wanted.add(id);
+        this.isWanted = true;
+        this.wantsEverything ||= documents === "everything";
+        this.machine.want(documents === "everything" ? this.everything : documents);
         this.forgetRetry();
         if (!this.isRunning) void this.run();
     }
 
-    /** Begins with the shortest pause again, because there is reason to hope for the server. */
     hurry(): void {
-        this.pause = pauseMillisecondsMin;
-        this.idleRounds.clear();
+        this.machine.hurry();
     }
 
     forgetRetry(): void {
@@ -57,20 +59,13 @@ export class SyncQueue {
 
     /** Reports that there is no network, and tries again later. */
     interrupt(): void {
-        this.wanted.add(this.replica.library.device.shelf);
-        this.fail(new GatewayError(0, "offline", "The browser has no network."));
+        this.machine.want([this.replica.library.device.shelf]);
+        this.fail(new GatewayError(0, "offline", "The browser has no network."), this.machine.pause());
     }
 
-    /**
-     * Documents that have something to exchange. Those that the server refuses are not among them;
-     * they are asked about when everything is synced.
-     */
     get waiting(): string[] {
-        const { library } = this.replica;
-        return library.ids.filter((id) => {
-            const row = library.row(id)!;
-            return !isRefused(row) && (library.hasPending(id) || row.replay !== replays.none);
-        });
+        const { library, module } = this.replica;
+        return library.ids.filter((id) => hasTrait(module, traits.isDue, { standing: library.row(id)!, waiting: Number(library.hasPending(id)) }));
     }
 
     /** Everything that this person has, the shelf first. */
@@ -79,46 +74,35 @@ export class SyncQueue {
         return [library.device.shelf, ...library.shelved, ...this.waiting];
     }
 
-    private next(): string[] {
-        const { shelf } = this.replica.library.device;
-        if (this.wantsEverything) for (const id of this.everything) this.wanted.add(id);
-        this.wantsEverything = false;
-        const ids = [...this.wanted];
-        this.wanted.clear();
-        return ids.sort((left, right) => Number(right === shelf) - Number(left === shelf));
-    }
-
     private async run(): Promise<void> {
         this.isRunning = true;
-        let wasEverything = false;
         let hasExchanged = false;
-        let ids: string[] = [];
-        try {
-            for (;;) {
-                const isEverything = this.wantsEverything;
-                ids = this.next();
-                // Edits made during the exchange before.
-                if (ids.length === 0 && this.report.status.get().policy === "live") ids = this.waiting;
-                if (ids.length === 0 || this.isClosed || !this.report.isLeader) break;
-                wasEverything ||= isEverything;
-                this.report.say({ phase: "syncing" });
-                await this.exchange(ids, isEverything);
-                hasExchanged = true;
-            }
-            this.hurry();
-            if (wasEverything) await this.noteSynced();
-            if (hasExchanged) this.report.say({ phase: "synced", problem: null });
-        } catch (error) {
-            this.wantsEverything ||= wasEverything;
-            for (const id of error instanceof Unconfirmed ? error.documents : ids) this.wanted.add(id);
-            this.fail(error);
-            return;
-        } finally {
-            this.isRunning = false;
-        }
-        // More may have been asked for while the end of the sync was being noted.
-        if (this.wantsEverything || this.wanted.size > 0) this.want([]);
+        const mayExchange = (): boolean => {
+            if (this.isClosed || !this.report.isLeader) return false;
+            this.report.say({ phase: "syncing" });
+            return hasExchanged = true;
+        };
+        const setback = await this.untilAtRest(mayExchange).catch((error: unknown) => ({ error, pause: this.machine.pause() }));
+        this.isRunning = false;
+        if (setback) return this.fail(setback.error, setback.pause);
+        if (hasExchanged) this.report.say({ phase: "synced", problem: null });
+        if (this.isWanted) this.want([]);
         this.onDone();
+    }
+
+    private async untilAtRest(mayExchange: () => boolean): Promise<Setback | void> {
+        while (this.isWanted && !this.isClosed && this.report.isLeader) {
+            const wasEverything = this.wantsEverything;
+            this.isWanted = this.wantsEverything = false;
+            const setback = await this.drive(this.machine, mayExchange);
+            if (setback) {
+                this.wantsEverything ||= wasEverything;
+                return setback;
+            }
+            if (wasEverything && this.report.isLeader) await this.noteSynced();
+            // Edits made during the last exchange.
+            if (this.report.status.get().policy === "live" && this.waiting.length > 0) this.want(this.waiting);
+        }
     }
 
     private async noteSynced(): Promise<void> {
@@ -127,74 +111,94 @@ export class SyncQueue {
         this.report.say({ syncedMilliseconds: at });
     }
 
-    private fail(error: unknown): void {
+    private fail(error: unknown, pause: number): void {
         // Only `Gateway` knows whether the session has ended: a refused token may be one of the
         // session before.
         if (this.report.status.get().phase === "signed-out") return;
         this.report.sayFailure(error);
-        const asked = error instanceof GatewayError ? (error.retryAfterSeconds ?? 0) * 1_000 : 0;
         this.forgetRetry();
-        this.timer = window.setTimeout(() => this.want(this.waiting), Math.max(asked, this.pause * (0.5 + Math.random() / 2)));
-        this.pause = Math.min(this.pause * 2, pauseMillisecondsMax);
+        this.timer = window.setTimeout(() => this.want(this.waiting), pause);
     }
 
     /**
-     * Syncs documents at once, in whichever tab this is. A document is in one request at a time, so
-     * that the answers come in the order of the requests.
+     * Syncs documents at once, in whichever tab this is, and throws unless that is complete. With
+     * patience it goes on while the server answers, but cannot confirm.
      */
-    exchange(ids: readonly string[], isEverything: boolean): Promise<void> {
-        return this.replica.locks.exclusively("exchange", () => this.exchangeAll(ids, isEverything));
+    async exchange(ids: readonly string[], patienceMilliseconds = 0): Promise<void> {
+        const machine = new SyncMachine(this.replica.module, patienceMilliseconds);
+        machine.want(ids);
+        const setback = await this.drive(machine, () => !this.isClosed).finally(() => machine.close());
+        if (setback) throw setback.error;
     }
 
-    /** Sends requests until these documents have nothing left to exchange. */
-    private async exchangeAll(ids: readonly string[], isEverything: boolean): Promise<void> {
-        const known = new Set(this.replica.library.shelved);
-        let unconfirmed: string[] = [];
-        const stalled: string[] = [];
-        for (let left = [...ids]; left.length > 0;) {
-            const exchanged = await this.exchangeOnce(left);
-            if (!exchanged) break;
-            const { packed, applied } = exchanged;
-            this.replica.serverAhead = applied.serverMilliseconds - Date.now();
-            unconfirmed = [...unconfirmed, ...applied.unconfirmed];
-            for (const id of packed.sent.keys()) {
-                const isIdle = !applied.progressed.has(id) && (applied.more.includes(id) || applied.unconfirmed.includes(id));
-                if (!isIdle) this.idleRounds.delete(id);
-                else if (applied.more.includes(id) && this.isStalledAfterIdleRound(id)) stalled.push(id);
-            }
-            left = applied.more.filter((id) => !stalled.includes(id));
+    /** Follows the machine until it finishes, or `mayExchange` says no. */
+    private async drive(machine: SyncMachine, mayExchange: () => boolean): Promise<Setback | void> {
+        for (let error: unknown; ;) {
+            const [step, pause] = machine.next();
+            if (step === steps.complete) return;
+            if (step === steps.wait) await wait(pause);
+            else if (step !== steps.exchange) return { error: step === steps.failed ? error : new Unconfirmed(step === steps.stalled), pause };
+            else if (!mayExchange()) return machine.failed(failures.outdated);
+            else error = await this.exchangeOnce(machine);
         }
-        // Lists that this exchange has added to the shelf.
-        const found = this.replica.library.shelved.filter((id) => !known.has(id));
-        if (isEverything || found.length > 0) for (const id of found) this.wanted.add(id);
+    }
+
+    /** Returns the error, if there is one. Tabs take turns, so that answers come in the order of their requests. */
+    private async exchangeOnce(machine: SyncMachine): Promise<unknown> {
+        let edited: string[] | undefined;
+        try {
+            const hasRequest = await this.replica.locks.exclusively("exchange", async () => {
+                const round = await this.pack(machine);
+                const request = machine.packed();
+                if (request.length > 0) edited = await this.store(machine, await this.gateway.sync(request), round);
+                return request.length > 0;
+            });
+            if (!hasRequest) return;
+        } catch (error) {
+            const isBusy = error instanceof GatewayError && (error.status >= 500 || error.status === 429);
+            machine.failed(isBusy ? failures.busy : failures.refused, isBusy ? Math.ceil(error.retryAfterSeconds ?? 0) : 0);
+            return error;
+        }
+        if (!edited) return machine.failed(failures.outdated);
+        machine.stored(edited);
         this.onExchanged();
         await this.report.showSetAside();
         if (!this.report.isLeader) this.replica.tell({ kind: "aside" });
-        if (unconfirmed.length + stalled.length > 0) throw new Unconfirmed([...unconfirmed, ...stalled], stalled.length > 0);
+        return undefined;
+    }
+
+    private pack(machine: SyncMachine): Promise<number | undefined> {
+        return this.replica.read(async (transaction) => {
+            const writer = await ReplicaWriter.open(this.replica.module, transaction);
+            for (let need = machine.begin(writer.device.replica); need;) need = machine.pack(await readRows(writer, need));
+            return writer.device.round;
+        });
     }
 
     /**
-     * Sends a request and carries out its answer; returns null if there is nothing to send. If this
-     * tab was stopped meanwhile and another has exchanged more, the answer counts as lost.
+     * Stores an answer, ends moves and mends lists. Returns the lists that it has edited, or nothing
+     * if this tab was stopped meanwhile and another has exchanged more.
      */
-    private async exchangeOnce(ids: readonly string[]): Promise<{ packed: PackedRequest; applied: Applied } | null> {
-        const { packed, round } = await this.replica.read(async (transaction) => {
-            const writer = await ReplicaWriter.open(this.replica.module, transaction);
-            return { packed: await pack(writer, ids, this.portions), round: writer.device.round };
-        });
-        if (!packed) return null;
-        const answer = await this.gateway.sync(packed.bytes);
-        const applied = await this.replica.write(async (writer) => {
-            if (writer.device.round !== round) return null;
+    private store(machine: SyncMachine, answer: Uint8Array, round?: number): Promise<string[] | undefined> {
+        const [serverMilliseconds, needs] = hear(machine, answer);
+        this.replica.serverAhead = serverMilliseconds - Date.now();
+        return this.replica.write(async (writer) => {
+            if (writer.device.round !== round) return;
             writer.endRound();
-            return await apply(writer, packed, answer, this.portions);
+            const rows = (await Promise.all(needs.map((need) => readRows(writer, need)))).flat();
+            const writes = machine.writes(writer.device, randomReplica(writer.device.user), rows);
+            await storeWrites(writer, writes, rows);
+            const edited: string[] = [];
+            for (const { standing: { id, kind } } of writes.documents) edited.push(...await settle(writer, await writer.open(id, kind)));
+            return [...new Set([...edited, ...await mend(writer)])];
         });
-        return applied ? { packed, applied } : this.exchangeOnce(ids);
     }
+}
 
-    private isStalledAfterIdleRound(id: string): boolean {
-        const rounds = (this.idleRounds.get(id) ?? 0) + 1;
-        this.idleRounds.set(id, rounds);
-        return rounds > idleRoundsMax;
+function hear(machine: SyncMachine, answer: Uint8Array): [number, Need[]] {
+    try {
+        return machine.hear(answer);
+    } catch (error) {
+        throw error instanceof ListError ? notTheServer() : error;
     }
 }

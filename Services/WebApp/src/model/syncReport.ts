@@ -5,10 +5,10 @@ import type { AsideRow } from "./rows";
 import { Cell } from "./stores";
 import { ModelError, type SyncStatus } from "./types";
 
-/** The server was reached, but did not confirm these documents on two of three copies. */
+/** The server was reached, but did not confirm everything on two of three copies. */
 export class Unconfirmed extends Error {
     /** `isStalled` is set if the server keeps answering, and that leads nowhere. */
-    constructor(readonly documents: readonly string[], readonly isStalled: boolean) {
+    constructor(readonly isStalled: boolean) {
         super("two of three copies did not confirm");
     }
 }

@@ -1,21 +1,18 @@
 // Decides when to sync: by the person's policy, the network, and what other tabs ask for. Of all
 // tabs with the same account, one does it for all of them.
-import { GatewayError, type Gateway } from "./gateway";
+import type { Gateway } from "./gateway";
 import { StorageError } from "./indexed";
 import { Live } from "./live";
 import { OpenLists } from "./openLists";
 import type { Replica } from "./replica";
 import type { Cell } from "./stores";
-import { SyncQueue } from "./syncQueue";
-import { SyncReport, Unconfirmed } from "./syncReport";
+import { SyncQueue, wait } from "./syncQueue";
+import { SyncReport } from "./syncReport";
 import type { TabMessage } from "./tabMessages";
 import { ModelError, type SyncPolicy, type SyncStatus } from "./types";
 
 const askAgainMilliseconds = 5000;
-const askAgainPauseMilliseconds = 300;
 const leadAgainMilliseconds = 5000;
-
-const wait = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 export class Syncer {
     readonly status: Cell<SyncStatus>;
@@ -82,7 +79,7 @@ export class Syncer {
      * Sends a list's changes to the server, whatever the policy. Throws if it cannot be reached.
      */
     async deliver(list: string): Promise<void> {
-        await this.queue.exchange([list], false);
+        await this.queue.exchange([list]);
     }
 
     /**
@@ -91,19 +88,8 @@ export class Syncer {
      * answers and cannot tell yet what it has, it is asked again in that time.
      */
     async askAgain(): Promise<void> {
-        const end = Date.now() + askAgainMilliseconds;
-        const ask = async (): Promise<void> => {
-            while (Date.now() < end) {
-                try {
-                    return await this.queue.exchange(this.queue.everything, true);
-                } catch (error) {
-                    const isTroubled = error instanceof Unconfirmed || error instanceof GatewayError && error.status >= 500;
-                    if (!isTroubled) return;
-                }
-                await wait(askAgainPauseMilliseconds);
-            }
-        };
-        await Promise.race([ask(), wait(askAgainMilliseconds)]);
+        // The log-out looks at what has arrived, whatever has failed.
+        await Promise.race([Promise.allSettled([this.queue.exchange(this.queue.everything, askAgainMilliseconds)]), wait(askAgainMilliseconds)]);
     }
 
     async setPolicy(policy: SyncPolicy): Promise<void> {

@@ -1,35 +1,15 @@
 internal import GRDB
 internal import ItemRules
 internal import ListCRDT
-internal import SyncProtocol
+internal import ReplicaCore
 
-extension ReplicaStore {
-    /// Ends the moves that are durable, and carries out `Mending`.
-    func settle() async throws -> ReplicaWriter.Settled {
-        let isDue = try await read { db in
-            try db.row("SELECT 1 FROM departure LIMIT 1") != nil || !db.unmended().isEmpty
-                || !db.crowded().isEmpty
-        }
-        guard isDue else { return ReplicaWriter.Settled() }
-        return try await edit { writer in
-            var settled = try writer.settleDepartures()
-            try writer.mend(&settled)
-            return settled
-        }
-    }
-}
-
+/// Carries out `Mending`.
 extension ReplicaWriter {
-    func mayEdit(_ list: DocumentID) throws -> Bool {
-        try row(list).map { $0.role?.canEdit == true && $0.trouble != .forbidden } ?? false
-    }
-
     private func isMendable(_ list: DocumentID) throws -> Bool {
-        try mayEdit(list)
-            && row(list).map { $0.shelved && !$0.trashed && $0.trouble == nil } == true
+        try row(list).map { $0.shelved && $0.stored.isMendable } == true
     }
 
-    fileprivate mutating func mend(_ settled: inout Settled) throws {
+    mutating func mend(_ settled: inout Settled) throws {
         try mendItems(&settled, rewrites: false)
         try mendItems(&settled, rewrites: true)
         for list in try db.crowded() where try isMendable(list) {

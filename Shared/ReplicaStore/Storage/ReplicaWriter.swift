@@ -15,8 +15,6 @@ package struct ReplicaWriter {
     /// wrong.
     package let now: UInt64
     var clock: HybridClock
-    /// What this transaction learnt that the server has taken back from this device.
-    var returned = ReturnedChanges()
     /// Whether what is looked up by name needs all of its name.
     package var takesExactNames = false
     private var rows: [DocumentID: DocumentRow] = [:]
@@ -27,9 +25,7 @@ package struct ReplicaWriter {
     init(_ db: Database, wallClock: UInt64) throws {
         self.db = db
         device = try DeviceRow.load(db)
-        now = UInt64(clamping: Int64(clamping: wallClock) + device.clockOffset)
-        clock = HybridClock(replica: device.replica)
-        clock.observe(Stamp(time: device.stamp, replica: device.replica))
+        (now, clock) = (device.stored.now(wallClock: wallClock), device.stored.clock)
     }
 
     // MARK: Documents
@@ -59,13 +55,7 @@ package struct ReplicaWriter {
 
     /// The dot that the next operation on a document will get.
     func nextDot(of id: DocumentID) throws -> Dot {
-        try row(id).map(dot(after:)) ?? Dot(device.replica, 1)
-    }
-
-    /// The next free dot. The document may already contain later dots of this replica id, made by
-    /// another copy of this store, so these are skipped too.
-    private func dot(after row: DocumentRow) -> Dot {
-        Dot(device.replica, max(row.counter, row.context.highest(of: device.replica)) + 1)
+        try row(id)?.standing.nextDot(of: device.replica) ?? Dot(device.replica, 1)
     }
 
     package mutating func edit(_ id: DocumentID, _ key: EntryKey, _ changes: [FieldChange]) throws {
@@ -82,7 +72,7 @@ package struct ReplicaWriter {
         let entry = try EntryRow.load(db, id, key)
         var view = Document(
             kind: row.kind, context: row.context, entries: entry.map { [key: $0] } ?? [:])
-        let dot = dot(after: row)
+        let dot = row.standing.nextDot(of: device.replica)
         guard let done = view.perform(intent, on: key, dot: dot, &clock, now: now) else { return }
         // Check with the server's own rules. The server would refuse the whole push because of one
         // invalid operation.
@@ -156,25 +146,22 @@ package struct ReplicaWriter {
         keep(list)
     }
 
-    /// Deletes the entries of a document, before it is replaced by the server's copy.
-    mutating func clear(_ id: DocumentID) throws {
+    /// Replaces the entries of a document.
+    mutating func replace(_ id: DocumentID, by document: Document) throws {
         try EntryRow.deleteAll(db, id)
-        try change(id) { $0.context = Context() }
-        guard try row(id)?.kind == .shelf else { return }
-        for list in try db.rows("SELECT id FROM document WHERE shelved") {
-            try change(try list.identifier("id")) { $0.shelved = false }
+        var row = try require(id)
+        if row.kind == .shelf {
+            for id in opened { try rows[id]?.save(db) }
+            for list in try db.rows("SELECT id FROM document WHERE shelved") {
+                try change(try list.identifier("id")) { $0.shelved = false }
+            }
         }
+        let keys = Array(document.entries.keys) + Array(document.hidden.keys)
+        for key in keys.sorted() { try put(document[key], at: key, in: &row) }
+        keep(row)
     }
 
-    // MARK: Clock
-
-    /// Corrects the clock after the server has refused stamps that were ahead of its time. From now
-    /// on stamps follow the server's clock.
-    mutating func correctClock(server: UInt64, wallClock: UInt64) {
-        device.clockOffset = Int64(clamping: server) - Int64(clamping: wallClock)
-        clock = HybridClock(replica: device.replica)
-        clock.observe(Stamp(time: server << 16, replica: device.replica))
-    }
+    // MARK: The device
 
     mutating func takeNewReplica(_ replica: ReplicaID) throws {
         for id in opened { try rows[id]?.save(db) }

@@ -1,5 +1,6 @@
 internal import GRDB
 internal import ListCRDT
+internal import ReplicaCore
 
 /// The only row of the table `device`: whose store this is, and the replica id under which this
 /// device creates operations.
@@ -14,6 +15,10 @@ struct DeviceRow {
     /// Milliseconds to add to this device's clock to get the server's time. It is 0 while the
     /// device's clock is right.
     var clockOffset: Int64
+
+    var stored: StoredDevice {
+        StoredDevice(replica: replica, stamp: stamp, clockOffset: clockOffset)
+    }
 
     static func load(_ db: Database) throws -> DeviceRow {
         guard let row = try db.row("SELECT * FROM device") else {
@@ -54,9 +59,6 @@ struct DeviceRow {
         self.replica = replica
         try save(db)
         try db.run("UPDATE document SET counter = 0")
-        try db.run(
-            "UPDATE document SET replay = max(replay, 1) WHERE id IN (SELECT document FROM operation)"
-        )
     }
 
     func save(_ db: Database) throws {

@@ -10,7 +10,7 @@ package struct GatewayTransport: SyncTransport {
 
     package func exchange(
         _ request: SyncRequest, timeout: Duration
-    ) async throws(SyncMachine.Failure) -> SyncResponse {
+    ) async throws(SyncFailure) -> SyncResponse {
         let answer: GatewayClient.Answer
         do {
             answer = try await store.gateway().send(
@@ -48,17 +48,5 @@ extension SyncEngine {
     /// Syncs with the store's own server.
     package init(_ store: ReplicaStore) {
         self.init(store: store, transport: GatewayTransport(store))
-    }
-}
-
-extension SyncMachine.Outcome {
-    /// Throws unless the sync is complete.
-    package func check() throws {
-        switch self {
-        case .complete: break
-        case .unfinished(let why): throw DeviceError.tryAgain("unreachable", why)
-        case .signedOut: throw ReplicaStore.signedOut
-        case .refused(let why): throw DeviceError.refused("refused", why)
-        }
     }
 }

@@ -5,24 +5,9 @@ internal import ReplicaCore
 internal import SyncProtocol
 
 /// A row of the table `document`: what this device knows of a document, apart from its entries.
+@dynamicMemberLookup
 struct DocumentRow {
-    let id: DocumentID
-    let kind: DocumentKind
-    /// All operations that the stored document contains, this device's own included.
-    var context = Context()
-    /// All operations that the server ever reported as durable on two of three shards.
-    var acknowledged = Context()
-    /// The highest counter that this device's current replica id has used in this document.
-    var counter: UInt64 = 0
-    /// If set, the next sync fetches the whole document before anything else, for this reason.
-    var replay: Replay.Reason?
-    /// Why the server refuses the document. `notConfirmed` is different: the server takes changes,
-    /// but has lost operations that were durable.
-    var trouble: SyncStatus?
-    /// Whether the next refusal of a push counts; see `SentPart.wasRefused`.
-    var wasRefused = false
-    /// What the server still has of the document, if it has lost some and takes it back.
-    var held: Context?
+    var standing: Standing
     var name: String?
     var trashed = false
     /// This person's role in the list, or nil if it is not known on this device yet.
@@ -32,39 +17,37 @@ struct DocumentRow {
     /// When the server last told all that it has of the document, by this device's clock.
     var syncedAtMilliseconds: UInt64?
 
-    /// Whether the server takes no changes of the document for now. The device then only asks for
-    /// it.
-    var isRefused: Bool {
-        trouble != nil && (replay == nil ? trouble != .notConfirmed : replay == .findingOut)
+    var id: DocumentID { standing.id }
+    var kind: DocumentKind { standing.kind }
+
+    subscript<Value>(dynamicMember path: WritableKeyPath<Standing, Value>) -> Value {
+        get { standing[keyPath: path] }
+        set { standing[keyPath: path] = newValue }
     }
 
-    /// Whether the device offers the server what it has lost. Who has to find out about a clone
-    /// first needs the whole document, so only a server that has nothing of it gets the offer.
-    var isOffered: Bool {
-        trouble != nil && (replay == nil || replay == .findingOut && trouble == .gone)
+    /// Without its outbox.
+    var stored: StoredDocument {
+        StoredDocument(standing, isEditor: role?.canEdit == true, isTrashed: trashed)
     }
 
-    init(id: DocumentID, kind: DocumentKind) {
-        self.id = id
-        self.kind = kind
-    }
+    init(id: DocumentID, kind: DocumentKind) { standing = Standing(id: id, kind: kind) }
 
     init(_ row: Row) throws {
-        id = try row.identifier("id")
         guard let kind = DocumentKind(rawValue: try row.decode(forColumn: "kind")) else {
             throw DecodingFailure.malformed(.tag)
         }
-        self.kind = kind
-        context = try row.context("context")
-        acknowledged = try row.context("acknowledged")
-        counter = try row.number("counter")
+        standing = Standing(id: try row.identifier("id"), kind: kind)
+        standing.context = try row.context("context")
+        standing.acknowledged = try row.context("acknowledged")
+        standing.counter = try row.number("counter")
         let reason: UInt8 = try row.decode(forColumn: "replay")
-        replay = reason == 0 ? nil : Replay.Reason(rawValue: reason) ?? .findingOut
-        trouble = try row.decode(UInt8?.self, forColumn: "trouble").flatMap(SyncStatus.init)
-        held = try row.decode(Data?.self, forColumn: "held").map {
+        standing.replay = reason == 0 ? nil : Replay.Reason(rawValue: reason) ?? .findingOut
+        standing.trouble = try row.decode(UInt8?.self, forColumn: "trouble").flatMap(
+            SyncStatus.init)
+        standing.held = try row.decode(Data?.self, forColumn: "held").map {
             try Context(decoding: [UInt8]($0))
         }
-        wasRefused = try row.decode(forColumn: "wasRefused")
+        standing.wasRefused = try row.decode(forColumn: "wasRefused")
         name = try row.decode(forColumn: "name")
         trashed = try row.decode(forColumn: "trashed")
         role = try row.decode(Int64?.self, forColumn: "role").flatMap(Role.init)
@@ -86,9 +69,9 @@ struct DocumentRow {
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                id.blob, kind.rawValue, context.blob, acknowledged.blob, counter.column,
-                replay?.rawValue ?? 0,
-                trouble?.rawValue, held?.blob, wasRefused, name, trashed, role?.rawValue, shelved,
+                id.blob, kind.rawValue, standing.context.blob, standing.acknowledged.blob,
+                standing.counter.column, standing.replay?.rawValue ?? 0, standing.trouble?.rawValue,
+                standing.held?.blob, standing.wasRefused, name, trashed, role?.rawValue, shelved,
                 syncedAtMilliseconds?.column,
             ])
     }

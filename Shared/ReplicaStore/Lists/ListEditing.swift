@@ -1,6 +1,7 @@
 internal import GRDB
 package import ItemRules
 package import ListCRDT
+internal import ReplicaCore
 internal import SyncProtocol
 
 /// Edits that people make to lists. Most of them are one operation; `newList` makes three, and

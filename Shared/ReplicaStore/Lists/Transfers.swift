@@ -2,11 +2,9 @@ internal import GRDB
 package import ItemRules
 package import ListCRDT
 internal import ReplicaCore
-internal import SyncProtocol
 
-/// Moves and copies to another list. The server takes or refuses each list's changes by themselves,
-/// so a moved entry is at first only hidden, by a row of the table `departure`. It is removed when
-/// its copies are durable. The web app has the same steps in `departures.ts`.
+/// Moves and copies to another list. A row of the table `departure` hides a moved entry until its
+/// `MoveEnding` is known.
 extension ReplicaWriter {
     /// What has become of the moves that were under way.
     struct Settled {
@@ -112,15 +110,13 @@ extension ReplicaWriter {
         var settled = Settled()
         for departure in try Departure.all(db) {
             let (source, key) = (departure.source, EntryKey(.items, departure.entry))
-            let target = try require(departure.target)
-            let isOpen = target.shelved && !(target.isRefused && target.replay == nil)
-            if departure.waits, isOpen { continue }
+            let (from, target) = (try require(source).stored, try require(departure.target))
+            let ending = MoveEnding(
+                copies: departure.copies, areWaiting: departure.waits, from: from, to: target.stored
+            )
+            if ending == .underWay { continue }
             try forgetDeparture(of: key.id, from: source)
-            let entry = try EntryRow.load(db, source, key)
-            let mayEdit = try self.mayEdit(source)
-            let leaves =
-                mayEdit && !target.trashed
-                && departure.copies.allSatisfy(target.acknowledged.contains)
+            let (entry, leaves) = (try EntryRow.load(db, source, key), ending == .arrived)
             if let wish = entry?.wish(key.id) {
                 // What has changed meanwhile follows by `mend`.
                 if leaves, departure.left != nil || wish.seen == departure.seen {
@@ -128,7 +124,7 @@ extension ReplicaWriter {
                 }
                 if !leaves { settled.stayed.append(wish.draft.name) }
             }
-            guard mayEdit else { continue }
+            guard from.mayEdit else { continue }
             try apply(
                 Transfer.noting(
                     key.id, movedTo: target.id, isTaken: leaves, follows: departure.follows),

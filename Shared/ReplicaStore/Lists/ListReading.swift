@@ -1,6 +1,7 @@
 internal import GRDB
 internal import ItemRules
 package import ListCRDT
+internal import ReplicaCore
 package import SyncProtocol
 
 /// A list as `larder lists` shows it.

@@ -1,0 +1,186 @@
+// Calls `SyncMachine` of Shared/ReplicaCore. The other side is in Module/SyncExports.swift, and
+// Module/SyncPacking.swift describes the bytes.
+import { Reader, Writer } from "./bytes";
+import { readEntries, readOperation, writeEntries, writeOperation, type Dot, type EntryState, type Kind, type Operation } from "./forms";
+import type { ListModule } from "./listModule";
+
+/** As in Shared/ReplicaCore. Empty contexts have no bytes. */
+export interface Standing {
+    id: string;
+    kind: Kind;
+    context: Uint8Array;
+    acknowledged: Uint8Array;
+    held?: Uint8Array | null;
+    counter: number;
+    /** A `Replay.Reason`, or 0. */
+    replay: number;
+    /** A `SyncStatus`. */
+    trouble: number | null;
+    wasRefused?: boolean;
+}
+
+export interface StoredDevice {
+    replica: string;
+    /** The time of the latest stamp that was seen or given. */
+    stamp: bigint;
+    /** Milliseconds to add to this device's clock to get the server's time. */
+    clockOffset: number;
+}
+
+export interface StoredDocument {
+    standing: Standing;
+    isEditor?: boolean;
+    isTrashed?: boolean;
+    waiting: number;
+    operations?: readonly Operation[];
+    entries?: readonly EntryState[] | false;
+}
+
+/** Without an id, every document with operations in the outbox. 0 operations are all. */
+export interface Need {
+    id: string;
+    operations: number;
+    withEntries?: boolean;
+}
+
+/** Operations are named by their place in the outbox. */
+export interface DocumentWrites {
+    standing: Standing;
+    refusal: number;
+    setAside: number[];
+    joined: Uint8Array;
+    removed: number[];
+    redone: { entries: EntryState[]; operations: Operation[] } | null;
+}
+
+export interface SyncWrites {
+    device: StoredDevice;
+    returned: number;
+    returnedSince: number;
+    documents: DocumentWrites[];
+}
+
+export const steps = { exchange: 0, wait: 1, complete: 2, unconfirmed: 3, stalled: 4, failed: 5 } as const;
+export const failures = { outdated: 0, refused: 1, busy: 2 } as const;
+export const moveEndings = { underWay: 0, arrived: 1, targetRefuses: 2, targetIsTrashed: 3, sourceRefuses: 4 } as const;
+export const traits = { isDue: 1, mayEdit: 2, isMendable: 4 } as const;
+const calls = {
+    open: 0, close: 1, want: 2, hurry: 3, pause: 4, next: 5, begin: 6, pack: 7, packed: 8, hear: 9, writes: 10, stored: 11, failed: 12,
+} as const;
+
+let lastHandle = 0;
+
+/** Times are those of `performance.now`. */
+export class SyncMachine {
+    private readonly handle = ++lastHandle;
+
+    /** Close it after use. */
+    constructor(private readonly module: ListModule, patienceMilliseconds = 0) {
+        this.call(calls.open, new Writer().varint(patienceMilliseconds));
+    }
+
+    close(): void {
+        this.call(calls.close);
+    }
+
+    want(ids: readonly string[]): void {
+        this.call(calls.want, writeIds(ids));
+    }
+
+    hurry(): void {
+        this.call(calls.hurry);
+    }
+
+    pause(): number {
+        return this.call(calls.pause).number();
+    }
+
+    /** One of `steps`, and how long to wait before the next, or before the next sync. */
+    next(): [step: number, milliseconds: number] {
+        const reader = this.call(calls.next);
+        return [reader.byte(), reader.number() - performance.now()];
+    }
+
+    begin(replica: string): Need | undefined {
+        return readNeeds(this.call(calls.begin, new Writer().hex(replica).varint(Date.now())))[0];
+    }
+
+    pack(rows: readonly StoredDocument[]): Need | undefined {
+        return readNeeds(this.call(calls.pack, writeStored(new Writer(), rows)))[0];
+    }
+
+    /** The request; no bytes if there is none. */
+    packed(): Uint8Array {
+        return this.call(calls.packed).rest();
+    }
+
+    hear(answer: Uint8Array): [serverMilliseconds: number, needs: Need[]] {
+        const reader = this.call(calls.hear, new Writer().raw(answer));
+        return [reader.number(), readNeeds(reader)];
+    }
+
+    writes({ replica, stamp, clockOffset }: StoredDevice, spare: string, rows: readonly StoredDocument[]): SyncWrites {
+        const input = new Writer().hex(replica).varint(stamp).signed(clockOffset).varint(Date.now()).hex(spare);
+        const reader = this.call(calls.writes, writeStored(input, rows));
+        const sequences = (): number[] => reader.list(() => reader.number());
+        return {
+            device: { replica: reader.hex(8), stamp: reader.big(), clockOffset: reader.signed() },
+            returned: reader.number(), returnedSince: reader.number(),
+            documents: reader.list(() => ({
+                standing: readStanding(reader), refusal: reader.byte(), setAside: sequences(), joined: reader.counted(), removed: sequences(),
+                redone: reader.byte() ? { entries: readEntries(reader), operations: reader.list(() => readOperation(reader)) } : null,
+            })),
+        };
+    }
+
+    stored(edited: readonly string[]): void {
+        this.call(calls.stored, writeIds(edited));
+    }
+
+    failed(failure: number, retryAfterSeconds = 0): void {
+        this.call(calls.failed, new Writer().byte(failure).varint(retryAfterSeconds));
+    }
+
+    private call(call: number, input = new Writer()): Reader {
+        return new Reader(this.module.bytes("larder_sync", [this.handle, call, BigInt(Math.ceil(performance.now()))], input.done()));
+    }
+}
+
+/** Whether a document has one of `traits`. */
+export const hasTrait = (module: ListModule, trait: number, stored: StoredDocument): boolean =>
+    (module.number("larder_standing", [stored.standing.replay, stored.standing.trouble ?? 0, flagsOf(stored), stored.waiting]) & trait) > 0;
+
+/** One of `moveEndings`. */
+export function moveEnding(module: ListModule, copies: readonly Dot[], areWaiting: boolean, source: StoredDocument, target: StoredDocument): number {
+    const input = writeStored(new Writer(), [source, target]).byte(Number(areWaiting)).varint(copies.length);
+    for (const { replica, counter } of copies) input.hex(replica).varint(counter);
+    return module.number("larder_move_ending", [], input.done());
+}
+
+const flagsOf = ({ standing, isEditor, isTrashed, entries }: StoredDocument): number =>
+    (standing.wasRefused ? 1 : 0) + (isEditor ? 2 : 0) + (isTrashed ? 4 : 0) + (entries ? 8 : 0);
+
+const writeIds = (ids: readonly string[]): Writer => ids.reduce((writer, id) => writer.hex(id), new Writer().varint(ids.length));
+
+function writeStored(writer: Writer, rows: readonly StoredDocument[]): Writer {
+    writer.varint(rows.length);
+    for (const stored of rows) {
+        const { standing: { id, kind, context, acknowledged, held, counter, replay, trouble }, waiting, operations = [], entries } = stored;
+        writer.hex(id).byte(kind).counted(context).counted(acknowledged).counted(held ?? new Uint8Array()).varint(counter)
+            .byte(replay).byte(trouble ?? 0).byte(flagsOf(stored)).varint(waiting).varint(operations.length);
+        for (const operation of operations) writeOperation(writer, operation);
+        writeEntries(writer, entries || []);
+    }
+    return writer;
+}
+
+function readStanding(reader: Reader): Standing {
+    const [id, kind, context, acknowledged, held] = [reader.hex(16), reader.byte() as Kind, reader.counted(), reader.counted(), reader.counted()];
+    return {
+        id, kind, context, acknowledged, held: held.length > 0 ? held : null, counter: reader.number(), replay: reader.byte(),
+        trouble: reader.byte() || null, wasRefused: reader.byte() === 1,
+    };
+}
+
+const readNeeds = (reader: Reader): Need[] =>
+    reader.list(() => ({ id: reader.hex(reader.byte()), operations: reader.number(), withEntries: reader.byte() === 1 }));

@@ -1,0 +1,124 @@
+internal import ListCRDT
+internal import SyncProtocol
+
+/// Turns the consequences of an answer into writes, one document after the other.
+struct Answering {
+    /// The replica id with which the request was sent. If the device has taken a new one since,
+    /// only what does not depend on the id is done.
+    private let sender: ReplicaID
+    private let spare: ReplicaID
+    private let clocks: ClockReading
+    private var rows: [StoredDocument]
+    private(set) var writes: SyncWrites
+
+    init(
+        sender: ReplicaID, spare: ReplicaID, clocks: ClockReading, rows: [StoredDocument],
+        writes: SyncWrites
+    ) {
+        (self.sender, self.spare, self.clocks) = (sender, spare, clocks)
+        (self.rows, self.writes) = (rows, writes)
+        for index in rows.indices { self.rows[index].notice(writes.device.replica) }
+    }
+
+    /// A document may have been read twice. The first is kept up to date.
+    private func index(of id: DocumentID) -> Int? { rows.firstIndex { $0.standing.id == id } }
+
+    func row(_ id: DocumentID) -> StoredDocument? { index(of: id).map { rows[$0] } }
+
+    /// The other documents whose operations can be sent under the replica id that they have. They
+    /// have to be, before the device takes a new one: only then does the server tell a clone that
+    /// their dots, and the ids of their items, are taken.
+    func sendable(besides id: DocumentID) -> [DocumentID] {
+        var others: [DocumentID] = []
+        for (index, other) in rows.enumerated()
+        where other.pushable > 0 && other.standing.trouble == nil && other.standing.id != id
+            && self.index(of: other.standing.id) == index
+        {
+            others.append(other.standing.id)
+        }
+        return others
+    }
+
+    /// Returns the attempt with its verdict.
+    mutating func take(_ part: Exchange.Part) -> SyncAttempt {
+        var attempt = part.before
+        attempt.verdict = .unconfirmed
+        guard let answer = part.answer else { return attempt }
+        guard let index = index(of: attempt.id) else {
+            attempt.verdict = .settled
+            return attempt
+        }
+        var one = AnsweredDocument(answer, part, rows[index])
+        let (before, consequences) = (
+            one.stored.waiting, SyncConsequence.read(answer, of: part.sent)
+        )
+        for consequence in consequences { carryOut(consequence, &one) }
+        one.write.standing = one.stored.standing
+        writes.documents.append(one.write)
+        one.stored.notice(writes.device.replica)
+        rows[index] = one.stored
+
+        attempt = one.attempt
+        let isFewer = one.stored.waiting < before
+        attempt.verdict = sender == writes.device.replica ? one.verdict(before: before) : .more
+        if answer.status != .ok { attempt.refusal = answer.status }
+        if attempt.verdict == .more { attempt.idleRounds += 1 }
+        if isFewer || consequences.contains(.tellReturned) { attempt.idleRounds = 0 }
+        if isFewer, part.sent.pushedThrough > 0 {
+            attempt.portion = attempt.portion.map { min(2 * $0, SyncFormat.operationsMax) }
+        }
+        return attempt
+    }
+
+    private mutating func carryOut(_ consequence: SyncConsequence, _ one: inout AnsweredDocument) {
+        switch consequence {
+        case .join: one.write.joined = one.answer.delta
+        case .acknowledge:
+            if one.acknowledge(from: sender), let offset = clocks.offset {
+                writes.device.clockOffset = offset
+            }
+        case .tellReturned: writes.returned.add(one.sent.changes)
+        case _ where sender != writes.device.replica: break
+        case .findOut: one.stored.standing.takeWhole(.findingOut)
+        case .replay: replay(&one)
+        case .restamp:
+            (writes.device.clockOffset, writes.device.stamp) = (
+                clocks.difference, clocks.server << 16
+            )
+            one.stored.standing.takeWhole(.restamping)
+        case .verify: one.verify()
+        case .tryAgain: one.stored.standing.wasRefused = true
+        case .setAside: one.setAside()
+        case .note(let status): one.note(status)
+        case .returnLost: one.stored.standing.held = one.answer.context
+        }
+    }
+
+    /// Compares the outbox with the server's copy and, where the waiting operations cannot be sent
+    /// as they are, does them again under new dots.
+    private mutating func replay(_ one: inout AnsweredDocument) {
+        let standing = one.stored.standing
+        guard standing.replay != nil else { return one.write.joined = one.answer.delta }
+        var clock = writes.device.clock
+        let outcome = Replay(
+            one.sent.replay ?? .recognising, acknowledged: one.sent.acknowledged,
+            counter: standing.counter
+        ).outcome(
+            of: one.stored.operations, in: one.answer.delta ?? Delta(kind: standing.kind),
+            clock: &clock, spare: spare, now: writes.device.now(wallClock: clocks.device))
+        guard let outcome else { return }
+        if outcome.takesNewReplica {
+            guard sendable(besides: standing.id).isEmpty else {
+                return one.stored.standing.takeWhole(.findingOut)
+            }
+            (writes.device.replica, one.stored.standing.counter) = (spare, 0)
+            for index in writes.documents.indices { writes.documents[index].standing.counter = 0 }
+            for index in rows.indices {
+                rows[index].standing.counter = 0
+                rows[index].notice(spare)
+            }
+        }
+        writes.device.stamp = clock.next(now: 0).time
+        one.take(outcome)
+    }
+}

@@ -1,0 +1,89 @@
+package import ListCRDT
+internal import SyncProtocol
+
+/// What a device stores about itself.
+package struct StoredDevice: Sendable {
+    package var replica: ReplicaID
+    /// The time of the latest stamp that it has seen or given, as in `Stamp.time`.
+    package var stamp: UInt64
+    /// Milliseconds to add to its clock to get the server's time; 0 while its clock is right.
+    package var clockOffset: Int64
+
+    package init(replica: ReplicaID, stamp: UInt64 = 0, clockOffset: Int64 = 0) {
+        self.replica = replica
+        self.stamp = stamp
+        self.clockOffset = clockOffset
+    }
+
+    package var clock: HybridClock {
+        var clock = HybridClock(replica: replica)
+        clock.observe(Stamp(time: stamp, replica: replica))
+        return clock
+    }
+
+    /// The corrected time, in milliseconds since 1970.
+    package func now(wallClock: UInt64) -> UInt64 {
+        UInt64(clamping: Int64(clamping: wallClock) + clockOffset)
+    }
+}
+
+/// Rows that the host is to read, as `StoredDocument`.
+package struct Need: Hashable, Sendable {
+    /// Nil for every document with operations in the outbox.
+    package let id: DocumentID?
+    /// How many of the oldest operations.
+    package let operations: Int
+    package var withEntries = false
+}
+
+/// The rows of one document.
+package struct StoredDocument: Sendable {
+    package var standing: Standing
+    /// Whether the stored members make this person an owner or an editor.
+    package var isEditor: Bool
+    package var isTrashed: Bool
+    /// The number of operations in the outbox, and the oldest of them.
+    package var waiting: Int
+    package var operations: [PendingOperation]
+    package var entries: [EntryKey: Entry]?
+
+    package init(
+        _ standing: Standing, isEditor: Bool = false, isTrashed: Bool = false, waiting: Int = 0,
+        operations: [PendingOperation] = [], entries: [EntryKey: Entry]? = nil
+    ) {
+        self.standing = standing
+        self.isEditor = isEditor
+        self.isTrashed = isTrashed
+        self.waiting = waiting
+        self.operations = operations
+        self.entries = entries
+    }
+
+    /// Whether a sync has something to do about it, other than asking for news.
+    package var isDue: Bool { !standing.isRefused && (waiting > 0 || standing.replay != nil) }
+
+    package var mayEdit: Bool { isEditor && standing.trouble != .forbidden }
+
+    /// Whether this device may edit the list by itself, to mend it.
+    package var isMendable: Bool { isEditor && !isTrashed && standing.trouble == nil }
+
+    /// How many operations may be pushed now.
+    var pushable: Int { standing.replay == nil && !standing.isRefused ? waiting : 0 }
+
+    /// The fewest that are pushed together. The server creates a list only if its head and its
+    /// owner come at once.
+    var pushedMin: Int { standing.acknowledged.isEmpty ? 2 : 1 }
+
+    /// Operations of a replica id that the device has given up need new dots before they are sent.
+    mutating func notice(_ replica: ReplicaID) {
+        guard let oldest = operations.first, oldest.dot.replica != replica else { return }
+        standing.replay = standing.replay ?? .findingOut
+    }
+}
+
+extension Delta {
+    init(_ kind: DocumentKind, joining operations: [PendingOperation]) {
+        self.init(kind: kind)
+        for operation in operations { merge(operation.delta) }
+    }
+}

@@ -1,0 +1,29 @@
+internal import ListCRDT
+internal import SyncProtocol
+
+/// What one sync remembers about a document from request to request.
+struct SyncAttempt: Sendable {
+    /// Requests in a row that may get nothing delivered before each further one has to wait.
+    /// Finding one refused operation among a thousand takes 14.
+    static let idleRoundsMax = 20
+
+    enum Verdict {
+        case settled
+        /// There is more to exchange right away.
+        case more
+        /// The server could not confirm the changes. Try again later.
+        case unconfirmed
+    }
+
+    let id: DocumentID
+    /// Whether the device only fetches news: it neither pushes nor returns anything.
+    var isPull = false
+    /// Most operations in a push, after one was refused. The server refuses a whole push because of
+    /// one operation; pushing fewer and fewer finds it, so that only that one is set aside.
+    var portion: Int?
+    var idleRounds = 0
+    /// The last answer other than `ok`.
+    var refusal = SyncStatus.ok
+    /// A document without an answer counts as not confirmed.
+    var verdict = Verdict.unconfirmed
+}

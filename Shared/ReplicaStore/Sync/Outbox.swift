@@ -1,0 +1,80 @@
+internal import Foundation
+internal import GRDB
+internal import ListCRDT
+internal import ReplicaCore
+internal import SyncProtocol
+
+extension PendingOperation {
+    init(_ row: Row) throws {
+        self.init(
+            sequence: try row.decode(forColumn: "sequence"),
+            dot: Dot(try row.replica("replica"), try row.number("counter")),
+            key: EntryKey(
+                DocumentCollection(rawValue: try row.decode(forColumn: "collection")),
+                try row.identifier("entry")),
+            intent: try Intent(decoding: try row.bytes("intent")),
+            delta: try Delta(decoding: try row.bytes("delta")),
+            stampTime: try row.number("stamp"), atMilliseconds: try row.number("at"))
+    }
+}
+
+/// Reads the rows that `SyncMachine` needs, and stores what it writes.
+extension ReplicaWriter {
+    func pending(of id: DocumentID, limit: Int = .max) throws -> [PendingOperation] {
+        try db.rows(
+            "SELECT * FROM operation WHERE document = ? ORDER BY sequence LIMIT ?",
+            [id.blob, limit]
+        )
+        .map(PendingOperation.init)
+    }
+
+    func read(_ need: Need) throws -> [StoredDocument] {
+        let ids =
+            try need.id.map { [$0] }
+            ?? db.rows("SELECT DISTINCT document FROM operation ORDER BY document").map {
+                try $0.identifier("document")
+            }
+        return try ids.compactMap { id in
+            guard var stored = try row(id)?.stored else { return nil }
+            stored.waiting =
+                try db.row("SELECT count(*) FROM operation WHERE document = ?", [id.blob])?[0] ?? 0
+            stored.operations = try pending(of: id, limit: need.operations)
+            stored.entries = need.withEntries ? try EntryRow.loadAll(db, id) : nil
+            return stored
+        }
+    }
+
+    mutating func store(_ writes: SyncWrites, wallClock: UInt64) throws {
+        if writes.device.replica != device.replica { try takeNewReplica(writes.device.replica) }
+        (clock, device.clockOffset) = (writes.device.clock, writes.device.clockOffset)
+        for write in writes.documents {
+            let id = write.standing.id
+            try change(id) {
+                $0.standing = write.standing
+                if write.isCurrent { $0.syncedAtMilliseconds = wallClock }
+            }
+            for operation in write.setAside { try setAside(operation, write.refusal) }
+            if let delta = write.joined { try join(delta, into: id) }
+            for operation in write.removed {
+                try db.run("DELETE FROM operation WHERE sequence = ?", [operation.sequence])
+            }
+            guard let redone = write.redone else { continue }
+            try replace(id, by: redone.document)
+            for operation in redone.operations { try record(operation, of: id) }
+            try redirectDepartures(to: id, from: write.removed, to: redone.operations)
+        }
+        let delivered = writes.documents.reduce(0) { $0 + $1.deliveredCount }
+        try db.run("UPDATE device SET acknowledged = acknowledged + ?", [delivered])
+    }
+
+    private func setAside(_ operation: PendingOperation, _ status: SyncStatus) throws {
+        try db.run(
+            """
+            INSERT INTO setAside (document, collection, entry, name, intent, at, status)
+            SELECT operation.document, operation.collection, operation.entry, entry.name, intent, at, ?
+            FROM operation LEFT JOIN entry ON entry.document = operation.document
+                AND entry.collection = operation.collection AND entry.id = operation.entry
+            WHERE sequence = ?
+            """, [status.rawValue, operation.sequence])
+    }
+}

@@ -1,0 +1,96 @@
+internal import GRDB
+package import ListCRDT
+internal import ReplicaCore
+internal import SyncProtocol
+
+/// Which documents a sync exchanges.
+package enum SyncScope: Sendable, Equatable {
+    /// The shelf and every list.
+    case everything
+    /// Documents with operations that the server has not acknowledged, or that have to be fetched
+    /// whole.
+    case pending
+    case only([DocumentID])
+}
+
+struct StoredAnswer {
+    let exchange: Exchange
+    let returned: ReturnedChanges
+    let settled: ReplicaWriter.Settled
+}
+
+/// What `SyncEngine` needs from the store.
+extension ReplicaStore {
+    /// The shelf comes first, because it may name more.
+    func documents(in scope: SyncScope) async throws -> [DocumentID] {
+        if case .only(let ids) = scope { return ids }
+        return try await read { db in
+            try db.rows(
+                """
+                SELECT id FROM document WHERE id IN (SELECT document FROM operation)
+                    OR CASE WHEN ? THEN kind = ? OR shelved ELSE replay > 0 END
+                ORDER BY kind DESC, id
+                """, [scope == .everything, DocumentKind.shelf.rawValue]
+            ).map { try $0.identifier("id") }
+        }
+    }
+
+    func pack(_ planned: Exchange) async throws -> Exchange {
+        try await read { [wallClock] db in
+            let writer = try ReplicaWriter(db, wallClock: 0)
+            var exchange = planned
+            var next = exchange.begin(as: writer.device.replica, wallClock: wallClock())
+            while let need = next { next = exchange.pack(try writer.read(need).first) }
+            return exchange
+        }
+    }
+
+    /// Stores an answer, ends moves and mends lists, in one transaction.
+    func store(_ response: SyncResponse, to sent: Exchange) async throws -> StoredAnswer {
+        let now = wallClock()
+        return try await edit { writer in
+            var exchange = sent
+            let rows = try exchange.hear(response).flatMap(writer.read)
+            let writes = exchange.writes(
+                to: writer.device.stored, rows, wallClock: now, spare: .random(of: writer.user))
+            try writer.store(writes, wallClock: now)
+            var settled = try writer.settleDepartures()
+            try writer.mend(&settled)
+            return StoredAnswer(exchange: exchange, returned: writes.returned, settled: settled)
+        }
+    }
+
+    /// Applies a change that arrived over the live connection.
+    package func join(_ delta: Delta, into list: DocumentID) async throws {
+        try await edit { writer in try writer.join(delta, into: list) }
+    }
+
+    /// Adds a list that the person has just joined. Its content arrives with the next sync.
+    package func follow(_ list: DocumentID, named name: String) async throws {
+        try await edit { writer in
+            var row = try writer.row(list) ?? DocumentRow(id: list, kind: .list)
+            row.shelved = true
+            row.name = row.name ?? name
+            row.trouble = nil
+            writer.keep(row)
+        }
+    }
+
+    package func pendingCount() async throws -> Int {
+        try await read { db in try Int.fetchOne(db, sql: "SELECT count(*) FROM operation") ?? 0 }
+    }
+
+    func refusedCount() async throws -> Int {
+        try await read { db in try Int.fetchOne(db, sql: "SELECT count(*) FROM setAside") ?? 0 }
+    }
+
+    func acknowledgedCount() async throws -> Int {
+        try await read { db in try Int.fetchOne(db, sql: "SELECT acknowledged FROM device") ?? 0 }
+    }
+
+    func noteSynced() async throws {
+        let now = wallClock()
+        try await edit { writer in try writer.db.run("UPDATE device SET syncedAt = ?", [now.column])
+        }
+    }
+}

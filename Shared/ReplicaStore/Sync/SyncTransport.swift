@@ -1,0 +1,61 @@
+internal import ReplicaCore
+package import SyncProtocol
+
+/// Sends sync requests to the server.
+package protocol SyncTransport: Sendable {
+    func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncFailure)
+        -> SyncResponse
+    /// Returns false if the person has to log in again, and throws if that is not known.
+    func refreshSession() async throws -> Bool
+}
+
+/// Why a request got no answer, with words for people.
+package struct SyncFailure: Error {
+    let kind: SyncMachine.Failure
+    let why: String
+
+    package static let unauthorised = Self(kind: .unauthorised, why: "")
+    package static func unreachable(_ why: String) -> Self { Self(kind: .unreachable, why: why) }
+    package static func refused(_ why: String) -> Self { Self(kind: .refused, why: why) }
+
+    package static func busy(retryAfterSeconds: UInt32?) -> Self {
+        Self(kind: .busy(retryAfterSeconds: retryAfterSeconds ?? 0), why: "The server is busy.")
+    }
+}
+
+/// How a sync has ended. The texts are for people.
+package enum SyncOutcome: Hashable, Sendable {
+    case complete
+    /// Not everything was exchanged; the rest stays in the outbox.
+    case unfinished(String)
+    case signedOut
+    case refused(String)
+
+    /// - Parameter why: the words of the last failure.
+    init(_ outcome: SyncMachine.Outcome, why: String) {
+        self =
+            switch outcome {
+            case .complete: .complete
+            case .unconfirmed: .unfinished("The server has not confirmed everything yet.")
+            case .stalled(.clockAhead):
+                .unfinished(
+                    "The server keeps refusing the time of these changes. Its clock may be wrong.")
+            case .stalled(let status):
+                .unfinished(
+                    "The server keeps answering \(status.name) without taking these changes.")
+            case .failed(.unauthorised): .signedOut
+            case .failed(.refused): .refused(why)
+            case .failed: .unfinished(why)
+            }
+    }
+
+    /// Throws unless the sync is complete.
+    package func check() throws {
+        switch self {
+        case .complete: break
+        case .unfinished(let why): throw DeviceError.tryAgain("unreachable", why)
+        case .signedOut: throw ReplicaStore.signedOut
+        case .refused(let why): throw DeviceError.refused("refused", why)
+        }
+    }
+}
