@@ -357,7 +357,8 @@ let package = Package(
             .target(
                 name: "Chaos",
                 dependencies: [
-                    "Bus", "ListCRDT", "Postgres", "ReplicaStore", "Ring", "ShardStore",
+                    "Bus", "ListCRDT", "Postgres", "ReplicaCore", "ReplicaStore", "Ring",
+                    "ShardStore",
                     "SyncProtocol", "TestStack",
                     "TestSupport", asyncHTTPClient, logging, nioCore, nioHTTP1,
                 ], path: "Tests/Chaos",
@@ -367,7 +368,9 @@ let package = Package(
             .target(
                 name: "Simulation",
                 dependencies: [
-                    "Chaos", "Gateway", "ListCRDT", "ReplicaCore", "Ring", "RingRouter",
+                    "Accounts", "Chaos", "Gateway", "ItemRules", "JobQueue", "ListCRDT",
+                    "ReplicaCore", "Ring",
+                    "RingRouter", "RowChecker", "RowLaws",
                     "ShardStore", "StorageReplica", "SyncProtocol", "TestSupport", heap,
                     logging,
                 ], path: "Tests/Simulation", exclude: ["README.md", "Checks", "Command"],

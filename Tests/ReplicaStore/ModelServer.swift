@@ -154,7 +154,7 @@ final class ModelTransport: SyncTransport {
 
     var requests: [SyncRequest] { state.withLock { $0.requests } }
 
-    func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncMachine.Failure)
+    func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncFailure)
         -> SyncResponse
     {
         let (lost, lostAnswer, repeated) = state.withLock { state in
@@ -169,13 +169,13 @@ final class ModelTransport: SyncTransport {
         }
         do {
             let received = try SyncRequest(decoding: request.encoded())
-            if lost { throw SyncMachine.Failure.unreachable("lost") }
+            if lost { throw SyncFailure.unreachable("lost") }
             let response = server.answer(received, of: user)
-            if lostAnswer { throw SyncMachine.Failure.unreachable("answer lost") }
+            if lostAnswer { throw SyncFailure.unreachable("answer lost") }
             state.withLock { $0.faults.then.take() }?()
             if repeated { _ = server.answer(received, of: user) }  // delivered a second time, later
             return try SyncResponse(decoding: response.encoded())
-        } catch let failure as SyncMachine.Failure {
+        } catch let failure as SyncFailure {
             throw failure
         } catch {
             throw .refused("\(error)")

@@ -6,7 +6,7 @@ import Testing
 
 extension Device {
     @discardableResult
-    fileprivate func pull(_ scope: SyncScope = .everything) async throws -> SyncMachine.Outcome {
+    fileprivate func pull(_ scope: SyncScope = .everything) async throws -> SyncOutcome {
         try await SyncEngine(store: store, transport: transport)
             .run(scope, isPull: true, patience: .zero).outcome
     }

@@ -18,7 +18,7 @@ private final class Stubborn: SyncTransport {
         (self.server, self.answer) = (server, answer)
     }
 
-    func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncMachine.Failure)
+    func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncFailure)
         -> SyncResponse
     {
         let round = rounds.withLock { rounds in

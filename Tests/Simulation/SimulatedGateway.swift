@@ -70,8 +70,8 @@ final class SimulatedGateway {
         sent.removeValue(forKey: id)?.answer(payload)
     }
 
-    /// The answers to syncs that are ready now, one for each list.
-    func takeAnswers() -> [SyncResponse.Part] { ring.takeAnswers() }
+    /// The answers to syncs that are ready now.
+    func takeAnswers() -> [SyncResponse] { ring.takeAnswers() }
 }
 
 /// What the gateway takes for the ring. It only keeps what is asked, for the simulator.
@@ -79,7 +79,7 @@ private final class AskedRing: DocumentStore {
     private struct State {
         var now: UInt64 = 0
         var questions: [SimulatedGateway.Question] = []
-        var answers: [SyncResponse.Part] = []
+        var answers: [SyncResponse] = []
     }
 
     private let state = Mutex(State())
@@ -97,10 +97,10 @@ private final class AskedRing: DocumentStore {
     }
 
     func keep(_ response: SyncResponse) {
-        state.withLock { $0.answers += response.documents }
+        state.withLock { $0.answers.append(response) }
     }
 
-    func takeAnswers() -> [SyncResponse.Part] {
+    func takeAnswers() -> [SyncResponse] {
         state.withLock { state in
             defer { state.answers = [] }
             return state.answers

@@ -1,5 +1,6 @@
 internal import Chaos
 internal import ListCRDT
+internal import ReplicaCore
 internal import Ring
 internal import SyncProtocol
 
@@ -54,16 +55,36 @@ extension Simulator {
 
     /// Exchanges a list with the device's gateway, unless that is under way.
     func sync(_ device: Int, _ list: Int, step: Int? = nil) {
-        guard devices[device][list].exchange == nil else { return }
-        let (part, sent) = devices[device][list].question(about: ring.lists[list])
-        tell("device \(device + 1) \(part.words) of list \(list + 1)")
-        devices[device][list].exchange = .init(sent: sent, beganAt: now, floor: known[list])
-        devices[device][list].syncCount += 1
-        let step = step ?? devices[device][list].operations.last?.step ?? 0
-        gateways[device].take(
-            SyncRequest(replica: devices[device][list].replica, documents: [part]),
-            trace: UInt64(step) << 16 | UInt64(devices[device][list].syncCount), now: now)
-        serve(device)
+        guard devices[device][list].sync == nil else { return }
+        devices[device][list].machine.want([ring.lists[list]], now: now)
+        goOn(device, list, step: step, beganAt: now)
+    }
+
+    /// Does what the machine says next.
+    private func goOn(_ device: Int, _ list: Int, step: Int? = nil, beganAt: UInt64) {
+        let next = devices[device][list].machine.next(now: now)
+        let copy = devices[device][list]
+        let again = Event.sync(device: device, list: list, after: copy.syncCount)
+        switch next {
+        case .exchange(let planned):
+            let exchange = copy.copy.store.pack(planned, wallClock: now)
+            guard devices[device][list].machine.packed(exchange) else { return }
+            tell("device \(device + 1) \(exchange.request.documents[0].words) of list \(list + 1)")
+            devices[device][list].sync = .init(exchange: exchange, beganAt: now, floor: known[list])
+            devices[device][list].syncCount += 1
+            let step = step ?? copy.operations.last?.madeAt ?? 0
+            gateways[device].take(
+                exchange.request, trace: UInt64(step) << 16 | UInt64(copy.syncCount + 1), now: now)
+            serve(device)
+        case .finish(.complete, _):
+            if beganAt >= healedAt, copy.isSettled { return }
+            // Its person syncs now and then.
+            devices[device][list].troubleCount += 1
+            let pause = Self.retryMilliseconds << UInt64(min(copy.troubleCount, 6))
+            plan(again, in: min(pause, Self.pauseMillisecondsMax))
+        case .finish(_, let time), .wait(let time): plan(again, in: time - now)
+        case .refreshSession: report(.refused("the session of device \(device + 1)"))
+        }
     }
 
     /// Passes an answer of the ring to the device's gateway. Nil if there was none in time.
@@ -88,41 +109,27 @@ extension Simulator {
 
     // MARK: - Answers
 
-    private func hear(_ answer: SyncResponse.Part, at device: Int) {
-        guard let list = ring.lists.firstIndex(of: answer.id),
-            let exchange = devices[device][list].exchange
+    private func hear(_ response: SyncResponse, at device: Int) {
+        guard let answer = response.documents.first,
+            let list = ring.lists.firstIndex(of: answer.id),
+            var sync = devices[device][list].sync.take()
         else { return }
         let name = "device \(device + 1)"
         tell("\(name) hears \(answer.status.name): the servers have \(words(answer.context))")
-        let before = devices[device][list].standing
-        devices[device][list].exchange = nil
-        guard devices[device][list].take(answer, to: exchange.sent) else {
-            return report(
-                .refused("edits of \(name) are taken away from it: \(answer.status.name)"))
+        let writes = devices[device][list].copy.take(
+            response, to: &sync.exchange, wallClock: now, at: 1)
+        devices[device][list].machine.stored(sync.exchange, now: now)
+        guard writes.documents.allSatisfy(\.setAside.isEmpty) else {
+            return report(.refused("edits of \(name) are taken away from it"))
         }
-        if answer.status == .ok {
+        if answer.status == .ok, devices[device][list].standing.replay == nil {
             devices[device][list].answerCount += 1
-            if exchange.isRead {
-                check(
-                    answer.context, since: haveLostData ? Context() : exchange.floor, device, list)
+            if sync.exchange.request.documents[0].delta == nil {
+                check(answer.context, since: haveLostData ? Context() : sync.floor, device, list)
             }
             known[list].formUnion(answer.context)
         }
-        let isStuck = devices[device][list].standing == before
-        devices[device][list].setbackCount = isStuck ? devices[device][list].setbackCount + 1 : 0
-        goOn(
-            device, list, isAnswered: answer.status != .notConfirmed && exchange.beganAt >= healedAt
-        )
-    }
-
-    /// Syncs again after a while, unless nothing is left to do.
-    private func goOn(_ device: Int, _ list: Int, isAnswered: Bool) {
-        let copy = devices[device][list]
-        if isAnswered, copy.isSettled { return }
-        let pause = Self.retryMilliseconds << UInt64(min(copy.setbackCount, 6))
-        plan(
-            .sync(device: device, list: list, after: copy.syncCount),
-            in: min(pause, Self.pauseMillisecondsMax))
+        goOn(device, list, beganAt: sync.beganAt)
     }
 
     // MARK: - Healing
@@ -137,7 +144,7 @@ extension Simulator {
         for device in devices.indices {
             let turn = (schedule.seed &+ UInt64(device)) % UInt64(devices.count)
             for list in ring.lists.indices {
-                devices[device][list].setbackCount = 0
+                devices[device][list].troubleCount = 0
                 let count = devices[device][list].syncCount
                 plan(.sync(device: device, list: list, after: count), in: 1 + 700 * turn)
             }
@@ -163,7 +170,7 @@ extension Simulator {
 
 extension SyncRequest.Part {
     /// What the device does, for people.
-    fileprivate var words: String {
+    var words: String {
         guard let delta else { return context.isEmpty ? "asks for all" : "asks for news" }
         if !isReturn { return "pushes \(Simulation.words(delta.context))" }
         return delta.isEmpty

@@ -119,7 +119,7 @@ extension Simulator {
     /// - Parameter devicesToo: whether devices have read the lists after all edits.
     func judge(devicesToo: Bool) {
         for (list, id) in ring.lists.enumerated() where violations.isEmpty {
-            let operations = devices.flatMap { $0[list].operations.map(\.operation) }
+            let operations = devices.flatMap { $0[list].operations }
             guard !operations.isEmpty else { continue }
             let homes = ring.homes[list].map { shard in
                 Copy(.home("\(Node.shard(shard))"), shards[shard].schema.tables.document(id))

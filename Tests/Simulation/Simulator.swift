@@ -125,7 +125,11 @@ final class Simulator {
                 isRestored
                 ? ReplicaID(of: Self.people[device], random: 0)
                 : ReplicaID(rawValue: UInt64(device) + 1)
-            return ring.lists.map { _ in SimulatedDevice(replica: replica, document: beginning) }
+            return ring.lists.map {
+                SimulatedDevice(
+                    Self.people[device], replica: replica, list: $0, document: beginning,
+                    seed: schedule.seed &+ UInt64(device) << 32)
+            }
         }
         known = ring.lists.map { _ in beginning.context }
         for router in 0..<Schedule.routerCount { routers.append(started(router)) }

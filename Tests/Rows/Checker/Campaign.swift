@@ -127,16 +127,7 @@ package struct Campaign: Sendable {
                 if left == 0 {
                     left = -1
                 } else if below(10) >= syncs {
-                    // Faults are where people act on the same row, and undo.
-                    let row = below(2) * below(max(1, household.people[who].sight.count))
-                    let choices = household.choices(of: who).filter {
-                        !$0.action.needsRow || $0.row == row
-                    }
-                    let undoes = below(12) == 0 && household.people[who].can(.undo, row: 0)
-                    (move, left) = (
-                        .act(who, undoes ? .undo : choices[below(choices.count)].action, row: row),
-                        left - 1
-                    )
+                    (move, left) = (household.randomAct(of: who, below), left - 1)
                 }
                 story.moves.append(move)
                 try household.play(move)

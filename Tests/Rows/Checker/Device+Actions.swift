@@ -20,7 +20,9 @@ extension RowAction {
 }
 
 extension Device {
-    private static let templateLines = transfer(from: DocumentID(high: 13, low: 3), to: 0).lines(
+    private static let templateLines = Device(0, milliseconds: 0).transfer(
+        from: DocumentID(high: 13, low: 3), to: 0
+    ).lines(
         ofTemplate: [
             Wish(
                 id: EntryID(high: 9, low: 9),
@@ -81,7 +83,7 @@ extension Device {
     }
 
     private mutating func transfer(_ row: ItemRow, from list: Int, isCopy: Bool) {
-        let transfer = Self.transfer(from: Self.ids[list], to: 1 - list)
+        let transfer = transfer(from: ids[list], to: 1 - list)
         if fault != .keepsTickedCopies {
             apply(
                 transfer.makingRoom(
@@ -97,7 +99,7 @@ extension Device {
 
     mutating func takeBack(_ made: [Write], _ moved: [Departure], isRedo: Bool) {
         for move in moved {
-            let id = Self.transfer(from: Self.ids[move.list], to: 1 - move.list).id(
+            let id = transfer(from: ids[move.list], to: 1 - move.list).id(
                 of: move.wish.id)
             if let wish = wish(1 - move.list, id) { send(wish, from: 1 - move.list) }
         }

@@ -32,7 +32,7 @@ extension Device {
             if whole.amount.isMixed || whole.amount.isPlain { whole.taken = 0 }
             let wishes = row.wishes.map {
                 SeenWish(
-                    key: ($0.id.high ^ Self.transfer(from: Self.ids[list], to: 0).id(of: $0.id).low)
+                    key: ($0.id.high ^ transfer(from: ids[list], to: 0).id(of: $0.id).low)
                         << 1 | UInt64(list), author: Int($0.author.rawValue >> 32) - 1,
                     Self.line($0.draft, list, state))
             }

@@ -1,10 +1,9 @@
-import ItemRules
-import ListCRDT
+package import ItemRules
+package import ListCRDT
 import RowLaws
 
 /// A device with two lists, which stores what the rules say as the app and the command line do.
-struct Device {
-    static let ids = [DocumentID(high: 11, low: 1), DocumentID(high: 12, low: 2)]
+package struct Device {
 
     /// What a step has done to an entry.
     struct Write {
@@ -15,24 +14,40 @@ struct Device {
     }
 
     /// A moved wish is hidden until the server has it on the other list, or it changes.
-    struct Departure {
-        let list: Int
-        let wish: Wish
+    package struct Departure {
+        package let list: Int
+        package let wish: Wish
         let entry: Entry
         let follows: Bool
+        /// The operation that makes it on the other list.
+        package var copy: Dot
+    }
+
+    /// An operation, for a store that is to do the same. Without changes it is a removal.
+    package struct Order {
+        package let list: Int
+        package let key: EntryKey
+        package var changes: [FieldChange]?
+        package var asOf: Entry?
     }
 
     let person: Int
     let fault: Fault?
-    var lists = [Document(kind: .list), Document(kind: .list)]
+    package var ids = [DocumentID(high: 11, low: 1), DocumentID(high: 12, low: 2)]
+    package var lists = [Document(kind: .list), Document(kind: .list)]
     var day = 0
-    var milliseconds: UInt64
-    var departures: [Departure] = []
+    package var milliseconds: UInt64
+    package var departures: [Departure] = []
     var writes: [Write] = []
     var moves: [Departure] = []
-    private var clock: HybridClock
+    package var clock: HybridClock
+    // What only a device with a real outbox has: dots that it must not use again, lists that it may
+    // not mend, and the operations to store.
+    package var counters: [UInt64] = [0, 0]
+    package var isMendable = [true, true]
+    package var orders: [Order]?
 
-    init(_ person: Int, milliseconds: UInt64, fault: Fault?) {
+    package init(_ person: Int, milliseconds: UInt64, fault: Fault? = nil) {
         (self.person, self.milliseconds, self.fault) = (person, milliseconds, fault)
         clock = HybridClock(replica: ReplicaID(rawValue: UInt64(person + 1) << 32))
     }
@@ -50,7 +65,7 @@ struct Device {
         entry(list, EntryKey(.items, id)).map { Wish(ItemView(id, $0)) }
     }
 
-    func wishes(_ list: Int) -> [Wish] {
+    package func wishes(_ list: Int) -> [Wish] {
         lists[list].entries.isEmpty
             ? [] : lists[list].list.items.map(Wish.init).filter { !isHidden($0, on: list) }
     }
@@ -65,11 +80,12 @@ struct Device {
     // MARK: Writing
 
     private func nextDot(_ list: Int) -> Dot {
-        Dot(clock.replica, lists[list].context.highest(of: clock.replica) + 1)
+        Dot(clock.replica, max(counters[list], lists[list].context.highest(of: clock.replica)) + 1)
     }
 
-    mutating func write(_ list: Int, _ key: EntryKey, _ changes: [FieldChange]?) {
+    package mutating func write(_ list: Int, _ key: EntryKey, _ changes: [FieldChange]?) {
         let (before, dot) = (lists[list].entries[key], nextDot(list))
+        orders?.append(Order(list: list, key: key, changes: changes))
         if let changes {
             _ = lists[list].edit(
                 key, changes.filter { fault?.drops($0) != true }, dot: dot,
@@ -91,7 +107,7 @@ struct Device {
         }
     }
 
-    mutating func create(_ draft: ItemDraft, on list: Int, inPlaceOf old: EntryID? = nil) {
+    package mutating func create(_ draft: ItemDraft, on list: Int, inPlaceOf old: EntryID? = nil) {
         let place = old.flatMap { lists[list].item($0)?.position } ?? end(of: list)
         write(
             list, EntryKey(.items, EntryID(dot: nextDot(list))),
@@ -106,25 +122,26 @@ struct Device {
 
     // MARK: Moving
 
-    static func transfer(from source: DocumentID, to list: Int) -> Transfer {
+    func transfer(from source: DocumentID, to list: Int) -> Transfer {
         Transfer(
             from: .init(source, shops: [], members: []),
             to: .init(ids[list], shops: [], members: []))
     }
 
-    mutating func send(_ wish: Wish, from list: Int, isFollowing: Bool = false) {
+    package mutating func send(_ wish: Wish, from list: Int, isFollowing: Bool = false) {
         let (target, undoable) = (1 - list, writes)
-        let transfer = Self.transfer(from: Self.ids[list], to: target)
+        let transfer = transfer(from: ids[list], to: target)
         let edit = isFollowing ? transfer.following(wish) : transfer.moving(wish)
         let changes = edit.changes { lists[list].entries[$0] } ?? []
         departures.removeAll { $0.list == target && $0.wish.id == edit.id }
+        let copy = nextDot(target)
         write(
             target, edit.key,
             changes + (isFollowing ? [] : [.set(.position, .bytes(end(of: target)))]))
         let departure = Departure(
             list: list, wish: wish,
             entry: lists[list].entries[EntryKey(.items, wish.id)] ?? Entry(),
-            follows: isFollowing)
+            follows: isFollowing, copy: copy)
         departures.append(departure)
         moves.append(departure)
         writes = undoable
@@ -150,19 +167,25 @@ struct Device {
     }
 
     mutating func settle() {
-        for departure in departures {
-            let (list, id) = (departure.list, departure.wish.id)
-            _ = lists[list].remove(EntryKey(.items, id), asOf: departure.entry, dot: nextDot(list))
-            apply(
-                Transfer.noting(id, movedTo: Self.ids[1 - list], follows: departure.follows),
-                to: list)
-        }
+        for departure in departures { end(departure, hasArrived: true) }
         departures = []
     }
 
-    mutating func mend() {
+    package mutating func end(_ departure: Departure, hasArrived: Bool) {
+        let (list, key) = (departure.list, EntryKey(.items, departure.wish.id))
+        if hasArrived {
+            orders?.append(Order(list: list, key: key, asOf: departure.entry))
+            _ = lists[list].remove(key, asOf: departure.entry, dot: nextDot(list))
+        }
+        apply(
+            Transfer.noting(
+                key.id, movedTo: ids[1 - list], isTaken: hasArrived, follows: departure.follows),
+            to: list)
+    }
+
+    package mutating func mend() {
         var waiting: [(list: Int, id: EntryID)] = []
-        for list in lists.indices {
+        for list in lists.indices where isMendable[list] {
             for (key, entry) in lists[list].entries
             where key.collection != .items || entry.versions.count > 1 {
                 while let mending = mending(key.id, on: list) {
@@ -177,17 +200,21 @@ struct Device {
         for (list, id) in waiting where fault != .leavesOlderDevices {
             while let mending = mending(id, on: list) { carryOut(mending, for: id, on: list) }
         }
-        for list in lists.indices where lists[list].entries.count > Mending.rememberedMax {
+        for list in lists.indices
+        where isMendable[list] && lists[list].entries.count > Mending.rememberedMax {
             apply(Mending.forgetting(in: lists[list]), to: list)
         }
     }
 
     private func mending(_ id: EntryID, on list: Int) -> Mending? {
-        var trail = [Mending.Trace(of: id, on: Self.ids[list]) { entry(list, $0) }]
+        var trail = [Mending.Trace(of: id, on: ids[list]) { entry(list, $0) }]
         while true {
             let mending = Mending(trail)
             guard case .look(let other, let id) = mending else { return mending }
-            trail.append(Mending.Trace(of: id, on: other) { entry(1 - list, $0) })
+            trail.append(
+                Mending.Trace(of: id, on: other) {
+                    isMendable[1 - list] ? entry(1 - list, $0) : nil
+                })
         }
     }
 

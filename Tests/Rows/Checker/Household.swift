@@ -10,7 +10,7 @@ package enum Move: Equatable, Sendable {
 }
 
 /// People with a device each, their server, and the history by which they are judged.
-struct Household {
+package struct Household {
     struct Person {
         typealias Step = (bit: History.Knowledge, writes: [Device.Write], moves: [Device.Departure])
 
@@ -45,7 +45,7 @@ struct Household {
     private var history = History()
 
     /// - Parameter clocks: what each device's clock says at first. An action takes 10 ms of it.
-    init(clocks: [UInt64], fault: Fault?) {
+    package init(clocks: [UInt64], fault: Fault? = nil) {
         people = clocks.enumerated().map {
             Person(device: Device($0, milliseconds: $1, fault: fault))
         }
@@ -59,8 +59,16 @@ struct Household {
         }
     }
 
+    /// Faults are where people act on the same row, and undo.
+    package func randomAct(of who: Int, _ below: (Int) -> Int) -> Move {
+        let row = below(2) * below(max(1, people[who].sight.count))
+        let choices = choices(of: who).filter { !$0.action.needsRow || $0.row == row }
+        let undoes = below(12) == 0 && people[who].can(.undo, row: 0)
+        return .act(who, undoes ? .undo : choices[below(choices.count)].action, row: row)
+    }
+
     /// Does nothing for an action that is not possible.
-    mutating func play(_ move: Move) throws(Violation) {
+    package mutating func play(_ move: Move) throws(Violation) {
         switch move {
         case .act(let who, let action, let row):
             if people[who].can(action, row: row) {
@@ -120,6 +128,23 @@ struct Household {
         } while online.contains(where: { who in
             server.indices.contains { people[who].device.lists[$0].context != server[$0].context }
         })
+        try look(online, changed: changed)
+    }
+
+    // MARK: For devices that sync in another way
+
+    package subscript(who: Int) -> Device {
+        get { people[who].device }
+        set { people[who].device = newValue }
+    }
+
+    /// The server has all that this person did, who has heard nothing from it.
+    package mutating func sent(by who: Int) { stored |= people[who].known }
+
+    /// Checks what people see whose devices are level with the server.
+    ///
+    /// - Parameter changed: a bit for each device that has got or done anything.
+    package mutating func look(_ online: Range<Int>, changed: Int = -1) throws(Violation) {
         for who in online { stored |= people[who].known }
         for who in online {
             people[who].known = stored

@@ -22,11 +22,19 @@ struct SimulateCommand: ParsableCommand {
     var with: [Hole] = []
     @Option(help: "Puts a mistake into the ring, to see it found.") var broken: Bug?
 
+    @Flag(help: "Plays histories of devices with one server, in place of those of the ring.")
+    var devices = false
+
     func run() throws {
+        let seeds = (0..<UInt64(max(schedules, 0))).lazy.map { seed &+ $0 }
+        if devices {
+            let campaign = DeviceCampaign(seeds)
+            print(campaign.report)
+            throw campaign.findings.isEmpty ? ExitCode.success : ExitCode.failure
+        }
         let conditions = Conditions(
             with: with, bug: broken, operations: operations, changes: changes)
         let ring = try RingLayout()
-        let seeds = (0..<UInt64(max(schedules, 0))).lazy.map { seed &+ $0 }
         var campaign: Campaign?
         let time = ContinuousClock().measure { campaign = Campaign(seeds, on: ring, conditions) }
         guard let campaign else { return }

@@ -1,0 +1,147 @@
+internal import Chaos
+internal import ItemRules
+internal import ListCRDT
+internal import ReplicaCore
+internal import RowChecker
+internal import SyncProtocol
+internal import TestSupport
+
+/// A history in which every item has a name of its own, and anything may go wrong.
+final class ItemHistory {
+    enum Deed {
+        case add(list: Int), take(item: Int), remove(item: Int), move(item: Int)
+        case trash(list: Int, Bool)
+        case sync, steps(Int, World.Mishap?), deliverLate
+        case backUp, rollBack, clone, skewClock
+        case role(Role?, list: Int)
+        case wait(minutes: UInt64)
+        case backUpServer, restoreServer
+    }
+
+    /// Each history has some kinds of faults, so that the others excuse nothing.
+    static func deeds(_ random: inout SeededRandom) -> [(phone: Int, deed: Deed)] {
+        let kinds = (0..<5).filter { _ in random.below(3) == 0 }
+        return (0..<12 + random.below(24)).flatMap { _ -> [(Int, Deed)] in
+            let (phone, list, item) = (random.below(4), random.below(2), random.below(4))
+            let mishap = World.Mishap.allCases[random.below(World.Mishap.allCases.count)]
+            let faults: [[[(Int, Deed)]]] = [
+                [[(phone, .backUp)], [(phone, .rollBack)], [(phone % 3, .clone)]],
+                [[(phone, .skewClock)], [(phone, .wait(minutes: 100 * 24 * 60))]],
+                [[(phone, .role([nil, .viewer, .editor][item % 3], list: list))]],
+                [
+                    [(0, .trash(list: list, true)), (0, .sync)], [(0, .trash(list: list, false))],
+                    [(0, .wait(minutes: 31 * 24 * 60))],
+                    [(0, .wait(minutes: 31 * 24 * 60)), (0, .wait(minutes: 11))],
+                ],
+                [[(0, .backUpServer)], [(0, .restoreServer)]],
+            ]
+            let chosen = kinds.flatMap { faults[$0] }
+            if !chosen.isEmpty, random.below(4) == 0 { return chosen[random.below(chosen.count)] }
+            let usual: [Deed] = [
+                .add(list: list), .add(list: list), .add(list: list), .take(item: item),
+                .take(item: item),
+                .remove(item: item), .move(item: item), .sync, .sync, .sync, .steps(1 + item, nil),
+                .steps(2 + item, mishap), .steps(2, .answerIsLost), .deliverLate,
+            ]
+            return [(phone, usual[random.below(usual.count)])]
+        }
+    }
+
+    private let world: World
+    private var ledger = Ledger()
+    private var backups: [Int: Phone] = [:]
+    private var serverBackup: ShardTables
+
+    init(in world: World) throws {
+        self.world = world
+        serverBackup = world.server.shard.backup
+        try world.found()
+        world.onStored = { [unowned self] in ledger.note($0) }
+    }
+
+    func play(_ deeds: [(phone: Int, deed: Deed)]) throws {
+        for (phone, deed) in deeds { try play(deed, on: phone % world.phones.count) }
+        world.tell("All sync")
+        try world.comeToRest()
+        try ledger.check(world)
+    }
+
+    private func play(_ deed: Deed, on phone: Int) throws {
+        switch deed {
+        case .add, .take, .remove, .move, .trash: return edit(deed, on: phone)
+        case .sync: try world.sync(phone)
+        case .steps(let count, let mishap):
+            for step in 1...count { try world.step(phone, step == count ? mishap : nil) }
+        case .deliverLate: try world.deliverLate()
+        default:
+            world.tell("\(world.name(phone)): \(deed)")
+            try suffer(deed, on: phone)
+        }
+    }
+
+    private func suffer(_ deed: Deed, on phone: Int) throws {
+        switch deed {
+        case .backUp: backups[phone] = world.phones[phone]
+        case .rollBack:
+            guard let backup = backups[phone] else { return }
+            ledger.lose(world.phones[phone])
+            world.crash(phone)
+            world.phones[phone] = backup
+        case .clone:
+            if world.phones.count == Simulator.people.count {
+                world.phones.append(world.phones[phone])
+            }
+        case .skewClock: world.phones[phone].skewMilliseconds ^= 7_200_000
+        case .role(let role, let list):
+            let (user, id) = (world.phones[phone].store.user, world.lists[list])
+            guard world.server.shard.document(id).role(of: Simulator.people[0]) != nil,
+                user != Simulator.people[0]
+            else { return }
+            ledger.hasRefusals = true
+            world.server.give(role, to: user, in: id)
+        case .wait(let minutes):
+            // No request is under way for so long.
+            for phone in world.phones.indices { world.crash(phone) }
+            try world.deliverLate()
+            try world.server.wait(minutes * 60_000, with: world.lists)
+            ledger.hasWaited = true
+        case .backUpServer: serverBackup = world.server.shard.backup
+        case .restoreServer:
+            ledger.isRestored = true
+            world.server.restore(serverBackup)
+        default: break
+        }
+    }
+
+    /// Does nothing that a screen would not offer.
+    private func edit(_ deed: Deed, on phone: Int) {
+        var hands = world.phones[phone].hands(now: world.now)
+        let rows = [0, 1].map(world.phones[phone].store.stored)
+        let open = [0, 1].filter { rows[$0].mayEdit && !rows[$0].isTrashed }
+        let items = open.flatMap { list in hands.wishes(list).map { (list: list, wish: $0) } }
+        var words = "\(deed)"
+        switch deed {
+        case .add(let list) where open.contains(list):
+            let name = ledger.add()
+            hands.create(ItemDraft(name: name, target: 1_000), on: list)
+            words = "adds \(name) to list \(list + 1)"
+        case .take(let item) where !items.isEmpty, .remove(let item) where !items.isEmpty,
+            .move(let item) where !items.isEmpty && open.count == 2:
+            let (list, wish) = items[item % items.count]
+            ledger.note(deed, of: wish.draft.name)
+            words = "\(deed) \(wish.draft.name) on list \(list + 1)"
+            switch deed {
+            case .take: hands.write(list, EntryKey(.items, wish.id), [.add(.quantity, 1)])
+            case .remove: hands.write(list, EntryKey(.items, wish.id), nil)
+            default: hands.send(wish, from: list)
+            }
+        case .trash(let list, let isTrashed)
+        where rows[list].mayEdit && rows[list].isTrashed != isTrashed:
+            ledger.hasRefusals = true
+            hands.write(list, .head, [.set(.trashed, .bool(isTrashed))])
+        default: return
+        }
+        world.tell("\(world.name(phone)) \(words)")
+        world.phones[phone].keep(hands, now: world.now)
+    }
+}

@@ -1,0 +1,132 @@
+internal import Chaos
+internal import ItemRules
+internal import ListCRDT
+internal import ReplicaCore
+internal import RowChecker
+internal import SyncProtocol
+
+/// What people did to each item of an `ItemHistory`, and what they were told of it. From that alone
+/// follows what the lists must have in the end.
+struct Ledger {
+    private struct Item {
+        var taken: Int64 = 0
+        var isRemoved = false
+        var isMoved = false
+        /// Whether somebody was told that it stays on its list, or has lost the phone that moved it.
+        var mayStay = false
+        /// Whether an edit of it was set aside, still waits on a phone, or was lost with one.
+        var lacksEdit = false
+        /// Whether that is so of the edit that put it on a list.
+        var mayLack = false
+    }
+
+    /// Whether roles have changed, or a list was in the trash.
+    var hasRefusals = false
+    var isRestored = false
+    var hasWaited = false
+    private var hasLostPhone = false
+    private var hasSetAside = false
+    private var items: [String: Item] = [:]
+
+    /// Returns its name.
+    mutating func add() -> String {
+        let name = "item \(items.count + 1)"
+        items[name] = Item()
+        return name
+    }
+
+    mutating func note(_ deed: ItemHistory.Deed, of name: String) {
+        switch deed {
+        case .take: items[name]?.taken += 1
+        case .remove: items[name]?.isRemoved = true
+        default: items[name]?.isMoved = true
+        }
+    }
+
+    mutating func note(_ stored: Phone.Stored) {
+        for write in stored.writes.documents where !write.setAside.isEmpty {
+            hasSetAside = true
+            excuse(write.setAside)
+        }
+        for name in stored.stayed { items[name]?.mayStay = true }
+    }
+
+    /// The phone is put back to a backup.
+    mutating func lose(_ phone: Phone) {
+        hasLostPhone = true
+        excuse(phone.store.lists.flatMap(\.outbox))
+        for departure in phone.departures { items[departure.wish.draft.name]?.mayStay = true }
+    }
+
+    private mutating func excuse(_ operations: [PendingOperation]) {
+        for operation in operations {
+            guard
+                let name = operation.delta.entries.first?.value.versions.first?.fields[.name]?.text
+            else {
+                // A removal, which may be the second half of a move.
+                for name in items.keys { items[name]?.mayStay = true }
+                continue
+            }
+            items[name]?.lacksEdit = true
+            if operation.intent != .change([.add(.quantity, 1)]) { items[name]?.mayLack = true }
+        }
+    }
+
+    /// Call it when all is at rest.
+    mutating func check(_ world: World) throws {
+        let lists = world.lists.map(world.server.shard.document)
+        // What a restore has lost comes back only from devices that have it, and may return it.
+        let mayHaveLost = isRestored && (hasRefusals || hasLostPhone || hasWaited)
+        if hasSetAside, !hasRefusals, !mayHaveLost { throw Broken("set aside for no reason") }
+        for (number, phone) in world.phones.enumerated() {
+            for (copy, list) in zip(phone.store.lists, lists) {
+                excuse(copy.outbox)
+                guard list.role(of: phone.store.user) != nil,
+                    copy.standing.trouble == nil || !mayHaveLost
+                else {
+                    if hasRefusals || mayHaveLost { continue }
+                    throw Broken(
+                        "lost", "\(world.name(number)) is not on list \(copy.standing.id.high)")
+                }
+                guard copy.outbox.isEmpty, copy.standing.trouble == nil, copy.document == list
+                else {
+                    throw Broken(
+                        "differs", "list \(copy.standing.id.high) on \(world.name(number))")
+                }
+            }
+            guard phone.departures.isEmpty else {
+                throw Broken("a move never ends", world.name(number))
+            }
+        }
+        let isPurged = lists.contains { $0.closed != nil || $0.entries[.head] == nil }
+        for (name, item) in items.sorted(by: { $0.key < $1.key }) {
+            let found = lists.map { $0.list.items.filter { $0.name == name } }
+            try check(name, item, found, mayHaveLost: mayHaveLost || isPurged)
+        }
+    }
+
+    private func check(_ name: String, _ item: Item, _ found: [[ItemView]], mayHaveLost: Bool)
+        throws
+    {
+        let all = Array(found.joined())
+        if found.contains(where: { $0.count > 1 }) {
+            throw Broken("doubled", "\(name) is twice on a list")
+        }
+        if all.count > 1,
+            !item.isMoved || !(item.mayStay || item.lacksEdit || hasRefusals || mayHaveLost)
+        {
+            throw Broken("on both lists", name)
+        }
+        if all.isEmpty, !item.isRemoved, !item.mayLack, !mayHaveLost { throw Broken("lost", name) }
+        for taken in all.map({ $0.quantity?.acquired ?? 0 }) where taken != item.taken {
+            let mayLack =
+                item.lacksEdit || item.isRemoved || mayHaveLost
+                || item.isMoved && (hasRefusals || item.mayStay)
+            guard taken < item.taken, mayLack else {
+                throw Broken(
+                    taken < item.taken ? "count lost" : "count doubled",
+                    "\(name) has \(taken), not \(item.taken)")
+            }
+        }
+    }
+}
