@@ -43,10 +43,13 @@ struct Answering {
     mutating func take(_ part: Exchange.Part) -> SyncAttempt {
         var attempt = part.before
         attempt.verdict = .unconfirmed
-        guard let answer = part.answer else { return attempt }
+        guard var answer = part.answer else { return attempt }
         guard let index = index(of: attempt.id) else {
             attempt.verdict = .settled
             return attempt
+        }
+        if part.sent.returned != nil, let delta = answer.delta, rows[index].isPurged(by: delta) {
+            answer = SyncResponse.Part(id: answer.id, status: .forbidden)
         }
         var one = AnsweredDocument(answer, part, rows[index])
         let (before, consequences) = (
@@ -54,13 +57,15 @@ struct Answering {
         )
         for consequence in consequences { carryOut(consequence, &one) }
         one.write.standing = one.stored.standing
-        writes.documents.append(one.write)
         one.stored.notice(writes.device.replica)
         rows[index] = one.stored
 
         attempt = one.attempt
         let isFewer = one.stored.waiting < before
         attempt.verdict = sender == writes.device.replica ? one.verdict(before: before) : .more
+        attempt.stampTimeMax = clocks.stampTimeMax
+        one.write.endsMoves = !one.stored.standing.isRefused || attempt.verdict == .settled
+        writes.documents.append(one.write)
         if answer.status != .ok { attempt.refusal = answer.status }
         if attempt.verdict == .more { attempt.idleRounds += 1 }
         if isFewer || consequences.contains(.tellReturned) { attempt.idleRounds = 0 }

@@ -13,7 +13,9 @@ extension Exchange {
             let replays = sent.replay != nil || SyncConsequence.isUnknown(answer, to: sent)
             let isWhole = replays || sent.returned != nil
             needs.append(
-                Need(id: id, operations: isWhole ? .max : max(1, parts[index].pushedCount)))
+                Need(
+                    id: id, operations: isWhole ? .max : max(1, parts[index].pushedCount),
+                    withEntries: sent.returned != nil && answer.delta != nil))
             mayHaveClone = mayHaveClone || replays
         }
         return mayHaveClone ? needs + [Need(id: nil, operations: 1)] : needs
@@ -70,6 +72,8 @@ struct ClockReading {
     /// When the request was made, by this device's clock.
     let asked: UInt64
     let device: UInt64
+
+    var stampTimeMax: UInt64 { (server &+ Self.toleranceMilliseconds) << 16 }
 
     var difference: Int64 { Int64(clamping: server) - Int64(clamping: device) }
 

@@ -95,7 +95,7 @@ package struct Exchange: Sendable {
         if attempt.isPull {
         } else if let held = standing.held {
             guard room.bytes >= limits.bytes / 4 else { return false }
-            giveBack(stored, lackedBy: held, &asked, &part.sent)
+            giveBack(stored, lackedBy: held, attempt, &asked, &part.sent)
         } else if stored.pushable > 0 {
             guard let pushed = claim(stored, most: share(of: attempt)) else { return false }
             asked.delta = Delta(standing.kind, joining: pushed)
@@ -131,20 +131,28 @@ package struct Exchange: Sendable {
         return taken
     }
 
-    /// Returns to the server a part of what it has lost. That includes what waits in the outbox.
+    /// Returns to the server a part of what it has lost. That includes what waits in the outbox,
+    /// unless that may need new dots or stamps.
     private mutating func giveBack(
-        _ stored: StoredDocument, lackedBy held: Context, _ asked: inout SyncRequest.Part,
+        _ stored: StoredDocument, lackedBy held: Context, _ attempt: SyncAttempt, _ asked: inout SyncRequest.Part,
         _ sent: inout SentPart
     ) {
         let (standing, bytesMax) = (stored.standing, min(room.bytes, ReturnPart.bytesMax))
-        let document = Document(
-            kind: standing.kind, context: standing.context, entries: stored.entries ?? [:])
+        let document = stored.document
+        let isAhead = stored.operations.contains { $0.stampTime > attempt.stampTimeMax }
+        var spared = Context()
+        for (_, change) in Delta(standing.kind, joining: stored.operations).entries {
+            spared.formUnion(change.replaced)
+        }
+        // Who may have a clone cannot go on before the server knows every durable dot. A wrong
+        // clock can wait for another device, or for its time.
+        if standing.replay != nil { spared = spared.intersection(held) }
         let returned =
-            standing.replay == nil
+            standing.replay == nil && !isAhead
             ? ReturnPart(of: document, lackedBy: held, bytesMax: bytesMax)
             : ReturnPart(
-                of: document, lackedBy: held, durable: standing.acknowledged,
-                waiting: Delta(standing.kind, joining: stored.operations), bytesMax: bytesMax)
+                of: document, lackedBy: held, durable: standing.acknowledged, spared: spared,
+                bytesMax: bytesMax)
         // Who may have a clone cannot tell what was acknowledged to which of the two.
         if standing.replay != nil { asked.acknowledgedCounter = .max }
         (asked.context, asked.delta, asked.isReturn) = (standing.context, returned.delta, true)

@@ -16,7 +16,7 @@ package enum MoveEnding: UInt8, Sendable {
     ) {
         let standing = target.standing
         self =
-            if areWaiting, !standing.isRefused || standing.replay != nil {
+            if areWaiting, !standing.isRefused {
                 .underWay
             } else if !copies.allSatisfy({ standing.acknowledged.contains($0) }) {
                 .targetRefuses

@@ -6,7 +6,7 @@ package import ListCRDT
 ///
 /// Pending operations keep their dots and stamps if possible. Otherwise they are made again with
 /// new dots, in the same order, on top of the server's document. Their stamps keep the old times,
-/// so that an old rename does not win over a later one, unless the device's clock was wrong. The
+/// so that an old rename does not win over a later one, unless they are in the future. The
 /// device's storage carries out the outcome in one transaction.
 ///
 /// A server that lacks operations which were durable before has lost data. Its document then
@@ -135,7 +135,7 @@ private struct Again {
         let key = key(of: operation, dot)
         guard let intent = intent(of: operation, on: document.entries[key]) else { return }
         minted.insert(dot)
-        let kept = restamping ? nil : operation.stampTime
+        let kept = restamping && operation.stampTime >> 16 > now ? nil : operation.stampTime
         guard
             let done = document.perform(
                 intent, on: key, dot: dot, &clock, stampTime: kept, now: now)

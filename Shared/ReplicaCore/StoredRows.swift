@@ -74,6 +74,19 @@ package struct StoredDocument: Sendable {
     /// owner come at once.
     var pushedMin: Int { standing.acknowledged.isEmpty ? 2 : 1 }
 
+    var document: Document {
+        Document(kind: standing.kind, context: standing.context, entries: entries ?? [:])
+    }
+
+    /// Whether the delta leaves the list without members. A server cannot tell a list that it has
+    /// purged from one that it has lost, so it answers its founder's offer with the deletion.
+    func isPurged(by delta: Delta) -> Bool {
+        var after = document
+        after.merge(delta)
+        for (key, _) in after.entries where key.collection == .members { return false }
+        return standing.kind == .list
+    }
+
     /// Operations of a replica id that the device has given up need new dots before they are sent.
     mutating func notice(_ replica: ReplicaID) {
         guard let oldest = operations.first, oldest.dot.replica != replica else { return }

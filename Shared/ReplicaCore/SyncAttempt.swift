@@ -22,6 +22,8 @@ struct SyncAttempt: Sendable {
     /// one operation; pushing fewer and fewer finds it, so that only that one is set aside.
     var portion: Int?
     var idleRounds = 0
+    /// The latest stamp that the server is sure to take, by its last answer.
+    var stampTimeMax = UInt64.max
     /// The last answer other than `ok`.
     var refusal = SyncStatus.ok
     /// A document without an answer counts as not confirmed.

@@ -26,4 +26,7 @@ package struct DocumentWrites: Sendable {
     package internal(set) var deliveredCount = 0
     /// Whether the server has told all that it has of the document.
     package internal(set) var isCurrent = false
+    /// Whether the host is to ask for the `MoveEnding` of what is on its way here. Not while a server
+    /// that refuses the list may yet take it back.
+    package internal(set) var endsMoves = false
 }

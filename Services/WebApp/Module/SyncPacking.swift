@@ -11,8 +11,9 @@ import SyncProtocol
 //     flags     1 was refused + 2 is editor + 4 is trashed + 8 has entries
 //     stored    standing · how many wait · n × operation · n × (key · entry: bytes)
 //     writes    device · changes returned · time of the oldest · n × document
-//     document  standing · refusal: byte · n × sequence set aside · joined: bytes
-//               · n × sequence removed · 0, or 1 · n × (key · entry: bytes) · n × operation
+//     document  standing · 1 if it ends moves, else 0 · refusal: byte · n × sequence set aside
+//               · joined: bytes · n × sequence removed
+//               · 0, or 1 · n × (key · entry: bytes) · n × operation
 
 extension StoredDocument {
     mutating func take(replay: UInt8, _ trouble: UInt8, _ flags: UInt8) {
@@ -76,6 +77,7 @@ extension ByteWriter {
         varint(UInt64(writes.documents.count))
         for write in writes.documents {
             standing(write.standing)
+            byte(write.endsMoves ? 1 : 0)
             byte(write.refusal.rawValue)
             sequences(of: write.setAside)
             bytes(write.joined?.encoded() ?? [])

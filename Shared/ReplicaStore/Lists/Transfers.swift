@@ -106,9 +106,9 @@ extension ReplicaWriter {
     }
 
     /// Removes the entries whose copies are durable, and shows those again whose copies will not be.
-    mutating func settleDepartures() throws -> Settled {
+    mutating func settleDepartures(to targets: Set<DocumentID>) throws -> Settled {
         var settled = Settled()
-        for departure in try Departure.all(db) {
+        for departure in try Departure.all(db) where targets.contains(departure.target) {
             let (source, key) = (departure.source, EntryKey(.items, departure.entry))
             let (from, target) = (try require(source).stored, try require(departure.target))
             let ending = MoveEnding(

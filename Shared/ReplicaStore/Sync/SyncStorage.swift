@@ -54,7 +54,8 @@ extension ReplicaStore {
             let writes = exchange.writes(
                 to: writer.device.stored, rows, wallClock: now, spare: .random(of: writer.user))
             try writer.store(writes, wallClock: now)
-            var settled = try writer.settleDepartures()
+            var settled = try writer.settleDepartures(
+                to: Set(writes.documents.filter(\.endsMoves).map(\.standing.id)))
             try writer.mend(&settled)
             return StoredAnswer(exchange: exchange, returned: writes.returned, settled: settled)
         }

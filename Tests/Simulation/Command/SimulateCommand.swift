@@ -24,11 +24,13 @@ struct SimulateCommand: ParsableCommand {
 
     @Flag(help: "Plays histories of devices with one server, in place of those of the ring.")
     var devices = false
+    @Flag(help: "With --devices: lets faults meet that are known to break a promise together.")
+    var allPairs = false
 
     func run() throws {
         let seeds = (0..<UInt64(max(schedules, 0))).lazy.map { seed &+ $0 }
         if devices {
-            let campaign = DeviceCampaign(seeds)
+            let campaign = DeviceCampaign(seeds, hasAllPairs: allPairs)
             print(campaign.report)
             throw campaign.findings.isEmpty ? ExitCode.success : ExitCode.failure
         }

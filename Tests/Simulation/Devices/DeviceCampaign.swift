@@ -16,7 +16,8 @@ package struct DeviceCampaign: Sendable {
     package private(set) var count = 0
     package private(set) var findings: [Finding] = []
 
-    package init(_ seeds: some Sequence<UInt64>) {
+    /// - Parameter hasAllPairs: whether faults meet that are known to break a promise together.
+    package init(_ seeds: some Sequence<UInt64>, hasAllPairs: Bool = false) {
         for seed in seeds {
             count += 1
             var random = SeededRandom(seed: seed)
@@ -28,7 +29,7 @@ package struct DeviceCampaign: Sendable {
             if seed % 4 == 0 {
                 play(seed, limits, RowHistory.deeds(&random)) { try RowHistory(in: $0).play($1) }
             } else {
-                play(seed, limits, ItemHistory.deeds(&random)) { try ItemHistory(in: $0).play($1) }
+                play(seed, limits, ItemHistory.deeds(&random, hasAllPairs: hasAllPairs)) { try ItemHistory(in: $0).play($1) }
             }
         }
     }

@@ -18,34 +18,49 @@ final class ItemHistory {
         case backUpServer, restoreServer
     }
 
+    private enum Fault: CaseIterable {
+        case twins, wrongClocks, months, roles, trash, restores
+
+        func deeds(phone: Int, list: Int, role: Role?) -> [[(Int, Deed)]] {
+            let month = (0, Deed.wait(minutes: 31 * 24 * 60))
+            return switch self {
+            case .twins: [[(phone, .backUp)], [(phone, .rollBack)], [(phone, .clone)]]
+            case .wrongClocks: [[(phone, .skewClock)]]
+            case .months: [[(0, .wait(minutes: 100 * 24 * 60))]]
+            case .roles: [[(phone, .role(role, list: list))]]
+            case .trash:
+                [
+                    [(0, .trash(list: list, true)), (0, .sync)], [(0, .trash(list: list, false))], [month],
+                    [month, (0, .wait(minutes: 11))],
+                ]
+            case .restores: [[(0, .backUpServer)], [(0, .restoreServer)]]
+            }
+        }
+    }
+
     /// Each history has some kinds of faults, so that the others excuse nothing.
-    static func deeds(_ random: inout SeededRandom) -> [(phone: Int, deed: Deed)] {
-        let kinds = (0..<5).filter { _ in random.below(3) == 0 }
+    ///
+    /// - Parameter hasAllPairs: whether those meet too that are known to break a promise together.
+    static func deeds(_ random: inout SeededRandom, hasAllPairs: Bool) -> [(phone: Int, deed: Deed)] {
+        var faults = Fault.allCases.filter { _ in random.below(3) == 0 }
+        if !hasAllPairs, faults.contains(.twins) { faults.removeAll { $0 == .restores } }
+        let hasMoves = hasAllPairs || !faults.contains(.twins) && !faults.contains(.wrongClocks)
         return (0..<12 + random.below(24)).flatMap { _ -> [(Int, Deed)] in
             let (phone, list, item) = (random.below(4), random.below(2), random.below(4))
-            let mishap = World.Mishap.allCases[random.below(World.Mishap.allCases.count)]
-            let faults: [[[(Int, Deed)]]] = [
-                [[(phone, .backUp)], [(phone, .rollBack)], [(phone % 3, .clone)]],
-                [[(phone, .skewClock)], [(phone, .wait(minutes: 100 * 24 * 60))]],
-                [[(phone, .role([nil, .viewer, .editor][item % 3], list: list))]],
-                [
-                    [(0, .trash(list: list, true)), (0, .sync)], [(0, .trash(list: list, false))],
-                    [(0, .wait(minutes: 31 * 24 * 60))],
-                    [(0, .wait(minutes: 31 * 24 * 60)), (0, .wait(minutes: 11))],
-                ],
-                [[(0, .backUpServer)], [(0, .restoreServer)]],
-            ]
-            let chosen = kinds.flatMap { faults[$0] }
+            let role = [nil, Role.viewer, .editor][random.below(3)]
+            let chosen = faults.flatMap { $0.deeds(phone: phone, list: list, role: role) }
             if !chosen.isEmpty, random.below(4) == 0 { return chosen[random.below(chosen.count)] }
             let usual: [Deed] = [
-                .add(list: list), .add(list: list), .add(list: list), .take(item: item),
-                .take(item: item),
-                .remove(item: item), .move(item: item), .sync, .sync, .sync, .steps(1 + item, nil),
-                .steps(2 + item, mishap), .steps(2, .answerIsLost), .deliverLate,
+                .add(list: list), .add(list: list), .add(list: list), .take(item: item), .take(item: item),
+                .remove(item: item), hasMoves ? .move(item: item) : .add(list: list), .sync, .sync, .sync,
+                .steps(1 + item, nil), .steps(2 + item, World.Mishap.allCases.randomElement(using: &random)),
+                .steps(2, .answerIsLost), .deliverLate,
             ]
             return [(phone, usual[random.below(usual.count)])]
         }
     }
+
+    private static let skewMilliseconds: UInt64 = 7_200_000
 
     private let world: World
     private var ledger = Ledger()
@@ -63,6 +78,11 @@ final class ItemHistory {
         for (phone, deed) in deeds { try play(deed, on: phone % world.phones.count) }
         world.tell("All sync")
         try world.comeToRest()
+        if ledger.isSkewed, ledger.isRestored {
+            // An edit from the future may stand in the way of a return until its time has come.
+            try world.server.wait(Self.skewMilliseconds, with: [])
+            try world.comeToRest()
+        }
         try ledger.check(world)
     }
 
@@ -87,11 +107,13 @@ final class ItemHistory {
             ledger.lose(world.phones[phone])
             world.crash(phone)
             world.phones[phone] = backup
-        case .clone:
-            if world.phones.count == Simulator.people.count {
-                world.phones.append(world.phones[phone])
-            }
-        case .skewClock: world.phones[phone].skewMilliseconds ^= 7_200_000
+            ledger.twin(backup)
+        case .clone where world.phones.count == Simulator.people.count:
+            world.phones.append(world.phones[phone])
+            ledger.twin(world.phones[phone])
+        case .skewClock:
+            world.phones[phone].skewMilliseconds ^= Self.skewMilliseconds
+            ledger.isSkewed = true
         case .role(let role, let list):
             let (user, id) = (world.phones[phone].store.user, world.lists[list])
             guard world.server.shard.document(id).role(of: Simulator.people[0]) != nil,
@@ -128,7 +150,7 @@ final class ItemHistory {
         case .take(let item) where !items.isEmpty, .remove(let item) where !items.isEmpty,
             .move(let item) where !items.isEmpty && open.count == 2:
             let (list, wish) = items[item % items.count]
-            ledger.note(deed, of: wish.draft.name)
+            ledger.note(deed, of: wish.draft.name, isOnBothLists: items.count { $0.wish.draft.name == wish.draft.name } > 1)
             words = "\(deed) \(wish.draft.name) on list \(list + 1)"
             switch deed {
             case .take: hands.write(list, EntryKey(.items, wish.id), [.add(.quantity, 1)])

@@ -18,12 +18,19 @@ struct Ledger {
         var lacksEdit = false
         /// Whether that is so of the edit that put it on a list.
         var mayLack = false
+        /// Whether it was counted while a phone had two lives, or showed it on both lists. The same
+        /// count by the same replica is one.
+        var mayCountOnce = false
+        /// Whether an edit of it was in an outbox that was copied.
+        var hasTwin = false
     }
 
     /// Whether roles have changed, or a list was in the trash.
     var hasRefusals = false
     var isRestored = false
     var hasWaited = false
+    var isSkewed = false
+    var hasTwins = false
     private var hasLostPhone = false
     private var hasSetAside = false
     private var items: [String: Item] = [:]
@@ -35,9 +42,11 @@ struct Ledger {
         return name
     }
 
-    mutating func note(_ deed: ItemHistory.Deed, of name: String) {
+    mutating func note(_ deed: ItemHistory.Deed, of name: String, isOnBothLists: Bool) {
         switch deed {
-        case .take: items[name]?.taken += 1
+        case .take:
+            items[name]?.taken += 1
+            if hasTwins || isOnBothLists { items[name]?.mayCountOnce = true }
         case .remove: items[name]?.isRemoved = true
         default: items[name]?.isMoved = true
         }
@@ -58,11 +67,15 @@ struct Ledger {
         for departure in phone.departures { items[departure.wish.draft.name]?.mayStay = true }
     }
 
+    /// The phone has a second life: as a clone, or as a backup that is in use again.
+    mutating func twin(_ phone: Phone) {
+        hasTwins = true
+        for name in phone.store.lists.flatMap(\.outbox).compactMap(\.itemName) { items[name]?.hasTwin = true }
+    }
+
     private mutating func excuse(_ operations: [PendingOperation]) {
         for operation in operations {
-            guard
-                let name = operation.delta.entries.first?.value.versions.first?.fields[.name]?.text
-            else {
+            guard let name = operation.itemName else {
                 // A removal, which may be the second half of a move.
                 for name in items.keys { items[name]?.mayStay = true }
                 continue
@@ -109,18 +122,21 @@ struct Ledger {
         throws
     {
         let all = Array(found.joined())
+        // One life knows the other's edit by its stamp, in the item that it has made.
+        if item.hasTwin, isSkewed || item.isMoved || item.isRemoved, !all.isEmpty { return }
+        if hasTwins, item.mayCountOnce, item.hasTwin, all.count == 1 { return }
         if found.contains(where: { $0.count > 1 }) {
             throw Broken("doubled", "\(name) is twice on a list")
         }
         if all.count > 1,
-            !item.isMoved || !(item.mayStay || item.lacksEdit || hasRefusals || mayHaveLost)
+            !item.isMoved || !(item.mayStay || item.lacksEdit || hasRefusals || isRestored || mayHaveLost)
         {
             throw Broken("on both lists", name)
         }
         if all.isEmpty, !item.isRemoved, !item.mayLack, !mayHaveLost { throw Broken("lost", name) }
         for taken in all.map({ $0.quantity?.acquired ?? 0 }) where taken != item.taken {
             let mayLack =
-                item.lacksEdit || item.isRemoved || mayHaveLost
+                item.lacksEdit || item.mayCountOnce || item.isRemoved || mayHaveLost
                 || item.isMoved && (hasRefusals || item.mayStay)
             guard taken < item.taken, mayLack else {
                 throw Broken(
@@ -129,4 +145,9 @@ struct Ledger {
             }
         }
     }
+}
+
+extension PendingOperation {
+    /// Nil for a removal.
+    fileprivate var itemName: String? { delta.entries.first?.value.versions.first?.fields[.name]?.text }
 }

@@ -72,7 +72,7 @@ struct Phone {
             }
             let ending = MoveEnding(
                 copies: [departure.copy], areWaiting: isWaiting, from: source, to: target)
-            guard ending != .underWay else {
+            guard write?.endsMoves == true, ending != .underWay else {
                 hands.departures.append(departure)
                 continue
             }

@@ -56,11 +56,11 @@ final class RowHistory {
         switch deed {
         case .act(let seed):
             var random = SeededRandom(seed: seed)
-            world.server.shard.now += 10
             household[phone] = world.phones[phone].hands(now: world.now)
             let move = household.randomAct(of: phone) { random.below($0) }
             world.tell("\(move)")
             try household.play(move)
+            world.server.shard.now += 10  // as its clock
             world.phones[phone].keep(household[phone], now: world.now)
         case .sync(let mishaps):
             for mishap in mishaps { try world.step(phone, mishap) }

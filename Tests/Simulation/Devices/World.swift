@@ -152,7 +152,7 @@ final class World {
         let before = phones[phone].store
         let stored = phones[phone].take(response, to: &exchange, now: now)
         processes[phone].machine.stored(exchange, edited: stored.edited, now: now)
-        tell("\(name(phone)) stores: " + words(stored, phones[phone], before))
+        if lines != nil { tell(stored, on: phone, after: before) }
         onStored(stored)
         for (old, new) in zip(before.lists, phones[phone].store.lists)
         where old.document.entries[.head] != nil && new.document.entries[.head] == nil {
@@ -164,7 +164,8 @@ final class World {
         -> SyncResponse
     {
         let response = try server.answer(request, of: user)
-        for (part, answer) in zip(request.documents, response.documents) {
+        for (part, answer) in zip(request.documents, response.documents)
+        where part.delta != nil || answer.delta != nil || answer.status != .ok {
             tell(
                 "\(sender) \(part.words) of list \(part.id.high): \(answer.status.name), \(Simulation.words(answer.context))"
             )
@@ -172,7 +173,7 @@ final class World {
         return response
     }
 
-    private func words(_ stored: Phone.Stored, _ phone: Phone, _ before: MemoryStore) -> String {
+    private func tell(_ stored: Phone.Stored, on phone: Int, after before: MemoryStore) {
         let lists = stored.writes.documents.map { write in
             let facts = [
                 "list \(write.standing.id.high)", write.standing.trouble?.name,
@@ -181,12 +182,13 @@ final class World {
                 write.deliveredCount == 0 ? nil : "\(write.deliveredCount) delivered",
                 write.redone.map { "\($0.operations.count) done again" },
             ]
-            return facts.compactMap(\.self).joined(separator: ", ")
+            return facts.compactMap(\.self)
         }
-        let isRenewed = phone.store.device.replica != before.device.replica
-        return
-            (lists + (isRenewed ? ["a new replica id"] : []) + stored.stayed.map { "\($0) stays" })
-            .joined(separator: "; ")
+        let isRenewed = phones[phone].store.device.replica != before.device.replica
+        let news =
+            lists.filter { $0.count > 1 }.map { $0.joined(separator: ", ") }
+            + (isRenewed ? ["a new replica id"] : []) + stored.stayed.map { "\($0) stays" }
+        if !news.isEmpty { tell("\(name(phone)) stores: " + news.joined(separator: "; ")) }
     }
 
     /// All sync until a whole round changes nothing.

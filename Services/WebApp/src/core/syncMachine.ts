@@ -46,6 +46,7 @@ export interface Need {
 /** Operations are named by their place in the outbox. */
 export interface DocumentWrites {
     standing: Standing;
+    endsMoves: boolean;
     refusal: number;
     setAside: number[];
     joined: Uint8Array;
@@ -127,7 +128,8 @@ export class SyncMachine {
             device: { replica: reader.hex(8), stamp: reader.big(), clockOffset: reader.signed() },
             returned: reader.number(), returnedSince: reader.number(),
             documents: reader.list(() => ({
-                standing: readStanding(reader), refusal: reader.byte(), setAside: sequences(), joined: reader.counted(), removed: sequences(),
+                standing: readStanding(reader), endsMoves: reader.byte() === 1, refusal: reader.byte(), setAside: sequences(),
+                joined: reader.counted(), removed: sequences(),
                 redone: reader.byte() ? { entries: readEntries(reader), operations: reader.list(() => readOperation(reader)) } : null,
             })),
         };

@@ -189,7 +189,9 @@ export class SyncQueue {
             const writes = machine.writes(writer.device, randomReplica(writer.device.user), rows);
             await storeWrites(writer, writes, rows);
             const edited: string[] = [];
-            for (const { standing: { id, kind } } of writes.documents) edited.push(...await settle(writer, await writer.open(id, kind)));
+            for (const { standing: { id, kind }, endsMoves } of writes.documents) {
+                if (endsMoves) edited.push(...await settle(writer, await writer.open(id, kind)));
+            }
             return [...new Set([...edited, ...await mend(writer)])];
         });
     }
