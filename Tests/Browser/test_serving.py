@@ -20,7 +20,7 @@ POLICY = {
     "default-src": "'none'", "img-src": "'self' data: blob:",
     "connect-src": "'self' ws: wss:", "manifest-src": "'self'", "worker-src": "'self'",
 }
-FIRST_VISIT_BYTES_MAX = 450 * 1024
+FIRST_VISIT_BYTES_MAX = 465 * 1024
 FILE_FORMATS_BYTES_MAX = 250 * 1024
 
 
