@@ -134,7 +134,8 @@ package struct Exchange: Sendable {
     /// Returns to the server a part of what it has lost. That includes what waits in the outbox,
     /// unless that may need new dots or stamps.
     private mutating func giveBack(
-        _ stored: StoredDocument, lackedBy held: Context, _ attempt: SyncAttempt, _ asked: inout SyncRequest.Part,
+        _ stored: StoredDocument, lackedBy held: Context, _ attempt: SyncAttempt,
+        _ asked: inout SyncRequest.Part,
         _ sent: inout SentPart
     ) {
         let (standing, bytesMax) = (stored.standing, min(room.bytes, ReturnPart.bytesMax))

@@ -61,7 +61,7 @@ WAIT_UNTIL_FREE = """async () => {
 
 @pytest.fixture
 def page(open_device: OpenDevice) -> Page:
-    source = ROOT / "Services/WebApp/src/model/storedLocks.ts"
+    source = ROOT / "Services/WebApp/src/model/tabs/storedLocks.ts"
     command = ["esbuild", str(source), "--bundle", "--global-name=bundle", "--log-level=warning"]
     script = subprocess.check_output(command, text=True)
     init = f"{script}; globalThis.StoredLocks = bundle.StoredLocks;"

@@ -44,6 +44,11 @@ struct TrashKeeperTests {
         device.edit(gateway.list, .head, restore, now: gateway.now)
         #expect(await device.sync(gateway.list, with: gateway.sync).status == .forbidden)
         #expect(device.documents[gateway.list]?.entries[milk] != nil)
+        var offer = device.request([gateway.list])
+        (offer.documents[0].delta, offer.documents[0].isReturn) = (Delta(kind: .list), true)
+        #expect(
+            await gateway.sync.answer(offer, of: gateway.ada).documents
+                == [.init(id: gateway.list, status: .forbidden)])
         var founder = Device(gateway.ada, replica: 12)
         founder.found(gateway.list, now: gateway.now)
         #expect(await founder.sync(gateway.list, with: gateway.sync).status == .forbidden)
@@ -90,7 +95,7 @@ struct TrashKeeperTests {
 private final class World: Sendable {
     let ring = MemoryDocumentStore()
     let ada = Caller.test(1, "ada")
-    let list = DocumentID(high: 3, low: 3)
+    var list: DocumentID { DocumentID(ofListBy: ada.user, random: 3) }
     let clock = Mutex<UInt64>(1_800_000_000_000)
     let jobs = Mutex<[NewJob]>([])
 

@@ -14,6 +14,8 @@ struct ReplayTests {
         var server = Document(kind: .list)
         var clock = HybridClock(replica: ReplayTests.replica)
         var pending: [PendingOperation] = []
+        /// By the server's clock, at the time of a replay.
+        var now = ReplayTests.now
 
         init() {
             add("Milk")
@@ -47,7 +49,7 @@ struct ReplayTests {
             Replay(reason, acknowledged: lost, counter: UInt64(pending.count))
                 .outcome(
                     of: pending, in: server.asDelta, clock: &clock, spare: ReplayTests.spare,
-                    now: ReplayTests.now)
+                    now: now)
         }
 
         /// A copy of this device under the same replica id adds another item with the second dot.
@@ -88,13 +90,24 @@ struct ReplayTests {
         #expect(device.clock.replica == Self.replica)
     }
 
-    @Test("A clock that ran ahead: the rest is stamped anew, under a dot of its own")
+    @Test("A clock that ran ahead: what waits is stamped anew, under dots of its own")
     func restamping() throws {
         var device = Device()
+        device.server = Document(kind: .list)
+        (device.now, device.clock) = (Self.now - 3_600_000, HybridClock(replica: Self.replica))
+        let redone = try #require(try device.replay(.restamping).redone)
+        #expect(redone.operations.map(\.dot) == [Dot(Self.replica, 3), Dot(Self.replica, 4)])
+        #expect(redone.operations.map { $0.stampTime >> 16 } == [device.now, device.now])
+        #expect(Self.names(redone.document) == ["Bread", "Milk"])
+    }
+
+    @Test("What was done before the clock went wrong keeps its time, and wins over nothing later")
+    func earlierEdits() throws {
+        var device = Device()
+        device.now += 3_600_000
         let redone = try #require(try device.replay(.restamping).redone)
         #expect(redone.operations.map(\.dot) == [Dot(Self.replica, 3)])
-        #expect(redone.operations[0].stampTime > device.pending[1].stampTime)
-        #expect(Self.names(redone.document) == ["Bread", "Milk"])
+        #expect(redone.operations[0].stampTime == device.pending[1].stampTime)
     }
 
     @Test("A clone has used our second dot: both lives' items are there, ours under the spare id")

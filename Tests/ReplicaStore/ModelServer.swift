@@ -15,6 +15,7 @@ final class ModelServer: Sendable {
     private let log = Mutex<[DocumentID: [Delta]]>([:])
     private let refusals = Mutex<[DocumentID: SyncStatus]>([:])
     private let strange = Mutex<Set<DocumentID>>([])
+    private let purged = Mutex<Set<DocumentID>>([])
     private let takesReturns: Bool
     /// Whether a replica that does not know all of its operations is told them at once.
     private let tellsUnheard = Mutex(true)
@@ -46,6 +47,17 @@ final class ModelServer: Sendable {
         strange.withLock { if isStrange { $0.insert(id) } else { $0.remove(id) } }
     }
 
+    /// Removes all entries, as after 30 days in the trash. Only offers are still answered.
+    func purge(_ id: DocumentID) {
+        guard var list = document(id) else { return }
+        let server = ReplicaID(rawValue: 1)
+        for key in Array(list.entries.keys) {
+            _ = list.remove(key, dot: Dot(server, list.context.highest(of: server) + 1))
+        }
+        documents.withLock { $0[id] = list }
+        purged.withLock { _ = $0.insert(id) }
+    }
+
     func tellsUnheard(_ tells: Bool) { tellsUnheard.withLock { $0 = tells } }
 
     func answer(_ request: SyncRequest, of user: UserID) -> SyncResponse {
@@ -75,10 +87,15 @@ final class ModelServer: Sendable {
         if part.isReturn, let returned = part.delta {
             guard takesReturns else { return answer(.invalid) }
             if part.isStale(knownCounter: known) { return unheard(by: sender, part, document) }
+            guard returned.latestStamp?.milliseconds ?? 0 <= clock.now + Self.aheadMillisecondsMax
+            else {
+                return answer(.invalid)
+            }
             document.merge(returned)
             if !returned.isEmpty { documents[part.id] = document }
             return answer(.ok)
         }
+        if purged.withLock({ $0.contains(part.id) }) { return answer(.forbidden) }
         if let delta = part.delta {
             guard part.kind == .shelf || documents[part.id] != nil || delta[.head] != nil else {
                 return answer(.gone)

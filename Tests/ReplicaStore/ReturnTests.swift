@@ -52,6 +52,55 @@ struct ReturnTests {
         #expect(server.document(list) == before)
     }
 
+    @Test("A list that was purged while its owner restored it offline stays on the device")
+    func purged() async throws {
+        let device = try await Device(server)
+        let list = try await device.newList("Party")
+        try await device.add("milk", to: list)
+        try await device.store.edit { try $0.edit(list, .head, [.set(.trashed, .bool(true))]) }
+        try await device.sync()
+        try await device.store.edit { try $0.edit(list, .head, [.set(.trashed, .bool(false))]) }
+        server.purge(list)
+        for _ in 0..<2 {
+            #expect(try await device.sync().outcome == .complete)
+            #expect(try await device.names(list) == ["milk"])
+            #expect(try await device.store.status().troubles.map(\.status) == [.forbidden])
+        }
+    }
+
+    @Test("An edit from the future does not keep its list from being returned")
+    func wrongClock() async throws {
+        let device = try await Device(server)
+        try await device.sync()
+        let old = server.backup
+        let list = try await device.newList("Party")
+        try await device.sync()
+        server.restore(old)
+        device.clock.advance(365 * 24 * 3_600_000)
+        try await device.add("milk", to: list)
+        try await expectWhole(list, on: [device])
+        #expect(server.document(list)?.list.items.map(\.name) == ["milk"])
+    }
+
+    @Test("A move to a list that the server has lost arrives with the list")
+    func moveToLostList() async throws {
+        let device = try await Device(server)
+        let source = try await device.newList("Groceries")
+        try await device.add("milk", to: source)
+        try await device.sync()
+        let old = server.backup
+        let target = try await device.newList("Party")
+        try await device.sync()
+        server.restore(old)
+        _ = try await device.store.edit {
+            try $0.transfer(
+                $0.rows(named: ["milk"], in: source), from: source, to: target, copying: false)
+        }
+        #expect(try await device.sync().stayed.isEmpty)
+        #expect(
+            [source, target].map { server.document($0)?.list.items.map(\.name) } == [[], ["milk"]])
+    }
+
     @Test("A list that the server has lost as a whole comes back, with the edits that wait")
     func wholeList() async throws {
         let device = try await Device(server)

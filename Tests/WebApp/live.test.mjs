@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { keyText } from "../../Services/WebApp/src/core/forms";
 import { Library } from "../../Services/WebApp/src/model/library";
-import { Live } from "../../Services/WebApp/src/model/live";
+import { Live } from "../../Services/WebApp/src/model/sync/live";
 
 const [shelf, list] = ["c".repeat(32), "a".repeat(32)];
 

@@ -2,7 +2,7 @@
 // them, and the tests let the time pass.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Locks } from "../../Services/WebApp/src/model/locks";
+import { Locks } from "../../Services/WebApp/src/model/tabs/locks";
 
 globalThis.location = new URL("http://localhost/");
 

@@ -2,7 +2,7 @@
 // for each name stands for them.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { OpenLists } from "../../Services/WebApp/src/model/openLists";
+import { OpenLists } from "../../Services/WebApp/src/model/tabs/openLists";
 
 globalThis.document = { visibilityState: "visible" };
 const settled = () => new Promise(setImmediate);

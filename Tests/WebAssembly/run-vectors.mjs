@@ -5,8 +5,9 @@ import { webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { Writer } from "../../Services/WebApp/src/core/bytes";
-import { consequences, decodeIntent, encodeIntent, fields } from "../../Services/WebApp/src/core/forms";
+import { decodeIntent, encodeIntent, fields } from "../../Services/WebApp/src/core/forms";
 import { ListError, ListModule } from "../../Services/WebApp/src/core/listModule";
+import { steps, SyncMachine } from "../../Services/WebApp/src/core/syncMachine";
 import vectors from "../ListCRDT/Vectors/vectors.json";
 
 globalThis.crypto ??= webcrypto; // Node 18
@@ -121,44 +122,59 @@ function checkHistory({ name, kind, replicas, steps, joined, context, list: word
     assert.throws(() => encode(whole), ListError);
 }
 
+const [replica, spare, listID] = ["1111222233334444", "2222333344445555", "00".repeat(16)];
+const nothing = new Uint8Array();
+
+function add(handle, counter, name, now = Date.now()) {
+    const [key, dot] = [{ collection: 1, id: replica + counter.toString(16).padStart(16, "0") }, { replica, counter }];
+    const intent = encodeIntent([{ field: fields.name, set: name }]);
+    return { sequence: counter, ...dot, ...key, intent, ...module.perform(handle, key, dot, intent, { latest: 0n, now }), at: now };
+}
+
+/** Syncs one list through a machine of its own, and returns what the answer changes. */
+function exchange(standing, operations, { status = 0, context, delta, known = 0 }, entries = []) {
+    const stored = { standing: { id: listID, kind: 0, acknowledged: nothing, counter: 2, replay: 0, trouble: null, ...standing }, waiting: operations.length, operations, entries };
+    const machine = new SyncMachine(module);
+    machine.want([listID]);
+    equal(machine.next()[0], steps.exchange, "a request is due");
+    equal(machine.begin(replica).id, listID, "its rows are needed");
+    equal(machine.pack([stored]), undefined, "and no others");
+    equal(machine.packed().length > 0, true, "there is a request");
+    const answer = new Writer().byte(1).varint(Date.now()).varint(1).hex(listID).byte(status).counted(context);
+    machine.hear((delta ? answer.byte(1).counted(delta) : answer.byte(0)).varint(known).done());
+    const { device, documents: [write] } = machine.writes({ replica, stamp: 0n, clockOffset: 0 }, spare, [stored]);
+    machine.close();
+    return { ...write, replica: device.replica };
+}
+
 /**
  * Replays an outbox of two operations of which the server has only the first. Neither may be
  * lost or done twice.
  */
 function checkReplay() {
-    const [replica, spare] = ["1111222233334444", "2222333344445555"];
-    const device = module.open(0);
-    const add = (counter, name) => {
-        const [key, dot] = [{ collection: 1, id: replica + counter.toString(16).padStart(16, "0") }, { replica, counter }];
-        const intent = encodeIntent([{ field: fields.name, set: name }]);
-        const { time, delta } = module.perform(device, key, dot, intent, { latest: 0n, now: 1_760_000_000_000 + counter });
-        return { sequence: counter, ...dot, ...key, intent, delta, time, at: 1_760_000_000_000 };
-    };
-    const pending = [add(1, "Milk"), add(2, "Bread")];
-    const server = module.open(0);
-    const acknowledged = module.context(server);
+    const [device, server, twin] = [0, 0, 0].map((kind) => module.open(kind));
+    const empty = module.context(server);
+    const pending = [add(device, 1, "Milk"), add(device, 2, "Bread", Date.now() + 3_600_000)];
+    const replay = (reason, from, status = 0) =>
+        exchange({ context: module.context(device), replay: reason }, pending, { status, context: module.context(from), delta: deltaSince(from, empty), known: 1 });
     module.merge(server, pending[0].delta);
-    const whole = deltaSince(server, acknowledged);
-    const input = { kind: 0, acknowledged, counter: 2, whole, replica, spare, latest: pending[1].time, now: 1_760_000_000_010, pending };
 
-    const found = module.replay({ ...input, reason: 1 });
-    equal([found.delivered, found.takesSpare, found.redone], [[1], false, null], "what the server has is delivered, the rest stands");
-    const recognised = module.replay({ ...input, reason: 4 });
-    equal([recognised.delivered, recognised.takesSpare, recognised.redone], [[1], false, null], "what was told is exactly what waits");
-    const restamped = module.replay({ ...input, reason: 2 });
+    const found = replay(1, server);
+    equal([found.removed, found.replica, found.redone], [[1], replica, null], "what the server has is delivered, the rest stands");
+    const recognised = replay(0, server, 6);
+    equal([recognised.removed, recognised.standing.replay, recognised.redone], [[1], 0, null], "what was told is exactly what waits");
+    const restamped = replay(2, server);
     equal(restamped.redone.operations.map(({ counter, replica }) => [counter, replica]), [[3, replica]], "the rest is minted and stamped anew");
-    equal(restamped.redone.operations[0].time > pending[1].time, true, "later than before");
+    equal(restamped.redone.operations[0].time < pending[1].time, true, "not in the future");
 
     // A copy of this replica has used its second dot for another item.
-    const twin = module.open(0);
     module.merge(twin, pending[0].delta);
-    const rival = { collection: 1, id: `${replica}${"2".padStart(16, "0")}` };
-    module.perform(twin, rival, { replica, counter: 2 }, encodeIntent([{ field: fields.name, set: "Rice" }]), { latest: 0n, now: 1_760_000_000_500 });
-    equal(module.replay({ ...input, reason: 4, whole: deltaSince(twin, acknowledged) }), null, "what was told is not all of this life");
-    const split = module.replay({ ...input, reason: 1, whole: deltaSince(twin, acknowledged) });
-    equal(split.takesSpare, true, "a replica with two lives takes a new id");
-    const names = split.redone.entries.length;
-    equal([names, split.redone.operations.map((operation) => operation.replica)], [3, [spare]], "both lives' items are there");
+    add(twin, 2, "Rice");
+    const told = replay(0, twin, 6);
+    equal([told.removed, told.standing.replay], [[], 1], "what was told is not all of this life");
+    const split = replay(1, twin);
+    equal(split.replica, spare, "a replica with two lives takes a new id");
+    equal([split.redone.entries.length, split.redone.operations.map((operation) => operation.replica)], [3, [spare]], "both lives' items are there");
     for (const handle of [device, server, twin]) module.free(handle);
 }
 
@@ -167,39 +183,30 @@ function checkReplay() {
  * nothing is replaced.
  */
 function checkRestoredServer() {
-    const replica = "1111222233334444";
     const device = module.open(0);
-    const contexts = [1, 2].map((counter) => {
-        const key = { collection: 1, id: replica + counter.toString(16).padStart(16, "0") };
-        module.perform(device, key, { replica, counter }, encodeIntent([{ field: fields.name, set: "Milk" }]), { latest: 0n, now: counter });
-        return module.context(device);
-    });
-    const [older, acknowledged] = contexts;
-    const nothing = new Uint8Array();
-    const read = (status, context, sent) => {
-        const answer = new Writer().byte(1).varint(0).varint(1).hex("00".repeat(16)).byte(status).counted(context).byte(0).varint(0);
-        module.response(answer.done());
-        const told = module.answer(0, {
-            acknowledged, acknowledgedCounter: 2, replay: 0, pushedThrough: 0, trouble: null, wasRefused: false, returned: 0, held: new Uint8Array(), ...sent,
-        });
-        return [told.meanings, toHex(told.acknowledged)];
+    const empty = module.context(device);
+    const [older, all] = [1, 2].map((counter) => add(device, counter, "Milk") && module.context(device));
+    const read = (status, context, before) => {
+        const { standing, redone } = exchange({ context: all, acknowledged: all, ...before }, [], { status, context }, module.entries(device));
+        equal([toHex(standing.acknowledged), redone], [toHex(all), null], "nothing is taken away");
+        return [standing.trouble, standing.held && toHex(standing.held)];
     };
-    const [empty, all] = [module.context(module.open(0)), toHex(acknowledged)];
-    equal(read(0, acknowledged), [[consequences.join, consequences.acknowledge], all], "a server that has all");
-    equal(read(0, older), [[consequences.join, consequences.acknowledge, consequences.note + 4], all], "one that has lost some still acknowledged it once");
-    equal(read(0, older, { trouble: 5 }), [[consequences.join, consequences.acknowledge, consequences.note + 5], all], "it goes on refusing what it refused");
-    equal(read(2, empty, { replay: 3, trouble: 1 }), [[consequences.note + 2], all], "one that has nothing of the list takes nothing away");
-    const lacks = [consequences.join, consequences.acknowledge, consequences.note + 4];
-    equal(read(0, older, { returned: 1 }), [[...lacks, consequences.returnLost], all], "one that takes back what it has lost");
-    equal(read(0, older, { returned: 2, held: older }), [lacks, all], "one that took nothing");
-    equal(read(0, acknowledged, { returned: 2, held: older }),
-        [[consequences.tellReturned, consequences.join, consequences.acknowledge], all], "one that took everything");
-    equal(read(5, older, { returned: 1 }), [lacks, all], "one that takes nothing back");
-    const unknown = { acknowledged: nothing, replay: 3, trouble: 5 };
-    equal(read(2, empty, unknown), [[consequences.replay, consequences.acknowledge, consequences.tryAgain], ""], "a list that it never had");
-    equal(read(2, empty, { ...unknown, wasRefused: true }),
-        [[consequences.setAside, consequences.replay, consequences.acknowledge], ""], "the same, refused again");
+    equal(read(0, all), [null, null], "a server that has all");
+    equal(read(0, older), [4, null], "one that has lost some");
+    equal(read(5, older, { trouble: 5 }), [5, null], "it goes on refusing what it refused");
+    equal(read(2, empty, { replay: 3, trouble: 1 }), [2, null], "one that has nothing of the list");
+    equal(read(0, older, { trouble: 4 }), [4, toHex(older)], "one that takes back what it has lost");
+    equal(read(0, older, { trouble: 4, held: older }), [4, null], "one that took nothing");
+    equal(read(0, all, { trouble: 4, held: older }), [null, null], "one that took everything");
+    equal(read(5, older, { trouble: 4 }), [4, null], "one that takes nothing back");
     module.free(device);
+
+    const founder = module.open(0);
+    const pending = [add(founder, 1, "Milk")];
+    const refused = (wasRefused) => exchange({ context: module.context(founder), replay: 3, trouble: 2, wasRefused }, pending, { status: 2, context: empty });
+    equal([refused(false).setAside, refused(false).standing.wasRefused], [[], true], "a list that it never had");
+    equal(refused(true).setAside, [1], "the same, refused again");
+    module.free(founder);
 }
 
 /**

@@ -104,7 +104,9 @@ extension SyncHandler {
     ) async -> Step {
         switch rules(sender).judgeReturn(state, to: part.id, against: access) {
         // A purged list has no members either. Devices up to 0.3.0 would merge its deletion.
-        case .allowed where part.kind == .list && access.exists && access.document.role(of: sender.caller.user) == nil:
+        case .allowed
+        where part.kind == .list && access.exists
+            && access.document.role(of: sender.caller.user) == nil:
             switch await ring.takesReturns(of: part.id, part.kind, from: sender.caller) {
             case true?: await admit(state, part, access, sender)
             case false?: refuse(part, .forbidden, "the list has no members", access, sender)

@@ -4,7 +4,7 @@ import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
 import { addressOf } from "./base";
 import { loadLanguage } from "./i18n/i18n";
-import { BrowserAccounts } from "./model/accounts";
+import { BrowserAccounts } from "./model/account/accounts";
 import { App } from "./ui/App";
 import { leaveKeysToComposition } from "./ui/composition";
 import { Failure } from "./ui/Failure";

@@ -29,7 +29,9 @@ package struct DeviceCampaign: Sendable {
             if seed % 4 == 0 {
                 play(seed, limits, RowHistory.deeds(&random)) { try RowHistory(in: $0).play($1) }
             } else {
-                play(seed, limits, ItemHistory.deeds(&random, hasAllPairs: hasAllPairs)) { try ItemHistory(in: $0).play($1) }
+                play(seed, limits, ItemHistory.deeds(&random, hasAllPairs: hasAllPairs)) {
+                    try ItemHistory(in: $0).play($1)
+                }
             }
         }
     }

@@ -30,7 +30,8 @@ final class ItemHistory {
             case .roles: [[(phone, .role(role, list: list))]]
             case .trash:
                 [
-                    [(0, .trash(list: list, true)), (0, .sync)], [(0, .trash(list: list, false))], [month],
+                    [(0, .trash(list: list, true)), (0, .sync)], [(0, .trash(list: list, false))],
+                    [month],
                     [month, (0, .wait(minutes: 11))],
                 ]
             case .restores: [[(0, .backUpServer)], [(0, .restoreServer)]]
@@ -41,7 +42,8 @@ final class ItemHistory {
     /// Each history has some kinds of faults, so that the others excuse nothing.
     ///
     /// - Parameter hasAllPairs: whether those meet too that are known to break a promise together.
-    static func deeds(_ random: inout SeededRandom, hasAllPairs: Bool) -> [(phone: Int, deed: Deed)] {
+    static func deeds(_ random: inout SeededRandom, hasAllPairs: Bool) -> [(phone: Int, deed: Deed)]
+    {
         var faults = Fault.allCases.filter { _ in random.below(3) == 0 }
         if !hasAllPairs, faults.contains(.twins) { faults.removeAll { $0 == .restores } }
         let hasMoves = hasAllPairs || !faults.contains(.twins) && !faults.contains(.wrongClocks)
@@ -51,9 +53,12 @@ final class ItemHistory {
             let chosen = faults.flatMap { $0.deeds(phone: phone, list: list, role: role) }
             if !chosen.isEmpty, random.below(4) == 0 { return chosen[random.below(chosen.count)] }
             let usual: [Deed] = [
-                .add(list: list), .add(list: list), .add(list: list), .take(item: item), .take(item: item),
-                .remove(item: item), hasMoves ? .move(item: item) : .add(list: list), .sync, .sync, .sync,
-                .steps(1 + item, nil), .steps(2 + item, World.Mishap.allCases.randomElement(using: &random)),
+                .add(list: list), .add(list: list), .add(list: list), .take(item: item),
+                .take(item: item),
+                .remove(item: item), hasMoves ? .move(item: item) : .add(list: list), .sync, .sync,
+                .sync,
+                .steps(1 + item, nil),
+                .steps(2 + item, World.Mishap.allCases.randomElement(using: &random)),
                 .steps(2, .answerIsLost), .deliverLate,
             ]
             return [(phone, usual[random.below(usual.count)])]
@@ -150,7 +155,9 @@ final class ItemHistory {
         case .take(let item) where !items.isEmpty, .remove(let item) where !items.isEmpty,
             .move(let item) where !items.isEmpty && open.count == 2:
             let (list, wish) = items[item % items.count]
-            ledger.note(deed, of: wish.draft.name, isOnBothLists: items.count { $0.wish.draft.name == wish.draft.name } > 1)
+            ledger.note(
+                deed, of: wish.draft.name,
+                isOnBothLists: items.count { $0.wish.draft.name == wish.draft.name } > 1)
             words = "\(deed) \(wish.draft.name) on list \(list + 1)"
             switch deed {
             case .take: hands.write(list, EntryKey(.items, wish.id), [.add(.quantity, 1)])

@@ -70,7 +70,9 @@ struct Ledger {
     /// The phone has a second life: as a clone, or as a backup that is in use again.
     mutating func twin(_ phone: Phone) {
         hasTwins = true
-        for name in phone.store.lists.flatMap(\.outbox).compactMap(\.itemName) { items[name]?.hasTwin = true }
+        for name in phone.store.lists.flatMap(\.outbox).compactMap(\.itemName) {
+            items[name]?.hasTwin = true
+        }
     }
 
     private mutating func excuse(_ operations: [PendingOperation]) {
@@ -129,7 +131,8 @@ struct Ledger {
             throw Broken("doubled", "\(name) is twice on a list")
         }
         if all.count > 1,
-            !item.isMoved || !(item.mayStay || item.lacksEdit || hasRefusals || isRestored || mayHaveLost)
+            !item.isMoved
+                || !(item.mayStay || item.lacksEdit || hasRefusals || isRestored || mayHaveLost)
         {
             throw Broken("on both lists", name)
         }
@@ -149,5 +152,7 @@ struct Ledger {
 
 extension PendingOperation {
     /// Nil for a removal.
-    fileprivate var itemName: String? { delta.entries.first?.value.versions.first?.fields[.name]?.text }
+    fileprivate var itemName: String? {
+        delta.entries.first?.value.versions.first?.fields[.name]?.text
+    }
 }

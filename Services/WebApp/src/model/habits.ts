@@ -2,9 +2,9 @@
 // to suggest them later. This stays on the device. The catalogue of groceries suggests the rest.
 import { fold, folding } from "../core/fold";
 import { groceries } from "../groceries/catalogue";
-import type { Transaction } from "./database";
-import type { Replica } from "./replica";
-import type { HabitRow } from "./rows";
+import type { Transaction } from "./storage/database";
+import type { Replica } from "./storage/replica";
+import type { HabitRow } from "./storage/rows";
 import type { ItemDraft, Suggestion } from "./types";
 
 const listsMax = 20;

@@ -5,7 +5,7 @@ import { today } from "../core/dates";
 import { collections, fields, keyText, replicasOf } from "../core/forms";
 import { rules } from "../core/rules";
 import { ListRows } from "./listRows";
-import { bytes, integer, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./rows";
+import { bytes, integer, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./storage/rows";
 import { Cell } from "./stores";
 import type { Invitation, Item, ListContent, ListSummary, Member, Role, Shop, Store, Wish } from "./types";
 

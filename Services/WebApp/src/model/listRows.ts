@@ -2,9 +2,9 @@
 // the same things are made again, and a row that has not changed stays the same object.
 import { type Row, rules, type Wish } from "../core/rules";
 import { hasAmount, learnThings, thingOf } from "../core/things";
-import { type Entries, itemOf } from "./rowItems";
+import { type Entries, itemOf } from "./commands/rowItems";
 import type { ID, Item } from "./types";
-import { wishOf } from "./wishes";
+import { wishOf } from "./storage/wishes";
 
 /** The wishes for one thing, and the rows that the rules made of them, as JSON by their ids. */
 interface Group {

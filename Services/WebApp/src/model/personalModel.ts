@@ -1,16 +1,16 @@
 // The data and the commands of one person, as the screens use them. When a command's promise
 // resolves, its changes are on disk.
-import { AddCommands } from "./addCommands";
-import type { Gateway } from "./gateway";
+import { AddCommands } from "./commands/addCommands";
+import type { Gateway } from "./account/gateway";
 import * as habits from "./habits";
-import { ItemCommands } from "./itemCommands";
-import { ListCommands } from "./listCommands";
-import { MemberCommands } from "./memberCommands";
-import { ShopCommands } from "./shopCommands";
-import type { Replica } from "./replica";
-import { Steps } from "./steps";
-import type { Syncer } from "./syncer";
-import { transferItems } from "./transferCommands";
+import { ItemCommands } from "./commands/itemCommands";
+import { ListCommands } from "./commands/listCommands";
+import { MemberCommands } from "./commands/memberCommands";
+import { ShopCommands } from "./commands/shopCommands";
+import type { Replica } from "./storage/replica";
+import { Steps } from "./commands/steps";
+import type { Syncer } from "./sync/syncer";
+import { transferItems } from "./commands/transferCommands";
 import type {
     Account, ID, ListContent, ListSummary, Model, RemoteChange, StorageStatus, Store, Suggestion, SyncPolicy, SyncStatus, UndoStep,
 } from "./types";

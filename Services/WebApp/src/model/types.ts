@@ -3,7 +3,7 @@
 import type { Draft, Said, Wish } from "../core/rules";
 
 export type { Said, Wish };
-export type { Accounts, Model } from "./commands";
+export type { Accounts, Model } from "./commands/commands";
 export type { History, HistoryChange } from "./history";
 export type { SetAside, StorageStatus, SyncPolicy, SyncStatus } from "./status";
 

@@ -2,7 +2,7 @@
 import { addressOf } from "../../base";
 import { formatDuration, t } from "../../i18n/i18n";
 import type { Params } from "../../i18n/i18n";
-import { liveAddress } from "../../model/liveAddress";
+import { liveAddress } from "../../model/sync/liveAddress";
 import type { Model } from "../../model/types";
 import { errorText } from "../run";
 

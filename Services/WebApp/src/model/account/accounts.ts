@@ -1,0 +1,231 @@
+// The accounts that were used in this browser. This is all that the log-in needs of the model; the
+// replica comes with `openAccount.ts`, which is fetched meanwhile.
+import { ownName } from "../../base";
+import { Connection } from "../storage/indexed";
+import { askAnonymously, type SessionAnswer } from "./gateway";
+import type { OpenAccount } from "./openAccount";
+import { Cell } from "../stores";
+import { isHeldUp, transact } from "../storage/transactions";
+import { ModelError, type Account, type Accounts, type ID, type Model } from "../types";
+
+/** A row of the registry, the database that names the accounts of this browser. */
+interface Known {
+    user: string;
+    username: string;
+    openedAt: number;
+    isCurrent: boolean;
+    signedIn: boolean;
+}
+
+/** Fetches the replica. The first log-in in this browser finds it here already. */
+const replica = () => import("./openAccount").catch((error: unknown) => {
+    throw new ModelError("offline", String(error));
+});
+
+export class BrowserAccounts implements Accounts {
+    readonly known = new Cell<readonly Account[]>([]);
+    readonly current = new Cell<Model | null>(null);
+    readonly updateReady = new Cell(false);
+    readonly isHeldUp = isHeldUp;
+    private opened: OpenAccount | null = null;
+    /** The last log-in, switch or log-out. The next one waits for it. */
+    private turn: Promise<unknown> = Promise.resolve();
+    private readonly registry = new Connection(ownName("larder"), (database) => {
+        database.createObjectStore("account", { keyPath: "user" });
+    }, () => undefined);
+
+    /** Opens the account that this tab had open, or the one that was used last, if there is one. */
+    readonly ready = this.inTurn(async () => {
+        const known = await this.loadKnown();
+        this.watchForUpdate();
+        const current = known.find(({ user }) => user === tabAccount()) ?? known.find(({ isCurrent }) => isCurrent);
+        if (current) await this.show(current.user, null).catch(() => undefined);
+        else void replica().then(({ fetchModule }) => fetchModule()).catch(() => undefined);
+    });
+
+    // Logging in and out
+
+    provider(): Promise<{ name?: string; only?: boolean }> {
+        return askAnonymously("GET", "/v1/oidc/provider");
+    }
+
+    register(username: string, password: string, invitation: string | null): Promise<void> {
+        return this.enter("/v1/users", { username, password, invitation });
+    }
+
+    logIn(username: string, password: string): Promise<void> {
+        return this.enter("/v1/sessions", { username, password });
+    }
+
+    signOn(username?: string): Promise<void> {
+        return this.enter("/v1/oidc/sessions", { username });
+    }
+
+    async reset(token: string, password: string): Promise<void> {
+        const { username } = await askAnonymously<{ username: string }>("POST", "/v1/resets", { token, password });
+        return this.logIn(username, password);
+    }
+
+    async bringBack(username: string, password: string): Promise<void> {
+        return this.enter("/v1/users/restored", { username, password, ...await this.opened!.gateway.load() });
+    }
+
+    private async enter(path: string, body: object): Promise<void> {
+        const session = await askAnonymously<SessionAnswer>("POST", path, body);
+        const { id: user } = session.user;
+        await this.inTurn(async () => {
+            if (this.opened?.user !== user) return this.show(user, session);
+            await this.opened.signIn(session);
+            await this.remember(user, session.user.username, true);
+        });
+    }
+
+    open(user: ID): Promise<void> {
+        return this.inTurn(async () => {
+            if (this.opened?.user !== user) await this.show(user, null);
+        });
+    }
+
+    logOut(keepsLists: boolean): Promise<void> {
+        return this.inTurn(() => this.leave(keepsLists));
+    }
+
+    private inTurn<Result>(body: () => Promise<Result>): Promise<Result> {
+        const done = this.turn.then(body);
+        this.turn = done.catch(() => undefined);
+        return done;
+    }
+
+    private async leave(keepsLists: boolean): Promise<void> {
+        if (!this.opened) return;
+        const { user, username } = this.opened;
+        const staysHere = await this.opened.leave(keepsLists);
+        this.opened = null;
+        if (staysHere) await this.remember(user, username, false, false);
+        else await this.registryRun((store) => store.delete(user));
+        await this.showNobody();
+    }
+
+    private async showNobody(): Promise<void> {
+        this.close();
+        await this.loadKnown();
+        setTabAccount("");
+        this.current.set(null);
+    }
+
+    private close(): void {
+        this.opened?.close();
+        this.opened = null;
+    }
+
+    private async show(user: ID, session: SessionAnswer | null): Promise<void> {
+        const { OpenAccount } = await replica();
+        const next = await OpenAccount.open(user, session, {
+            onSignedOut: () => void this.noteSignedOut(user),
+            onLeft: () => void this.inTurn(() => this.showNobody()),
+            onOutdated: () => this.updateReady.set(true),
+        });
+        this.close();
+        this.opened = next;
+        next.start(session !== null);
+        await this.remember(user, next.username, next.signedIn);
+        setTabAccount(user);
+        this.current.set(next.model);
+    }
+
+    // The registry of accounts
+
+    private async remember(user: string, username: string, signedIn: boolean, isCurrent = true): Promise<void> {
+        await this.registryRun((store) => {
+            const all = store.getAll();
+            all.onsuccess = () => {
+                for (const other of all.result as Known[]) if (other.user !== user && isCurrent) store.put({ ...other, isCurrent: false });
+                const account: Known = { user, username, openedAt: Date.now(), isCurrent, signedIn };
+                store.put(account);
+            };
+        });
+        await this.loadKnown();
+    }
+
+    /**
+     * Marks an account as signed out. Any tab may notice that, so this neither changes which
+     * account is the current one nor brings back one that was removed.
+     */
+    private async noteSignedOut(user: string): Promise<void> {
+        await this.registryRun((store) => {
+            const known = store.get(user);
+            known.onsuccess = () => known.result && store.put({ ...known.result as Known, signedIn: false });
+        });
+        await this.loadKnown();
+    }
+
+    private async loadKnown(): Promise<Known[]> {
+        let known: Known[] = [];
+        await this.registryRun((store) => {
+            const all = store.getAll();
+            all.onsuccess = () => (known = all.result as Known[]);
+        });
+        known.sort((left, right) => Number(right.isCurrent) - Number(left.isCurrent) || right.openedAt - left.openedAt);
+        this.known.set(known.map(({ user, username, signedIn }) => ({ user, username, signedIn })));
+        return known;
+    }
+
+    private async registryRun(body: (store: IDBObjectStore) => void): Promise<void> {
+        const registry = await this.registry.database().catch(() => null);
+        if (registry) await transact(() => registry.transaction("account", "readwrite"), (transaction) => new Promise<void>((resolve) => {
+            transaction.oncomplete = () => resolve();
+            transaction.onabort = () => resolve(); // losing the registry is harmless: the lists are in the other databases
+            body(transaction.objectStore("account"));
+        }));
+    }
+
+    // Updates of the app
+
+    private watchForUpdate(): void {
+        const { serviceWorker } = navigator;
+        if (!serviceWorker) return;
+        void serviceWorker.ready.then((registration) => {
+            const look = (worker: ServiceWorker | null): void => {
+                const notice = (): void => {
+                    if (worker?.state === "installed" && serviceWorker.controller) this.updateReady.set(true);
+                };
+                notice();
+                worker?.addEventListener("statechange", notice);
+            };
+            look(registration.installing);
+            look(registration.waiting);
+            registration.addEventListener("updatefound", () => look(registration.installing));
+            // So that tabs which stay open for days notice an update too.
+            setInterval(() => void registration.update().catch(() => undefined), 3_600_000);
+        });
+    }
+
+    reloadIntoUpdate(): void {
+        const { serviceWorker } = navigator;
+        void serviceWorker?.getRegistration().then((registration) => {
+            if (!registration?.waiting) return location.reload();
+            serviceWorker.addEventListener("controllerchange", () => location.reload());
+            registration.waiting.postMessage("skipWaiting");
+        });
+    }
+}
+
+const tabKey = ownName("larder.account");
+
+/** The account that this tab has open. Other tabs may have another one. */
+function tabAccount(): string | null {
+    try {
+        return sessionStorage.getItem(tabKey);
+    } catch {
+        return null; // the browser keeps no data
+    }
+}
+
+function setTabAccount(user: string): void {
+    try {
+        sessionStorage.setItem(tabKey, user);
+    } catch {
+        // It is needed only when the page is loaded again, and this browser keeps
+        // nothing to open then.
+    }
+}

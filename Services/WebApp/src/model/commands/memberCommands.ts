@@ -1,0 +1,115 @@
+// The commands that need the server: invitations, members, and the history of a list.
+import { addressOf } from "../../base";
+import { GatewayError, type Gateway } from "../account/gateway";
+import { statuses } from "../storage/rows";
+import type { Steps } from "./steps";
+import type { Syncer } from "../sync/syncer";
+import type { History, HistoryChange, ID, InvitationLink, LinkOptions, ModelError, Role } from "../types";
+
+const usualLink: LinkOptions = { role: "editor", expiresInSeconds: 7 * 86_400 };
+
+export class MemberCommands {
+    /** The last command about links. The next one waits for it, so that a list never gets two at once. */
+    private linking: Promise<unknown> = Promise.resolve();
+
+    constructor(private readonly steps: Steps, private readonly syncer: Syncer, private readonly gateway: Gateway) {}
+
+    link(list: ID, options?: LinkOptions): Promise<InvitationLink> {
+        const link = this.linking.then(async () => {
+            const known = this.steps.library.device.links?.[list];
+            if (known && !options && await this.isGood(known)) return known;
+            const made = await this.invite(list, options ?? usualLink);
+            // `known` may have been sent meanwhile, also by another tab. The transaction sees that.
+            const replaced = await this.steps.write(async (writer) => writer.keepLink(list, made));
+            if (replaced && !replaced.isSent) await this.revokeInvitation(list, replaced.id).catch(() => undefined); // it ends by itself
+            else this.syncer.syncNow();
+            return made;
+        });
+        this.linking = link.catch(() => undefined);
+        return link;
+    }
+
+    private async invite(list: ID, options: LinkOptions): Promise<InvitationLink> {
+        await this.deliver(list);
+        const { id, token, expiresAt } = await this.gateway.json<{ id: ID; token: string; expiresAt: string }>(
+            "POST", `/v1/lists/${list}/invitations`, options);
+        const url = addressOf(`/join/${token}`);
+        return { ...options, id, url, expiresMilliseconds: Date.parse(expiresAt), isSent: false };
+    }
+
+    /**
+     * Whether a link can be passed on again. One that makes owners is not offered twice, so that
+     * nobody sends it by habit. Without a network the link is taken as it was.
+     */
+    private async isGood({ url, role, expiresInSeconds, expiresMilliseconds }: InvitationLink): Promise<boolean> {
+        if (role === "owner" || expiresMilliseconds - Date.now() < expiresInSeconds * 500) return false;
+        return this.gateway.json("GET", `/v1/invitations/${url.split("/").at(-1)}`).then(
+            () => true, (error: ModelError) => !error.code.startsWith("invitation_"));
+    }
+
+    noteSent(list: ID, invitation: ID): Promise<void> {
+        return this.steps.write(async (writer) => writer.noteSent(list, invitation));
+    }
+
+    async shareAlike(list: ID, source: ID): Promise<void> {
+        await this.deliver(list);
+        await this.gateway.json("POST", `/v1/lists/${list}/members`, { membersOf: source });
+        this.syncer.syncNow();
+    }
+
+    async revokeInvitation(list: ID, invitation: ID): Promise<void> {
+        await this.removeMember(list, invitation);
+    }
+
+    async setRole(list: ID, user: ID, role: Role): Promise<void> {
+        await this.gateway.json("PUT", `/v1/lists/${list}/members/${user}`, { role });
+        this.syncer.syncNow();
+    }
+
+    async removeMember(list: ID, user: ID): Promise<void> {
+        await this.gateway.json("DELETE", `/v1/lists/${list}/members/${user}`);
+        this.syncer.syncNow();
+    }
+
+    async leave(list: ID): Promise<void> {
+        // Somebody who is no member any more can only discard their waiting changes, because the
+        // server does not take them.
+        if (this.steps.library.row(list)?.trouble === statuses.forbidden) {
+            await this.steps.write(async (writer) => {
+                await writer.discardWaiting(list);
+                if (this.steps.library.onShelf(list)) await writer.shelf(list, null);
+            });
+            return this.syncer.syncNow();
+        }
+        await this.deliver(list);
+        await this.removeMember(list, this.steps.library.device.user);
+    }
+
+    async join(token: string): Promise<ID> {
+        const { id } = await this.gateway.json<{ id: ID }>("POST", `/v1/invitations/${encodeURIComponent(token)}`);
+        // Fetches the list first, so that it is there when it is opened.
+        await this.syncer.deliver(this.steps.library.device.shelf).then(() => this.syncer.deliver(id)).catch(() => undefined);
+        this.syncer.syncNow();
+        return id;
+    }
+
+    async history(list: ID, options: { item?: ID; limit?: number } = {}): Promise<History> {
+        const path = `/v1/lists/${list}/history?limit=${options.limit ?? 200}${options.item ? `&item=${options.item}` : ""}`;
+        type Told = Omit<HistoryChange, "itemName" | "item"> & { item: { id: ID; name: string } | null };
+        const { changes, knownSince } = await this.gateway.json<{ changes: Told[]; knownSince: string | null }>("GET", path);
+        return {
+            changes: changes.map((change) => ({ ...change, item: change.item?.id ?? null, itemName: change.item?.name ?? null })),
+            knownSince,
+        };
+    }
+
+    /**
+     * Sends the waiting changes of a list, because the server has to have them before it is asked
+     * about the list. Throws if it does not get them.
+     */
+    private async deliver(list: ID): Promise<void> {
+        if (!this.steps.library.hasPending(list)) return;
+        await this.syncer.deliver(list);
+        if (this.steps.library.hasPending(list)) throw new GatewayError(0, "offline", "The list has not reached the server yet.");
+    }
+}

@@ -1,0 +1,241 @@
+// A person's replica in this browser. It connects the database, what the screens show of it, and
+// the other tabs that have the account open.
+import { ownName } from "../../base";
+import { keyText, replicasOf } from "../../core/forms";
+import type { ListModule } from "../../core/listModule";
+import { StorageError, type Database, type Transaction } from "./database";
+import { isFrozen } from "../tabs/frozen";
+import { Library, type Reading } from "../library";
+import { Locks } from "../tabs/locks";
+import { ReplicaWriter, randomReplica, type Changed } from "./replicaWriter";
+import type { DeviceRow, DocumentRow, EntryRow, HabitRow, OperationRow } from "./rows";
+import { Cell } from "../stores";
+import type { TabMessage, Written } from "../tabs/tabMessages";
+import { ModelError, type RemoteChange, type StorageStatus } from "../types";
+
+/** How long to wait for the message about another tab's change before reading everything again. */
+const patienceMilliseconds = 50;
+
+export class Replica {
+    readonly storage: Cell<StorageStatus>;
+    readonly library: Library;
+    readonly locks: Locks;
+    readonly habits = new Map<string, HabitRow>();
+    /**
+     * Called with the messages of other tabs, and with what this tab's own transactions changed.
+     */
+    onMessage: (message: TabMessage) => void = () => undefined;
+    onOpen: () => void = () => undefined;
+    /** Called when another tab logs out and removes this person's lists from the browser. */
+    onLeft: () => void = () => undefined;
+    /** How many milliseconds the server's clock was ahead of this device's at the last sync. */
+    serverAhead = 0;
+    /** Changes that are not on the screen yet, by their revision. */
+    private readonly held = new Map<number, Written>();
+    /** The revision that the screen shows. */
+    private revision = 0;
+    private isClosed = false;
+    private readonly remoteListeners = new Set<(change: RemoteChange) => void>();
+    private readonly channel: BroadcastChannel | null;
+    /**
+     * The last update of the screen. The next one waits for it, so that the screen never goes back
+     * to an older state.
+     */
+    private showing: Promise<void> = Promise.resolve();
+
+    private constructor(readonly module: ListModule, readonly database: Database, device: DeviceRow) {
+        this.library = new Library(device, () => this.onOpen());
+        this.storage = new Cell<StorageStatus>({
+            persistent: null, usedBytes: null, quotaBytes: null, failure: database.isKept ? null : "refused",
+        });
+        database.onEvicted = () => this.storage.set({ ...this.storage.get(), failure: "evicted" });
+        const hasTabs = database.isKept && typeof BroadcastChannel !== "undefined";
+        this.locks = new Locks(device.user, database.isKept, (message) => this.tell(message));
+        this.channel = hasTabs ? new BroadcastChannel(ownName(`larder-${device.user}`)) : null;
+        if (this.channel) this.channel.onmessage = ({ data }: MessageEvent<TabMessage>) => void this.hear(data);
+    }
+
+    static async open(module: ListModule, database: Database): Promise<Replica> {
+        const device = await database.run("readonly", (transaction) => transaction.get<DeviceRow>("device", 1));
+        if (!device) throw new Error("this database holds no account");
+        const replica = new Replica(module, database, device);
+        await (replica.showing = replica.load());
+        // Older versions of the app made replica ids that did not contain the person's. The server
+        // would refuse their operations.
+        if (!device.replica.startsWith(replicasOf(device.user))) await replica.write((writer) => writer.takeNewReplica(randomReplica(device.user)));
+        return replica;
+    }
+
+    /** Reads everything from the database. */
+    private async load(): Promise<void> {
+        const [device, documents, entries, operations, habits] = await this.read((transaction) => Promise.all([
+            transaction.get<DeviceRow>("device", 1), transaction.all<DocumentRow>("document"), transaction.all<EntryRow>("entry"),
+            transaction.all<OperationRow>("operation"), transaction.all<HabitRow>("habit"),
+        ]));
+        for (const habit of habits) this.habits.set(habit.name, habit);
+        this.revision = device!.revision;
+        this.library.forget();
+        this.library.take(device!, Replica.readAll(documents, entries, operations));
+    }
+
+    private static readAll(documents: DocumentRow[], entries: EntryRow[], operations: OperationRow[]): Reading[] {
+        const readings = new Map(documents.map((row) => [row.id, {
+            row, entries: [] as [string, EntryRow["view"]][], waiting: [] as [string, number][], pendingSince: null as number | null,
+        }]));
+        for (const entry of entries) readings.get(entry.document)?.entries.push([keyText(entry), entry.view]);
+        for (const { document, collection, entry, at } of operations) {
+            const reading = readings.get(document);
+            if (!reading) continue;
+            reading.waiting.push([keyText({ collection, id: entry }), 1]);
+            reading.pendingSince ??= at;
+        }
+        return [...readings.values()];
+    }
+
+    /**
+     * Runs `body` in one transaction. When this returns, its changes are on disk and on the screen.
+     */
+    async write<Result>(body: (writer: ReplicaWriter) => Promise<Result>, remote: RemoteChange[] = []): Promise<Result> {
+        let changed: Changed | null = null;
+        let revision = 0;
+        const result = await this.run(async (transaction) => {
+            const writer = await ReplicaWriter.open(this.module, transaction);
+            const result = await body(writer);
+            writer.finish();
+            changed = writer.changed;
+            revision = writer.device.revision;
+            return result;
+        });
+        const { documents, entries, waiting } = changed as unknown as Changed;
+        await this.announce({
+            kind: "changed", revision, documents: [...documents], entries: [...entries].map(([id, keys]) => [id, [...keys]]),
+            waiting: [...waiting].map(([id, keys]) => [id, [...keys]]), remote,
+        });
+        return result;
+    }
+
+    async run<Result>(body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
+        try {
+            const result = await this.database.run("readwrite", body);
+            if (this.database.isKept && this.storage.get().failure) this.storage.set({ ...this.storage.get(), failure: null });
+            return result;
+        } catch (error) {
+            if (!(error instanceof StorageError)) throw error;
+            this.storage.set({ ...this.storage.get(), failure: error.reason });
+            throw new ModelError(`storage_${error.reason}`, error.message);
+        }
+    }
+
+    read<Result>(body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
+        return this.database.run("readonly", body);
+    }
+
+    // Tabs
+
+    private async announce(message: Written): Promise<void> {
+        this.tell(message);
+        await this.show(message);
+        this.onMessage(message);
+    }
+
+    tell(message: TabMessage): void {
+        if (!this.isClosed) this.channel?.postMessage(message);
+    }
+
+    private async hear(message: TabMessage): Promise<void> {
+        if (message.kind === "ask" && isFrozen()) return; // an answer would say that this tab works
+        this.locks.hear(message);
+        if (message.kind === "changed") await this.show(message);
+        if (message.kind === "left") return this.onLeft();
+        this.onMessage(message);
+    }
+
+    private show(message: Written): Promise<void> {
+        this.held.set(message.revision, message);
+        return this.next(async () => {
+            await this.showUpTo(message.revision);
+            for (const change of message.remote) for (const listener of this.remoteListeners) listener(change);
+        });
+    }
+
+    /**
+     * Runs an update of the screen after the one before, even if that failed: what it missed,
+     * the next one reads.
+     */
+    private next(body: () => Promise<void>): Promise<void> {
+        const done = this.showing.then(body);
+        this.showing = done.catch(() => undefined);
+        return done.catch((error) => {
+            if (!(error instanceof StorageError)) throw error;
+        });
+    }
+
+    /**
+     * Shows changes in the order in which they were written. If a revision is missing, another tab
+     * wrote it, and its message is probably on the way. If it does not come, because this tab was
+     * suspended, everything is read again.
+     */
+    private async showUpTo(revision: number): Promise<void> {
+        let hasWaited = false;
+        while (this.revision < revision) {
+            const next = this.held.get(this.revision + 1);
+            if (next) {
+                await this.showChanged(next);
+            } else if (hasWaited) {
+                await this.load();
+            } else {
+                await new Promise((resolve) => setTimeout(resolve, patienceMilliseconds));
+                hasWaited = true;
+            }
+        }
+        for (const known of this.held.keys()) if (known <= this.revision) this.held.delete(known);
+    }
+
+    /** Reads what other tabs changed while this one was suspended. */
+    async catchUp(): Promise<void> {
+        const device = await this.read((transaction) => transaction.get<DeviceRow>("device", 1));
+        if (!device || device.revision <= this.revision) return;
+        await this.next(() => this.load());
+    }
+
+    private async showChanged(message: Written): Promise<void> {
+        const { device, readings } = await this.read((transaction) => Replica.reread(transaction, message));
+        this.revision = message.revision;
+        if (device) this.library.take(device, readings);
+    }
+
+    private static async reread(transaction: Transaction, { documents, entries, waiting }: Written): Promise<{
+        device: DeviceRow | undefined; readings: Reading[];
+    }> {
+        const [keys, more] = [new Map(entries), new Map(waiting)];
+        const reading = async (id: string): Promise<Reading[]> => {
+            const [row, [oldest], found] = await Promise.all([
+                transaction.get<DocumentRow>("document", id), transaction.all<OperationRow>("operation", id, 1),
+                Promise.all((keys.get(id) ?? []).map(async (key) => {
+                    const entry = await transaction.get<EntryRow>("entry", [id, Number(key.slice(0, -32)), key.slice(-32)]);
+                    return [key, entry?.view ?? null] as const;
+                })),
+            ]);
+            return row ? [{ row, entries: found, waiting: more.get(id) ?? [], pendingSince: oldest?.at ?? null }] : [];
+        };
+        const ids = [...new Set([...documents, ...keys.keys()])];
+        const [device, ...readings] = await Promise.all([transaction.get<DeviceRow>("device", 1), ...ids.map(reading)]);
+        return { device, readings: readings.flat() };
+    }
+
+    onRemoteChange(listener: (change: RemoteChange) => void): () => void {
+        this.remoteListeners.add(listener);
+        return () => this.remoteListeners.delete(listener);
+    }
+
+    /**
+     * Stops talking to other tabs at once. The database is closed after `settled`, so that a new
+     * session can still be saved.
+     */
+    close(settled: Promise<unknown>): void {
+        this.isClosed = true;
+        this.locks.close();
+        this.channel?.close();
+        void settled.then(() => this.database.close());
+    }
+}

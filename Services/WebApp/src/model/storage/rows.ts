@@ -1,0 +1,147 @@
+// The rows of the tables in database.ts, and what an entry shows.
+import type { Fields, Value } from "../../core/forms";
+import type { Standing, StoredDevice } from "../../core/syncMachine";
+import type { Conflict, InvitationLink, SetAside, SyncPolicy, Tick } from "../types";
+
+/** The troubles of a document, numbered as in `SyncStatus` (Shared/SyncProtocol). */
+export const statuses = { forbidden: 1, gone: 2, notConfirmed: 4, invalid: 5 } as const;
+
+/** What people are told when a document has `trouble`. */
+export const troubles: Record<number, SetAside["reason"]> = {
+    [statuses.forbidden]: "forbidden", [statuses.gone]: "gone", [statuses.notConfirmed]: "gone", [statuses.invalid]: "invalid",
+};
+
+/** The one row that says whose database this is and which replica id its operations get. */
+export interface DeviceRow extends StoredDevice {
+    one: 1;
+    user: string;
+    username: string;
+    shelf: string;
+    /** Grows by one with each transaction. A tab that misses a number reads everything again. */
+    revision: number;
+    /** Grows whenever the answers that are on their way become outdated. Missing at first. */
+    round?: number;
+    /** Place of the last operation in the outbox. */
+    sequence: number;
+    accessToken: string | null;
+    refreshToken: string | null;
+    syncedAt: number | null;
+    policy: SyncPolicy;
+    /** See `SyncStatus.returned`. */
+    returned?: number;
+    returnedSince?: number;
+    /** Items that have moved to a list where this device has not found them; see mending.ts. */
+    strays?: [list: string, id: string][];
+    /** The latest invitation link of each list, by the list's id; see `Model.link`. */
+    links?: Record<string, InvitationLink>;
+}
+
+/** What is stored about a document, apart from its entries. */
+export interface DocumentRow extends Standing {
+    /** Of a list: the shop that was chosen on this device, and what was ticked off since. */
+    shop?: string;
+    trip?: Tick[];
+    /** Of a list: the items that were moved here, and are still hidden on their own list. */
+    arrivals?: Arrival[];
+    /** Of a list: whether it has ever remembered a retired or moved item. */
+    hasTraces?: boolean;
+}
+
+/** The entries of one row on another list, and the operations that make their copies. */
+export interface Arrival {
+    source: string;
+    ids: readonly string[];
+    /** Whether it is a late edit of what has moved before. */
+    follows?: boolean;
+    /** The state of the entry as it left. 0.3.0 has not kept it. */
+    left?: Uint8Array;
+    /** Tells this move from a later one of the same entries. */
+    since: number;
+    copies: Pick<OperationRow, "sequence" | "replica" | "counter">[];
+}
+
+export interface EntryRow {
+    document: string;
+    collection: number;
+    id: string;
+    state: Uint8Array;
+    /**
+     * Null if the entry shows nothing, and is kept only for the replaced operations
+     * that it remembers.
+     */
+    view: EntryView | null;
+    /** Takes the place of `view` while the item is on its way to another list; see departures.ts. */
+    away?: { view: EntryView; since: number };
+}
+
+/**
+ * What an entry shows. Entries are items, heads of lists, members, invitations, and
+ * lists on a shelf.
+ */
+export interface EntryView {
+    fields: Fields;
+    /** When the entry was changed last, in milliseconds, and by which replica. */
+    updated: number;
+    updatedBy: string;
+    clashes: Clash[];
+}
+
+/** Two values that were set for one field without knowing of each other. */
+export interface Clash {
+    field: Conflict["field"];
+    standing: ClashSide;
+    other: ClashSide;
+}
+
+export interface ClashSide {
+    value: string | boolean | number | null;
+    /** Of an amount. Releases up to 0.3.0 have not stored it. */
+    unit?: string | null;
+    by: string;
+    at: number;
+}
+
+export interface OperationRow {
+    document: string;
+    sequence: number;
+    replica: string;
+    counter: number;
+    collection: number;
+    entry: string;
+    intent: Uint8Array;
+    delta: Uint8Array;
+    stamp: bigint;
+    at: number;
+}
+
+export interface AsideRow extends SetAside {
+    sequence: number;
+}
+
+/** A name that this person has typed for an item, and the category of that item. */
+export interface HabitRow {
+    /** The name in lower case. */
+    name: string;
+    shown: string;
+    /** Empty if the person wants none for this name, and null if they never said. */
+    category: string | null;
+    count: number;
+    at: number;
+    lists: string[];
+    /** It is never suggested. The row stays, or the name would be learnt again from the lists. */
+    isForgotten?: boolean;
+}
+
+export const text = (view: EntryView | undefined | null, field: number): string | null => as(view, field, "string");
+export const truth = (view: EntryView | undefined | null, field: number): boolean => as<boolean>(view, field, "boolean") ?? false;
+export const integer = (view: EntryView | undefined | null, field: number): number | null => as(view, field, "number");
+
+export function bytes(view: EntryView | undefined | null, field: number): Uint8Array {
+    const value = view?.fields.registers.get(field)?.value;
+    return value instanceof Uint8Array ? value : new Uint8Array();
+}
+
+function as<Kind extends Value>(view: EntryView | undefined | null, field: number, type: string): Kind | null {
+    const value = view?.fields.registers.get(field)?.value;
+    return typeof value === type ? value as Kind : null;
+}

@@ -1,0 +1,206 @@
+// Does what the sync machine says: reads rows, sends requests, stores answers and sets timers.
+import { ListError } from "../../core/listModule";
+import { failures, hasTrait, steps, SyncMachine, traits, type Need } from "../../core/syncMachine";
+import { settle } from "./departures";
+import { GatewayError, notTheServer, type Gateway } from "../account/gateway";
+import { mend } from "./mending";
+import type { Replica } from "../storage/replica";
+import { randomReplica, ReplicaWriter } from "../storage/replicaWriter";
+import { Unconfirmed, type SyncReport } from "./syncReport";
+import { readRows, storeWrites } from "./syncRows";
+
+export const wait = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** Why a sync has ended early, and how many milliseconds to wait before the next. */
+interface Setback {
+    error: unknown;
+    pause: number;
+}
+
+export class SyncQueue {
+    /** Called after each exchange with the server. */
+    onExchanged: () => void = () => undefined;
+    /** Called when a run has ended well. Edits may have been made since its last request. */
+    onDone: () => void = () => undefined;
+    isRunning = false;
+    isClosed = false;
+    private readonly machine: SyncMachine;
+    /** Whether something, or everything, was wanted since the machine was last driven. */
+    private isWanted = false;
+    private wantsEverything = false;
+    private timer = 0;
+
+    constructor(private readonly replica: Replica, private readonly gateway: Gateway, private readonly report: SyncReport) {
+        this.machine = new SyncMachine(replica.module);
+    }
+
+    close(): void {
+        this.isClosed = true;
+        this.forgetRetry();
+    }
+
+    /** Syncs these documents now. Only the leading tab does. */
+    want(documents: "everything" | readonly string[]): void {
+        if (!this.report.isLeader || this.isClosed) return;
+        this.isWanted = true;
+        this.wantsEverything ||= documents === "everything";
+        this.machine.want(documents === "everything" ? this.everything : documents);
+        this.forgetRetry();
+        if (!this.isRunning) void this.run();
+    }
+
+    hurry(): void {
+        this.machine.hurry();
+    }
+
+    forgetRetry(): void {
+        clearTimeout(this.timer);
+    }
+
+    /** Reports that there is no network, and tries again later. */
+    interrupt(): void {
+        this.machine.want([this.replica.library.device.shelf]);
+        this.fail(new GatewayError(0, "offline", "The browser has no network."), this.machine.pause());
+    }
+
+    get waiting(): string[] {
+        const { library, module } = this.replica;
+        return library.ids.filter((id) => hasTrait(module, traits.isDue, { standing: library.row(id)!, waiting: Number(library.hasPending(id)) }));
+    }
+
+    /** Everything that this person has, the shelf first. */
+    get everything(): string[] {
+        const { library } = this.replica;
+        return [library.device.shelf, ...library.shelved, ...this.waiting];
+    }
+
+    private async run(): Promise<void> {
+        this.isRunning = true;
+        let hasExchanged = false;
+        const mayExchange = (): boolean => {
+            if (this.isClosed || !this.report.isLeader) return false;
+            this.report.say({ phase: "syncing" });
+            return hasExchanged = true;
+        };
+        const setback = await this.untilAtRest(mayExchange).catch((error: unknown) => ({ error, pause: this.machine.pause() }));
+        this.isRunning = false;
+        if (setback) return this.fail(setback.error, setback.pause);
+        if (hasExchanged) this.report.say({ phase: "synced", problem: null });
+        if (this.isWanted) this.want([]);
+        this.onDone();
+    }
+
+    private async untilAtRest(mayExchange: () => boolean): Promise<Setback | void> {
+        while (this.isWanted && !this.isClosed && this.report.isLeader) {
+            const wasEverything = this.wantsEverything;
+            this.isWanted = this.wantsEverything = false;
+            const setback = await this.drive(this.machine, mayExchange);
+            if (setback) {
+                this.wantsEverything ||= wasEverything;
+                return setback;
+            }
+            if (wasEverything && this.report.isLeader) await this.noteSynced();
+            // Edits made during the last exchange.
+            if (this.report.status.get().policy === "live" && this.waiting.length > 0) this.want(this.waiting);
+        }
+    }
+
+    private async noteSynced(): Promise<void> {
+        const at = Date.now();
+        await this.replica.write(async (writer) => void (writer.device.syncedAt = at));
+        this.report.say({ syncedMilliseconds: at });
+    }
+
+    private fail(error: unknown, pause: number): void {
+        // Only `Gateway` knows whether the session has ended: a refused token may be one of the
+        // session before.
+        if (this.report.status.get().phase === "signed-out") return;
+        this.report.sayFailure(error);
+        this.forgetRetry();
+        this.timer = window.setTimeout(() => this.want(this.waiting), pause);
+    }
+
+    /**
+     * Syncs documents at once, in whichever tab this is, and throws unless that is complete. With
+     * patience it goes on while the server answers, but cannot confirm.
+     */
+    async exchange(ids: readonly string[], patienceMilliseconds = 0): Promise<void> {
+        const machine = new SyncMachine(this.replica.module, patienceMilliseconds);
+        machine.want(ids);
+        const setback = await this.drive(machine, () => !this.isClosed).finally(() => machine.close());
+        if (setback) throw setback.error;
+    }
+
+    /** Follows the machine until it finishes, or `mayExchange` says no. */
+    private async drive(machine: SyncMachine, mayExchange: () => boolean): Promise<Setback | void> {
+        for (let error: unknown; ;) {
+            const [step, pause] = machine.next();
+            if (step === steps.complete) return;
+            if (step === steps.wait) await wait(pause);
+            else if (step !== steps.exchange) return { error: step === steps.failed ? error : new Unconfirmed(step === steps.stalled), pause };
+            else if (!mayExchange()) return machine.failed(failures.outdated);
+            else error = await this.exchangeOnce(machine);
+        }
+    }
+
+    /** Returns the error, if there is one. Tabs take turns, so that answers come in the order of their requests. */
+    private async exchangeOnce(machine: SyncMachine): Promise<unknown> {
+        let edited: string[] | undefined;
+        try {
+            const hasRequest = await this.replica.locks.exclusively("exchange", async () => {
+                const round = await this.pack(machine);
+                const request = machine.packed();
+                if (request.length > 0) edited = await this.store(machine, await this.gateway.sync(request), round);
+                return request.length > 0;
+            });
+            if (!hasRequest) return;
+        } catch (error) {
+            const isBusy = error instanceof GatewayError && (error.status >= 500 || error.status === 429);
+            machine.failed(isBusy ? failures.busy : failures.refused, isBusy ? Math.ceil(error.retryAfterSeconds ?? 0) : 0);
+            return error;
+        }
+        if (!edited) return machine.failed(failures.outdated);
+        machine.stored(edited);
+        this.onExchanged();
+        await this.report.showSetAside();
+        if (!this.report.isLeader) this.replica.tell({ kind: "aside" });
+        return undefined;
+    }
+
+    private pack(machine: SyncMachine): Promise<number | undefined> {
+        return this.replica.read(async (transaction) => {
+            const writer = await ReplicaWriter.open(this.replica.module, transaction);
+            for (let need = machine.begin(writer.device.replica); need;) need = machine.pack(await readRows(writer, need));
+            return writer.device.round;
+        });
+    }
+
+    /**
+     * Stores an answer, ends moves and mends lists. Returns the lists that it has edited, or nothing
+     * if this tab was stopped meanwhile and another has exchanged more.
+     */
+    private store(machine: SyncMachine, answer: Uint8Array, round?: number): Promise<string[] | undefined> {
+        const [serverMilliseconds, needs] = hear(machine, answer);
+        this.replica.serverAhead = serverMilliseconds - Date.now();
+        return this.replica.write(async (writer) => {
+            if (writer.device.round !== round) return;
+            writer.endRound();
+            const rows = (await Promise.all(needs.map((need) => readRows(writer, need)))).flat();
+            const writes = machine.writes(writer.device, randomReplica(writer.device.user), rows);
+            await storeWrites(writer, writes, rows);
+            const edited: string[] = [];
+            for (const { standing: { id, kind }, endsMoves } of writes.documents) {
+                if (endsMoves) edited.push(...await settle(writer, await writer.open(id, kind)));
+            }
+            return [...new Set([...edited, ...await mend(writer)])];
+        });
+    }
+}
+
+function hear(machine: SyncMachine, answer: Uint8Array): [number, Need[]] {
+    try {
+        return machine.hear(answer);
+    } catch (error) {
+        throw error instanceof ListError ? notTheServer() : error;
+    }
+}

@@ -1,0 +1,76 @@
+// Reads the rows that the sync machine needs, and stores what it writes.
+import { collections, decodeIntent, fieldNames, fields, isRemoval } from "../../core/forms";
+import type { DocumentWrites, Need, StoredDocument, SyncWrites } from "../../core/syncMachine";
+import { headKey, type ReplicaWriter } from "../storage/replicaWriter";
+import { integer, troubles, truth, type AsideRow, type DocumentRow, type EntryRow, type OperationRow } from "../storage/rows";
+import type { SetAside } from "../types";
+
+/** A document without its outbox; undefined if there is none. */
+export async function readDocument(writer: ReplicaWriter, id: string): Promise<StoredDocument | undefined> {
+    const [standing, member, head] = await Promise.all([
+        writer.row(id), writer.entry(id, writer.device.user, collections.members), writer.entry(id, headKey.id, headKey.collection),
+    ]);
+    const isEditor = [1, 2].includes(integer(member?.view, fields.role) ?? 0);
+    return standing && { standing, isEditor, isTrashed: truth(head?.view, fields.trashed), waiting: 0 };
+}
+
+export async function readRows(writer: ReplicaWriter, need: Need): Promise<StoredDocument[]> {
+    const { transaction } = writer;
+    const ids = need.id ? [need.id] : new Set((await transaction.all<OperationRow>("operation")).map(({ document }) => document));
+    const rows = await Promise.all([...ids].map(async (id) => {
+        const [stored, waiting, oldest, entries] = await Promise.all([
+            readDocument(writer, id), transaction.count("operation", id), writer.pending(id, need.operations || undefined),
+            need.withEntries && transaction.all<EntryRow>("entry", id),
+        ]);
+        return stored ? [{ ...stored, waiting, entries, operations: oldest.map((row) => ({ ...row, id: row.entry, time: row.stamp })) }] : [];
+    }));
+    return rows.flat();
+}
+
+/** @param rows what was read for these writes. */
+export async function storeWrites(writer: ReplicaWriter, writes: SyncWrites, rows: readonly StoredDocument[]): Promise<void> {
+    const { device } = writer;
+    if (writes.device.replica !== device.replica) await writer.takeNewReplica(writes.device.replica);
+    Object.assign(device, writes.device);
+    // People are told of it until they have dismissed it.
+    if (writes.returned) device.returned = (device.returned ?? 0) + writes.returned;
+    if (writes.returnedSince) device.returnedSince = Math.min(device.returnedSince || Infinity, writes.returnedSince);
+    const outbox = new Map(rows.flatMap(({ operations }) => operations as unknown as OperationRow[]).map((row) => [row.sequence, row]));
+    for (const { standing, refusal, setAside, joined, removed, redone } of writes.documents) {
+        const row = Object.assign(await writer.open(standing.id, standing.kind), standing);
+        for (const sequence of setAside) await showRefused(writer, outbox.get(sequence)!, refusal);
+        if (joined.length > 0) await writer.join(row.id, row.kind, joined);
+        writer.deleteOperations(removed.map((sequence) => outbox.get(sequence)!));
+        if (redone) await replace(writer, row, redone);
+    }
+}
+
+async function replace(writer: ReplicaWriter, row: DocumentRow, { entries, operations }: NonNullable<DocumentWrites["redone"]>): Promise<void> {
+    const copies = new Map(row.arrivals?.flatMap(({ copies }) => copies).map((copy) => [copy.sequence, copy]));
+    for (const operation of operations) {
+        writer.record(row.id, operation);
+        // A moved item now waits for the operation that takes the place of its copy.
+        Object.assign(copies.get(operation.sequence) ?? {}, { sequence: writer.device.sequence, replica: operation.replica, counter: operation.counter });
+    }
+    await writer.replace(row.id, row.kind, row.context, entries);
+}
+
+async function showRefused(writer: ReplicaWriter, operation: OperationRow, refusal: number): Promise<void> {
+    const { sequence, document: list, collection, entry, intent, at } = operation;
+    const of = async (field?: number): Promise<string | null> => collection === collections.items ? writer.textOf(list, collection, entry, field) : null;
+    const aside: AsideRow = {
+        sequence, list, listName: await writer.textOf(list, headKey.collection, headKey.id) ?? "", itemName: await of(), unit: await of(fields.unit),
+        changes: told(intent), reason: troubles[refusal] ?? "invalid", atMilliseconds: at,
+    };
+    writer.transaction.put("aside", aside);
+}
+
+/** What an operation was meant to change, for people to read; null if it removed the entry. */
+function told(intent: Uint8Array): SetAside["changes"] {
+    return isRemoval(intent) ? null : decodeIntent(intent).flatMap((change) => {
+        if ("adopt" in change) return [];
+        const field = fieldNames.get(change.field);
+        const to = "set" in change ? change.set : "target" in change ? change.target : change.amount < 0 ? `${change.amount}` : `+${change.amount}`;
+        return field && !(to instanceof Uint8Array) && typeof to !== "bigint" ? [{ field, to }] : [];
+    });
+}

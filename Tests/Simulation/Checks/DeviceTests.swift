@@ -1,0 +1,23 @@
+import Simulation
+import TestSupport
+import Testing
+
+@Suite("Simulated devices with the shipped sync client")
+struct DeviceTests {
+    @Test("Nothing is lost, doubled or left spinning")
+    func promises() {
+        // Fixed seeds, or the one in `LARDER_TEST_SEED`.
+        let campaign = DeviceCampaign(SeededRandom.some(1_500).map(\.seed))
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test(
+        "Promises also hold where faults meet that are kept apart",
+        arguments: [4_370, 7_802, 6_470] as [UInt64])
+    func allPairs(seed: UInt64) {
+        withKnownIssue("See Known issues in Tests/Simulation/README.md") {
+            let campaign = DeviceCampaign([seed], hasAllPairs: true)
+            #expect(campaign.findings.isEmpty)
+        }
+    }
+}
