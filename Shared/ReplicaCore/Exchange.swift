@@ -106,6 +106,8 @@ package struct Exchange: Sendable {
             (asked.delta, asked.isReturn) = (Delta(kind: standing.kind), true)
             part.sent.returned = .offered
         }
+        // Who may have a clone cannot tell what was acknowledged to which of the two.
+        if asked.isReturn, standing.replay != nil { asked.acknowledgedCounter = .max }
         room.bytes -= asked.context.encoded().count
         request.documents.append(asked)
         parts.append(part)
@@ -154,8 +156,6 @@ package struct Exchange: Sendable {
             : ReturnPart(
                 of: document, lackedBy: held, durable: standing.acknowledged, spared: spared,
                 bytesMax: bytesMax)
-        // Who may have a clone cannot tell what was acknowledged to which of the two.
-        if standing.replay != nil { asked.acknowledgedCounter = .max }
         (asked.context, asked.delta, asked.isReturn) = (standing.context, returned.delta, true)
         room.bytes -= returned.delta.encoded().count
         sent.returned = .made(lackedBy: held, isLast: returned.isLast)

@@ -34,9 +34,10 @@ package struct Standing: Hashable, Sendable {
     }
 
     /// Whether the device offers the server what it has lost. Who has to find out about a clone
-    /// first needs the whole document, so only a server that has nothing of it gets the offer.
+    /// first needs the whole document, so only a server that tells nothing of it gets the offer.
     var isOffered: Bool {
-        trouble != nil && (replay == nil || replay == .findingOut && trouble == .gone)
+        guard replay != nil else { return trouble != nil }
+        return replay == .findingOut && (trouble == .gone || trouble == .forbidden)
     }
 
     /// The next free dot. The document may already contain later dots of this replica id, made by

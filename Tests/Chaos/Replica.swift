@@ -5,6 +5,9 @@ package import SyncProtocol
 /// A device's store, and the record of its edits for the history.
 package struct Replica: Sendable {
     package var store: MemoryStore
+    /// Restored servers cannot tell a device which operations were its own. It does again those on
+    /// items that are gone, and the history then has both.
+    package var hasRestoredServers = false
     /// For each list, the operations in the outbox with their sequence numbers.
     package private(set) var waiting: [[(sequence: Int64, operation: Operation)]]
     package private(set) var acknowledged: [[Operation]]
@@ -52,14 +55,17 @@ package struct Replica: Sendable {
             guard let list = store.ids.firstIndex(of: write.standing.id) else { continue }
             let (before, removed) = (waiting[list], Set(write.removed.map(\.sequence)))
             let redone = write.redone?.operations ?? []
+            let told = response.documents.first { $0.id == write.standing.id }?.delta
             waiting[list].removeAll { removed.contains($0.sequence) }
             for (sequence, operation) in before where removed.contains(sequence) {
-                guard let again = redone.firstIndex(where: { $0.sequence == sequence }) else {
-                    if write.standing.acknowledged.contains(operation.dot) {
-                        note(operation, list, moment)
-                    }
-                    continue
+                let again = redone.firstIndex { $0.sequence == sequence }
+                let isGone = told?[operation.key]?.versions.isEmpty != false
+                if write.standing.acknowledged.contains(operation.dot),
+                    again == nil || isGone && hasRestoredServers
+                {
+                    note(operation, list, moment)
                 }
+                guard let again else { continue }
                 let seen = write.standing.context.subtracting(Context(redone[again...].map(\.dot)))
                 let made = Operation(
                     dot: redone[again].dot, key: redone[again].key, act: operation.act, seen: seen,

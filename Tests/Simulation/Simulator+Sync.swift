@@ -116,6 +116,7 @@ extension Simulator {
         else { return }
         let name = "device \(device + 1)"
         tell("\(name) hears \(answer.status.name): the servers have \(words(answer.context))")
+        devices[device][list].copy.hasRestoredServers = haveLostData
         let writes = devices[device][list].copy.take(
             response, to: &sync.exchange, wallClock: now, at: 1)
         devices[device][list].machine.stored(sync.exchange, now: now)

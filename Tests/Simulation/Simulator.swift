@@ -125,7 +125,7 @@ final class Simulator {
                 isRestored
                 ? ReplicaID(of: Self.people[device], random: 0)
                 : ReplicaID(rawValue: UInt64(device) + 1)
-            return ring.lists.map {
+            return whole.lists.map {
                 SimulatedDevice(
                     Self.people[device], replica: replica, list: $0, document: beginning,
                     seed: schedule.seed &+ UInt64(device) << 32)

@@ -28,6 +28,12 @@ struct SimulationTests {
         #expect(campaign.count == 1 && campaign.report() == nil)
     }
 
+    @Test("A lost list comes back though an edit has reached its empty shards, and got no answer")
+    func strayEdit() {
+        let campaign = Campaign([253 as UInt64], on: ring)
+        #expect(campaign.count == 1 && campaign.report() == nil)
+    }
+
     @Test(
         "Leaving out a stage, a barrier or another step of a change of the ring is caught",
         arguments: Simulation.Bug.allCases.filter(\.isOfChanges))
