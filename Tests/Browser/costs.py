@@ -94,4 +94,4 @@ def test_costs(browser, builds):
             device.context.close()
     for what, measured in times.items():
         today, other = (statistics.median(measured[name]) for name in builds)
-        print(f"\n{what}: {today:.1f} ms today, {other:.1f} ms with the other build, ratio {today / other:.2f}")
+        print(f"\n{what}: {today:.1f} ms today, {other:.1f} ms other, ratio {today / other:.2f}")

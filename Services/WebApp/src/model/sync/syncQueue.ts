@@ -107,7 +107,7 @@ export class SyncQueue {
 
     private async noteSynced(): Promise<void> {
         const at = Date.now();
-        await this.replica.write(async (writer) => void (writer.device.syncedAt = at));
+        await this.replica.write((writer) => Promise.resolve(writer.device.syncedAt = at));
         this.report.say({ syncedMilliseconds: at });
     }
 

@@ -57,7 +57,7 @@ async function replace(writer: ReplicaWriter, row: DocumentRow, { entries, opera
 
 async function showRefused(writer: ReplicaWriter, operation: OperationRow, refusal: number): Promise<void> {
     const { sequence, document: list, collection, entry, intent, at } = operation;
-    const of = async (field?: number): Promise<string | null> => collection === collections.items ? writer.textOf(list, collection, entry, field) : null;
+    const of = (field?: number) => collection === collections.items ? writer.textOf(list, collection, entry, field) : null;
     const aside: AsideRow = {
         sequence, list, listName: await writer.textOf(list, headKey.collection, headKey.id) ?? "", itemName: await of(), unit: await of(fields.unit),
         changes: told(intent), reason: troubles[refusal] ?? "invalid", atMilliseconds: at,
