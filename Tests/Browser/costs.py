@@ -1,4 +1,4 @@
-"""What an edit and a first sync cost in the app, beside another build of it. scripts/bench-app runs this."""
+"""What an edit and a first sync cost, beside another build of the app. For scripts/bench-app."""
 
 import os
 import statistics

@@ -251,8 +251,9 @@ def test_who_was_removed_from_a_list_keeps_it_with_what_was_not_sent(shared, per
     expect(others.page.get_by_text("You can no longer change this list")).to_have_count(0)
 
 
-def test_who_was_removed_may_throw_away_what_they_kept(shared, other, groceries):
-    """Leaving the list removes it from the device, with the changes that waited."""
+def test_who_was_removed_may_throw_away_what_they_kept(shared, person, other, groceries):
+    """Leaving the list removes it from the device, with the changes that waited. Nothing of them
+    shows after joining again."""
     laptop, others = shared
     edit_offline(others)
     remove_member(laptop, other, groceries)
@@ -262,6 +263,11 @@ def test_who_was_removed_may_throw_away_what_they_kept(shared, other, groceries)
     others.page.get_by_role("dialog").get_by_role("button", name="Leave list").click()
     expect(others.page.get_by_role("heading", name="What do you need?")).to_be_visible()
     others.wait_saved()
+    other.join(person.invite(groceries))
+    expect(others.page.get_by_role("main").get_by_role("link", name="Groceries")).to_be_visible()
+    others.open_list(groceries).wait_names("milk", "bread", "apples")
+    others.add("tea")
+    equals(lambda: person.names(groceries), ["milk", "bread", "apples", "tea"], "only the new edit arrives")
 
 
 def test_what_the_server_refuses_takes_nothing_else_with_it(shared, person, other, groceries):

@@ -149,9 +149,16 @@ export class DeedWriter {
         if (link?.id === invitation) this.keepLink(list, { ...link, isSent: true });
     }
 
-    /** Discards the changes of a list that wait for the server. */
+    /**
+     * Discards the changes of a list that wait for the server. The copy goes with them: it contains
+     * them, and no sync would take them out of it.
+     */
     async discardWaiting(list: ID): Promise<void> {
-        this.writer.deleteOperations(await this.writer.pending(list));
+        const waiting = await this.writer.pending(list);
+        if (waiting.length === 0) return;
+        this.writer.deleteOperations(waiting);
+        await this.writer.replace(list, 0, new Uint8Array(), []);
+        (await this.writer.open(list, 0)).acknowledged = new Uint8Array();
     }
 
     async newList(id: ID, name: string, draft: ListDraft): Promise<void> {
