@@ -71,6 +71,13 @@ struct StubbornServerTests {
         }
     }
 
+    @Test("A network's log-in page counts as no answer")
+    func captivePortal() {
+        #expect(throws: SyncFailure.unreachable("What answered is not the server.")) {
+            try GatewayTransport.response(in: Array("\n<html>Log in</html>".utf8))
+        }
+    }
+
     @Test("A clock that stays wrong is named, and the pauses grow")
     func clock() async throws {
         let (device, list) = try await device(adding: ["milk"])

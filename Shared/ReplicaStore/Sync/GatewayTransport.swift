@@ -21,16 +21,22 @@ package struct GatewayTransport: SyncTransport {
             throw .unreachable((error as? DeviceError)?.description ?? "\(error)")
         }
         switch answer.status {
-        case .ok:
-            do { return try SyncResponse(decoding: answer.body) } catch {
-                throw .refused(
-                    "The server's answer cannot be read (\(error)). Is this larder too old?")
-            }
+        case .ok: return try Self.response(in: answer.body)
         case .unauthorized: throw .unauthorised
         case .serviceUnavailable, .tooManyRequests, .badGateway, .gatewayTimeout,
             .internalServerError:
             throw .busy(retryAfterSeconds: answer.retryAfterSeconds)
         default: throw .refused(answer.trouble.description)
+        }
+    }
+
+    package static func response(in body: [UInt8]) throws(SyncFailure) -> SyncResponse {
+        do { return try SyncResponse(decoding: body) } catch {
+            // Text, such as the log-in page of a Wi-Fi network.
+            if String(validating: body, as: UTF8.self)?.contains("<") == true {
+                throw .unreachable("What answered is not the server.")
+            }
+            throw .refused("The server's answer cannot be read (\(error)). Is this larder too old?")
         }
     }
 

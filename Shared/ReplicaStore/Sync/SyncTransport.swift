@@ -10,7 +10,7 @@ package protocol SyncTransport: Sendable {
 }
 
 /// Why a request got no answer, with words for people.
-package struct SyncFailure: Error {
+package struct SyncFailure: Error, Equatable {
     let kind: SyncMachine.Failure
     let why: String
 
