@@ -50,9 +50,17 @@ struct Delivery {
         -> [ReplicaID: Int]
     {
         var last: [ReplicaID: Int] = [:]
+        let standing = document.standing
         for (index, operation) in operations.enumerated()
         where document.context.contains(operation.dot) {
             let entry = document.entries[operation.key]
+            // A clone has used this dot for something else, so it has made the later ones too.
+            let own = operation.delta.entries.first?.value.versions.first
+            if standing.contains(operation.dot),
+                entry?.versions.contains(where: { $0 == own }) != true
+            {
+                break
+            }
             let removed =
                 operation.intent.removes && entry == nil
                 && last[operation.dot.replica] == index - 1
@@ -114,6 +122,11 @@ extension Entry {
         if versions.contains(version) { return true }
         guard case .change(let changes) = operation.intent else { return false }
         let shown = shown
+        // Clones whose clocks follow the same stamp give the same time to different items.
+        for mine in version.fields.registers {
+            guard let there = shown.register(mine.field) else { continue }
+            if there.stamp == mine.content.stamp, there.value != mine.content.value { return false }
+        }
         let traces = changes.map { Trace($0, of: version, in: shown, by: likeness) }
         return traces.contains(.standing) && !traces.contains(.none)
     }

@@ -142,19 +142,18 @@ package struct Exchange: Sendable {
     ) {
         let (standing, bytesMax) = (stored.standing, min(room.bytes, ReturnPart.bytesMax))
         let document = stored.document
-        let isAhead = stored.operations.contains { $0.stampTime > attempt.stampTimeMax }
-        var spared = Context()
-        for (_, change) in Delta(standing.kind, joining: stored.operations).entries {
-            spared.formUnion(change.replaced)
-        }
-        // Who may have a clone cannot go on before the server knows every durable dot. A wrong
-        // clock can wait for another device, or for its time.
-        if standing.replay != nil { spared = spared.intersection(held) }
+        let waiting = Delta(standing.kind, joining: stored.operations)
+        // Without a waiting edit, the lost version that it has replaced would seem removed. Who has
+        // a wrong clock rather waits for another device, or for the time of its stamps.
+        let lost = standing.acknowledged.subtracting(held)
+        let leavesOut =
+            stored.operations.contains { $0.stampTime > attempt.stampTimeMax }
+            && waiting.entries.allSatisfy { $0.value.replaced.isDisjoint(with: lost) }
         let returned =
-            standing.replay == nil && !isAhead
+            standing.replay == nil && !leavesOut
             ? ReturnPart(of: document, lackedBy: held, bytesMax: bytesMax)
             : ReturnPart(
-                of: document, lackedBy: held, durable: standing.acknowledged, spared: spared,
+                of: document, lackedBy: held, durable: standing.acknowledged, waiting: waiting,
                 bytesMax: bytesMax)
         (asked.context, asked.delta, asked.isReturn) = (standing.context, returned.delta, true)
         room.bytes -= returned.delta.encoded().count

@@ -153,7 +153,9 @@ private struct Again {
     private mutating func key(of operation: PendingOperation, _ dot: Dot) -> EntryKey {
         let (key, replica) = (operation.key, operation.dot.replica)
         let isTwofold = server.context.highest(of: replica) > ours.highest(of: replica)
-        if operation.makesItem, isTwofold || server.context.contains(operation.dot) {
+        // With a wrong stamp it could not be sent first, to tell the clone that the id is taken.
+        let isUnsent = restamping && replica != dot.replica
+        if operation.makesItem, isTwofold || isUnsent || server.context.contains(operation.dot) {
             renamed[key] = EntryKey(.items, EntryID(dot: dot))
         }
         return renamed[key] ?? key

@@ -32,20 +32,23 @@ package struct ReturnPart: Sendable {
     /// The same with only what was durable once, for a device that may have to do again what waits:
     /// it may have a clone, or its clock was wrong.
     ///
-    /// - Parameter spared: the durable versions that waiting operations have replaced, and that the
-    ///   server is not to take for ended.
+    /// - Parameter waiting: what waits in the outbox, joined. The server keeps the versions that it
+    ///   replaces until it gets there.
     package init(
-        of document: Document, lackedBy held: Context, durable: Context, spared: Context,
+        of document: Document, lackedBy held: Context, durable: Context, waiting: Delta,
         bytesMax: Int = bytesMax
     ) {
         let lacking = document.delta(since: held)
         var entries: [(key: EntryKey, value: EntryDelta)] = []
-        var loose = durable.intersection(lacking.context).subtracting(spared)
+        var loose = durable.intersection(lacking.context)
         for (key, entry) in lacking.entries {
             let versions = entry.versions.filter { durable.contains($0.dot) }
             let change = EntryDelta(covered: Context(), versions: versions)
             loose = loose.subtracting(change.covered)
             entries.append((key, change))
+        }
+        for (_, change) in waiting.entries {
+            loose = loose.subtracting(change.replaced.intersection(held))
         }
         self.init(
             Delta(kind: document.kind, entries: entries, loose: loose), bytesMax: bytesMax)

@@ -12,6 +12,14 @@ struct DeviceTests {
     }
 
     @Test(
+        "Clones keep their items, and a wrong clock returns no list without its head"
+    )
+    func rare() {
+        let campaign = DeviceCampaign([26_710, 32_998, 72_037, 83_371, 87_986, 89_643])
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test(
         "Promises also hold where faults meet that are kept apart",
         arguments: [4_370, 7_802, 6_470] as [UInt64])
     func allPairs(seed: UInt64) {

@@ -106,7 +106,9 @@ final class ItemHistory {
 
     private func suffer(_ deed: Deed, on phone: Int) throws {
         switch deed {
-        case .backUp: backups[phone] = world.phones[phone]
+        case .backUp:
+            backups[phone] = world.phones[phone]
+            ledger.hasTwins = true
         case .rollBack:
             guard let backup = backups[phone] else { return }
             ledger.lose(world.phones[phone])

@@ -194,12 +194,15 @@ final class World {
     /// All sync until a whole round changes nothing.
     func comeToRest() throws {
         try deliverLate()
-        var last: [[Standing]] = []
+        var last: ([[Standing]], [Context]) = ([], [])
         for _ in 0..<10 {
             let outcomes = try phones.indices.map(sync)
-            let standings = phones.map { $0.store.lists.map(\.standing) }
-            if standings == last, outcomes.allSatisfy({ $0 == .complete }) { return }
-            last = standings
+            let state = (
+                phones.map { $0.store.lists.map(\.standing) },
+                lists.map(server.shard.backup.context)
+            )
+            if state == last, outcomes.allSatisfy({ $0 == .complete }) { return }
+            last = state
         }
         throw Broken("spinning", "the phones do not come to rest")
     }
