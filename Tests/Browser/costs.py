@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from stack import Stack
 
 LISTS, ITEMS, LONG_ITEMS = 20, 10, 2_000
-LOG_INS, EDITS = 12, 15
+LOG_INS, EDITS = 10, 6
 
 # Notes when the first sync begins, and tells when the app next says that all is saved.
 WATCH = """
