@@ -48,6 +48,13 @@ extension SyncHandler {
             return .settled(.init(id: part.id, status: .notConfirmed))
         }
         switch verdict {
+        // An earlier push may have arrived before the clock was put back. It must not be done again.
+        case .refused(.clockAhead, let reason) where access.exists:
+            guard case .found(let latest) = await lookup(part, anew: true, sender) else {
+                return .settled(.init(id: part.id, status: .notConfirmed))
+            }
+            return part.isStale(knownCounter: latest.context.highest(of: sender.replica))
+                ? .unheard(part) : refuse(part, .clockAhead, reason, access, sender)
         case .refused(let status, let reason):
             return refuse(part, status, reason, access, sender)
         case .unknownDots where isLastWord:
@@ -145,7 +152,7 @@ extension SyncHandler {
             noteRefusal(
                 of: part, .staleReplica,
                 "the server knows later changes of this device than the device does", sender)
-            return await tellUnheard(part, sender)
+            return .unheard(part)
         }
         guard mayWrite(sender) else { return postpone(part, access, sender) }
         let isWithinLimit = await quota.allows(delta, to: part.id, access.context) {
@@ -181,7 +188,7 @@ extension SyncHandler {
     ///
     /// They are told as they came. Joined with what others have done since, nothing would be left
     /// of those that were removed. The document's newest context tells what to leave out.
-    private func tellUnheard(_ part: SyncRequest.Part, _ sender: Sender) async -> Step {
+    func tellUnheard(_ part: SyncRequest.Part, _ sender: Sender) async -> Step {
         guard case .found(let latest) = await lookup(part, anew: true, sender) else {
             return .settled(.init(id: part.id, status: .notConfirmed))
         }

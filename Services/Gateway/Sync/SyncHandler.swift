@@ -52,6 +52,8 @@ package struct SyncHandler: Sendable {
         case begun(SyncRequest.Part)
         case settled(SyncResponse.Part)
         case push(SyncRequest.Part, Delta, known: UInt64)
+        /// The server knows operations of the sender that it never acknowledged.
+        case unheard(SyncRequest.Part)
         /// - Parameter known: the highest counter of the sender's operations that the server knew
         ///   before the push. Nil if nothing was pushed.
         /// - Parameter status: what to answer if the document can be read.
@@ -147,6 +149,7 @@ package struct SyncHandler: Sendable {
         case .unconfirmed, .staleEpoch: return .settled(.init(id: part.id, status: .notConfirmed))
         case .refused where part.isReturn: return Self.notTaken(part)
         case .refused: return .settled(.init(id: part.id, status: .invalid))
+        case .staleReplica where part.acknowledgedCounter < Dot.maxCounter: return .unheard(part)
         case .staleReplica:
             return .settled(.init(id: part.id, status: .staleReplica, knownCounter: known))
         case .committed: break
@@ -213,6 +216,7 @@ package struct SyncHandler: Sendable {
     private func pull(_ step: Step, _ sender: Sender, _ told: Told) async -> SyncResponse.Part {
         switch step {
         case .settled(let part): return part
+        case .unheard(let part): return await pull(tellUnheard(part, sender), sender, told)
         case .begun(let part), .push(let part, _, _):
             return .init(id: part.id, status: .notConfirmed)
         // The answer is full. Devices ask again for documents that are not confirmed.
