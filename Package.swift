@@ -357,8 +357,7 @@ let package = Package(
             .target(
                 name: "Chaos",
                 dependencies: [
-                    "Bus", "ListCRDT", "Postgres", "ReplicaCore", "ReplicaStore", "Ring",
-                    "ShardStore",
+                    "Bus", "ListCRDT", "Postgres", "ReplicaStore", "Ring", "ShardStore",
                     "SyncProtocol", "TestStack",
                     "TestSupport", asyncHTTPClient, logging, nioCore, nioHTTP1,
                 ], path: "Tests/Chaos",

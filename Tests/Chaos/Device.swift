@@ -1,18 +1,24 @@
 internal import Foundation
 internal import ListCRDT
-internal import ReplicaCore
 internal import SyncProtocol
 internal import TestStack
 internal import TestSupport
 
 /// A simulated device with some lists. It edits all the time, whether it can reach the server or
-/// not, and syncs as `SyncMachine` says.
+/// not, and syncs when it can.
 actor Device {
     struct Habits: Sendable {
         var editsPerSecond = 25.0
         /// The pause between the end of a sync and the next one.
         var pauseMilliseconds = 120...240
+        var backoffMilliseconds = 200
+        var backoffMillisecondsMax = 2_000
+        /// The most operations of one list in one push.
+        var operationsInPush = 400
     }
+
+    /// If the server's time is closer than this, the device trusts its own clock again.
+    private static let clockToleranceMilliseconds = 30_000
 
     nonisolated let number: Int
     let person: String
@@ -20,15 +26,16 @@ actor Device {
     private let pulse: Pulse
     private let habits: Habits
     private var token: String
-    private var replica: Replica
-    private var machine: SyncMachine
-    private var sessions: [SessionWatch]
+    private var replicas: [Replica]
     private var editor: RandomEditor
     private var random: SeededRandom
     private var isEditing = false
     private var isResting = false
-    /// The error of the device's clock.
+    private var setbacks = 0
+    /// The error of the device's clock, and the correction that the server's answers have taught
+    /// it.
     private var skewMilliseconds = 0
+    private var correctionMilliseconds = 0
     private var cut: Wire.Cut?
 
     init(
@@ -44,13 +51,9 @@ actor Device {
         random = SeededRandom(seed: seed)
         editor = RandomEditor(seed: random.next())
         let id = ReplicaID(of: person.id, random: .random(in: .min ... .max))
-        replica = Replica(MemoryStore(person.id, replica: id, lists: lists))
-        sessions = lists.map { _ in
-            SessionWatch(owner: "device \(number) (\(id.hex.prefix(8)))", replica: id)
+        replicas = lists.map {
+            Replica(list: $0, id: id, owner: "device \(number) (\(id.hex.prefix(8)))")
         }
-        var limits = SyncLimits()
-        (limits.requestsInFlight, limits.longestPause) = (1, 2_000)
-        machine = SyncMachine(limits, seed: random.next())
     }
 
     // MARK: - Faults
@@ -63,24 +66,24 @@ actor Device {
 
     // MARK: - State
 
-    var isSettled: Bool { replica.isSettled }
-    var pending: Int { replica.pending }
+    var isSettled: Bool { replicas.allSatisfy(\.isSettled) }
+    var pending: Int { replicas.reduce(0) { $0 + $1.pending } }
 
     func documents() -> [DocumentID: Document] {
-        Dictionary(replica.store.lists.map { ($0.standing.id, $0.document) }) { $1 }
+        Dictionary(replicas.map { ($0.list, $0.document) }) { $1 }
     }
 
     /// The operations acknowledged since the last call, by list.
     func takeReports() -> [DocumentID: [Operation]] {
         var reports: [DocumentID: [Operation]] = [:]
-        for (list, id) in replica.store.ids.enumerated() {
-            reports[id] = replica.takeReport(of: list)
+        for index in replicas.indices {
+            reports[replicas[index].list] = replicas[index].takeReport()
         }
         return reports
     }
 
     func takeViolations() -> [Violation] {
-        sessions.indices.flatMap { sessions[$0].takeViolations() }
+        replicas.indices.flatMap { replicas[$0].takeViolations() }
     }
 
     // MARK: - Editing and syncing
@@ -103,16 +106,16 @@ actor Device {
             due = min(due + seconds * habits.editsPerSecond, habits.editsPerSecond)
             while due >= 1 {
                 due -= 1
-                let index = Int.random(in: sessions.indices, using: &random)
-                editor.edit(index, of: &replica, now: wallClock, at: pulse.moment)
+                let index = Int.random(in: replicas.indices, using: &random)
+                editor.edit(&replicas[index], now: now, at: pulse.moment)
             }
         }
     }
 
     /// Adds one item to each list.
     func addItems() {
-        for index in sessions.indices {
-            editor.add("item of \(number)", to: index, of: &replica, wallClock, pulse.moment)
+        for index in replicas.indices {
+            editor.add("item of \(number)", to: &replicas[index], now, pulse.moment)
         }
     }
 
@@ -125,77 +128,82 @@ actor Device {
 
     /// Syncs once. Returns how many milliseconds to wait before the next time.
     func sync() async -> Int {
-        machine.want(replica.store.ids, now: moment)
-        while !isResting, !Task.isCancelled {
-            switch machine.next(now: moment) {
-            case .exchange(let planned):
-                await exchange(replica.store.pack(planned, wallClock: wallClock))
-            case .refreshSession:
-                let fresh = try? await wire.token(of: person)
-                token = fresh ?? token
-                machine.refreshed(fresh == nil ? .unreachable : nil, now: moment)
-            // Another task syncs.
-            case .wait: return habits.pauseMilliseconds.lowerBound
-            case .finish(.complete, _):
-                return Int.random(in: habits.pauseMilliseconds, using: &random)
-            case .finish(_, let retryAt):
-                pulse.count { $0.setbacks += 1 }
-                return max(0, Int(clamping: retryAt) - pulse.moment)
-            }
+        let moment = pulse.moment
+        var parts: [SyncRequest.Part] = []
+        for index in replicas.indices {
+            parts.append(replicas[index].part(pushing: habits.operationsInPush, at: moment).part)
         }
-        return 0
-    }
-
-    private func exchange(_ packed: Exchange) async {
-        guard machine.packed(packed) else { return }
-        if let cut, packed.request.documents.contains(where: { $0.delta != nil }) {
-            wire.cut(packed.request, token: token, cut)
+        guard let replica = replicas.first?.id else { return habits.backoffMillisecondsMax }
+        let request = SyncRequest(replica: replica, documents: parts)
+        if let cut, parts.contains(where: { $0.delta != nil }) {
+            wire.cut(request, token: token, cut)
             pulse.count { $0.cuts += 1 }
             self.cut = nil
-            return machine.failed(packed, .unreachable, now: moment)
+            return habits.backoffMilliseconds
         }
-        do { take(try await wire.sync(packed.request, token: token), to: packed) } catch {
-            machine.failed(packed, failure(error), now: moment)
-        }
+        do {
+            return take(try await wire.sync(request, token: token))
+        } catch { return await cope(with: error) }
     }
 
-    private func take(_ response: SyncResponse, to packed: Exchange) {
-        var exchange = packed
-        let writes = replica.take(response, to: &exchange, wallClock: wallClock, at: pulse.moment)
-        machine.stored(exchange, now: moment)
-        for answer in response.documents {
-            guard let list = replica.store.ids.firstIndex(of: answer.id) else { continue }
-            switch answer.status {
-            // An answer that makes the device ask for the whole list is not merged.
-            case .ok where replica.store.lists[list].standing.replay == nil:
-                sessions[list].heard(
-                    answer.context, has: replica.store.lists[list].document.context)
-            case .ok, .notConfirmed, .staleReplica: break
-            case .clockAhead: pulse.count { $0.clockAhead += 1 }
-            case .forbidden, .gone, .invalid:
-                pulse.report(.refused("device \(number) was told \(answer.status.name)"))
+    private func take(_ answer: SyncResponse) -> Int {
+        let moment = pulse.moment
+        let apart = Int(answer.serverTimeMilliseconds) - wallClock
+        if abs(apart) < Self.clockToleranceMilliseconds { correctionMilliseconds = 0 }
+        var isSetBack = false
+        var acknowledged = 0
+        for part in answer.documents {
+            guard let index = replicas.firstIndex(where: { $0.list == part.id }) else { continue }
+            switch replicas[index].take(
+                part, serverTime: answer.serverTimeMilliseconds, now: now, at: moment)
+            {
+            case .acknowledged(let count): acknowledged += count
+            case .unconfirmed: isSetBack = true
+            case .clockAhead:
+                correctionMilliseconds = apart
+                pulse.count { $0.clockAhead += 1 }
+            case .refused(let status):
+                pulse.report(.refused("device \(number) was told \(status.name)"))
+                isSetBack = true
             }
         }
-        let acknowledged = writes.documents.reduce(0) { $0 + $1.deliveredCount }
         if acknowledged > 0 { pulse.beat(number, acknowledged: acknowledged) }
+        return isSetBack ? setBack() : settle()
     }
 
-    private func failure(_ error: any Error) -> SyncMachine.Failure {
+    private func cope(with error: any Error) async -> Int {
         switch error {
-        case Wire.Failure.unauthorised: return .unauthorised
+        case Wire.Failure.unauthorised:
+            if let fresh = try? await wire.token(of: person) {
+                token = fresh
+                return 0
+            }
+            return setBack()
         case Wire.Failure.busy(let retryAfter):
-            return .busy(retryAfterSeconds: UInt32(clamping: retryAfter / 1_000))
-        case Wire.Failure.none: return .unreachable
+            return max(setBack(), min(retryAfter, habits.backoffMillisecondsMax))
+        case Wire.Failure.none: return setBack()
         default:
             pulse.report(.refused("device \(number): \(error)"))
-            return .refused
+            return setBack()
         }
     }
 
-    private var moment: UInt64 { UInt64(pulse.moment) }
+    private func settle() -> Int {
+        setbacks = 0
+        return Int.random(in: habits.pauseMilliseconds, using: &random)
+    }
+
+    /// The pause after a failed sync. It grows with each failure in a row, and half of it is
+    /// random.
+    private func setBack() -> Int {
+        pulse.count { $0.setbacks += 1 }
+        let full = min(
+            habits.backoffMillisecondsMax, habits.backoffMilliseconds << min(setbacks, 10))
+        setbacks += 1
+        return full / 2 + Int.random(in: 0...(full / 2), using: &random)
+    }
 
     /// The device's own clock, in milliseconds since 1970.
-    private var wallClock: UInt64 {
-        UInt64(Int(Date().timeIntervalSince1970 * 1_000) + skewMilliseconds)
-    }
+    private var wallClock: Int { Int(Date().timeIntervalSince1970 * 1_000) + skewMilliseconds }
+    private var now: UInt64 { UInt64(max(0, wallClock + correctionMilliseconds)) }
 }

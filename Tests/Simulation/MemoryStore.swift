@@ -1,22 +1,22 @@
-package import ListCRDT
-package import ReplicaCore
-package import SyncProtocol
+internal import ListCRDT
+internal import ReplicaCore
+internal import SyncProtocol
 
-/// What SQLite is to the command line, for the devices of chaos and of the simulator: the rows that
+/// What SQLite is to the command line, for the devices of the simulator: the rows that
 /// `SyncMachine` reads and writes. Each call is a transaction, and a copy of the value is a backup.
-package struct MemoryStore: Sendable {
-    package struct List: Sendable {
-        package var standing: Standing
-        package var document: Document { didSet { standing.context = document.context } }
-        package var outbox: [PendingOperation] = []
+struct MemoryStore: Sendable {
+    struct List: Sendable {
+        var standing: Standing
+        var document: Document { didSet { standing.context = document.context } }
+        var outbox: [PendingOperation] = []
     }
 
-    package let user: UserID
-    package var device: StoredDevice
-    package var lists: [List]
+    let user: UserID
+    var device: StoredDevice
+    var lists: [List]
     private var sequence: Int64 = 0
 
-    package init(_ user: UserID, replica: ReplicaID, lists ids: [DocumentID]) {
+    init(_ user: UserID, replica: ReplicaID, lists ids: [DocumentID]) {
         self.user = user
         device = StoredDevice(replica: replica)
         lists = ids.map {
@@ -24,12 +24,12 @@ package struct MemoryStore: Sendable {
         }
     }
 
-    package var ids: [DocumentID] { lists.map(\.standing.id) }
+    var ids: [DocumentID] { lists.map(\.standing.id) }
 
     // MARK: Editing
 
     /// Nil if the document does not take it.
-    package mutating func perform(
+    mutating func perform(
         _ intent: Intent, on key: EntryKey, in list: Int, wallClock: UInt64
     )
         -> PendingOperation?
@@ -48,9 +48,9 @@ package struct MemoryStore: Sendable {
         return operation
     }
 
-    package func nextDot(_ list: Int) -> Dot { lists[list].standing.nextDot(of: device.replica) }
+    func nextDot(_ list: Int) -> Dot { lists[list].standing.nextDot(of: device.replica) }
 
-    package mutating func join(_ delta: Delta, into list: Int) {
+    mutating func join(_ delta: Delta, into list: Int) {
         lists[list].document.merge(delta)
         device.stamp = max(device.stamp, delta.latestStamp?.time ?? 0)
         let known = lists[list].standing.acknowledged
@@ -60,7 +60,7 @@ package struct MemoryStore: Sendable {
     // MARK: Syncing
 
     /// Without operations and entries.
-    package func stored(_ list: Int) -> StoredDocument {
+    func stored(_ list: Int) -> StoredDocument {
         let document = lists[list].document
         let role = document.entries[EntryKey(.members, user)]?.shown[.role]?.integer
         return StoredDocument(
@@ -84,7 +84,7 @@ package struct MemoryStore: Sendable {
         }
     }
 
-    package func pack(_ planned: Exchange, wallClock: UInt64) -> Exchange {
+    func pack(_ planned: Exchange, wallClock: UInt64) -> Exchange {
         var exchange = planned
         var next = exchange.begin(as: device.replica, wallClock: wallClock)
         while let need = next { next = exchange.pack(read(need).first) }
@@ -92,7 +92,7 @@ package struct MemoryStore: Sendable {
     }
 
     /// - Parameter random: for a new replica id.
-    package mutating func store(
+    mutating func store(
         _ response: SyncResponse, to exchange: inout Exchange, wallClock: UInt64, random: UInt32
     ) -> SyncWrites {
         let rows = exchange.hear(response).flatMap(read)
