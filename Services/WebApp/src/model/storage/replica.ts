@@ -7,7 +7,7 @@ import { StorageError, type Database, type Transaction } from "./database";
 import { isFrozen } from "../tabs/frozen";
 import { Library, type Reading } from "../library";
 import { Locks } from "../tabs/locks";
-import { ReplicaWriter, randomReplica, type Changed } from "./replicaWriter";
+import { ReplicaWriter, randomReplica, readEntries, type Changed } from "./replicaWriter";
 import type { DeviceRow, DocumentRow, EntryRow, HabitRow, OperationRow } from "./rows";
 import { Cell } from "../stores";
 import type { TabMessage, Written } from "../tabs/tabMessages";
@@ -209,13 +209,11 @@ export class Replica {
     }> {
         const [keys, more] = [new Map(entries), new Map(waiting)];
         const reading = async (id: string): Promise<Reading[]> => {
-            const [row, [oldest], found] = await Promise.all([
-                transaction.get<DocumentRow>("document", id), transaction.all<OperationRow>("operation", id, 1),
-                Promise.all((keys.get(id) ?? []).map(async (key) => {
-                    const entry = await transaction.get<EntryRow>("entry", [id, Number(key.slice(0, -32)), key.slice(-32)]);
-                    return [key, entry?.view ?? null] as const;
-                })),
+            const named = keys.get(id) ?? [];
+            const [row, [oldest], known] = await Promise.all([
+                transaction.get<DocumentRow>("document", id), transaction.all<OperationRow>("operation", id, 1), readEntries(transaction, id, named),
             ]);
+            const found = named.map((key) => [key, known.get(key)?.view ?? null] as const);
             return row ? [{ row, entries: found, waiting: more.get(id) ?? [], pendingSince: oldest?.at ?? null }] : [];
         };
         const ids = [...new Set([...documents, ...keys.keys()])];

@@ -3,7 +3,7 @@
 // the command line.
 import {
     bookkeeping, collections, decodeIntent, encodeIntent, fields, isBookkeeping, keyText, replicasOf, type Dot, type EntryState, type Intent, type Key,
-    type Kind, type Removal,
+    type Kind, type Operation, type Removal,
 } from "../../core/forms";
 import { ListError, type Handle, type ListModule } from "../../core/listModule";
 import { equalBytes } from "../../core/bytes";
@@ -34,6 +34,14 @@ export interface Write {
 export const randomReplica = (user: string): string => replicasOf(user) + randomHex(4);
 
 export const headKey: Key = { collection: collections.head, id: "0".repeat(32) };
+
+/** Entries of a document by `keyText`: at least those named, or all. Reading all at once is faster than reading much of it one by one. */
+export async function readEntries(transaction: Transaction, id: string, keys?: readonly string[]): Promise<Map<string, EntryRow>> {
+    const rows = await (keys && (keys.length <= 200 || keys.length * 4 < await transaction.count("entry", id))
+        ? Promise.all(keys.map((key) => transaction.get<EntryRow>("entry", [id, Number(key.slice(0, -32)), key.slice(-32)])))
+        : transaction.all<EntryRow>("entry", id));
+    return new Map(rows.flatMap((entry) => entry ? [[keyText(entry), entry]] : []));
+}
 
 const said = (view: EntryView): string => JSON.stringify(wishOf("", view));
 
@@ -171,10 +179,7 @@ export class ReplicaWriter {
     }
 
     /** Adds an operation to the end of the outbox. */
-    record(
-        document: string,
-        operation: Key & { replica: string; counter: number; intent: Uint8Array; delta: Uint8Array; time: bigint; at: number },
-    ): void {
+    record(document: string, operation: Omit<Operation, "sequence">): void {
         const { replica, counter, collection, intent, delta, at } = operation;
         this.device.sequence += 1;
         const row: OperationRow = {
@@ -196,12 +201,8 @@ export class ReplicaWriter {
         const row = await this.open(id, kind);
         const subjects = this.module.subjects(delta, row.acknowledged, this.device.replica);
         if (subjects.time > this.device.stamp) this.device.stamp = subjects.time;
-        // Loose dots end versions without naming their entry, so every entry may change. Reading
-        // all entries at once is also faster than reading many one by one.
-        const named = subjects.loose || subjects.keys.length > 200
-            ? await this.transaction.all<EntryRow>("entry", id)
-            : await Promise.all(subjects.keys.map((key) => this.transaction.get<EntryRow>("entry", [id, key.collection, key.id])));
-        const known = new Map(named.flatMap((entry) => entry ? [[keyText(entry), entry]] : []));
+        // Loose dots end versions without naming their entry, so every entry may change.
+        const known = await readEntries(this.transaction, id, subjects.loose ? undefined : subjects.keys.map(keyText));
         const handle = this.module.open(kind, row.context, [...known.values()]);
         try {
             this.module.merge(handle, delta);
