@@ -155,7 +155,8 @@ struct LogoutCommand: AsyncParsableCommand {
         }
         let kept =
             pending == 0
-            ? "" : " \(pending) operations have not reached the server: log in again to send them."
+            ? ""
+            : " Not on the server yet: \(counted(pending, "operation")). Log in again to send what waits."
         try device.write(["pending": pending], "Logged out.\(kept)")
     }
 }

@@ -52,7 +52,7 @@ export function historyWords(
  */
 export function asideWords({ changes, itemName, unit = null, staysOn }: SetAside): string[] {
     if (staysOn !== undefined) return [t("transfer.stays", { list: staysOn })];
-    const name = t("history.quoted", { text: cut(itemName ?? "", 60) });
+    const name = itemName ? t("history.quoted", { text: cut(itemName, 60) }) : t("history.anItem");
     if (!changes) return [t("history.removed", { name })];
     return changes.flatMap(({ field, to }) => {
         if (typeof to === "boolean") return has(`history.${field}.${to}`) ? [t(`history.${field}.${to}`, { name })] : [];
