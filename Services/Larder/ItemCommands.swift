@@ -33,16 +33,17 @@ struct AddCommand: AsyncParsableCommand {
     func run() async throws {
         let copy = try await options.open(pulling: .named([list]))
         let command = self
-        let (list, (ids, done)) = try await copy.edit(list) { writer, list in
-            let assignee = try command.plan.assignee(in: list, writer)
-            let shops = try command.shops.chosen(in: list, writer)
-            let drafts = try command.items.flatMap {
-                try command.drafts($0, for: assignee, at: shops)
+        let (list, added) = try await copy.choosing(list) { choice in
+            try await copy.kit.add(to: choice) { writer, list in
+                let assignee = try command.plan.assignee(in: list, writer)
+                let shops = try command.shops.chosen(in: list, writer)
+                return try command.items.flatMap {
+                    try command.drafts($0, for: assignee, at: shops)
+                }
             }
-            let added = try writer.add(writer.sorting(drafts, into: list), to: list, on: .today)
-            return (added.map(\.item), zip(added, drafts).map { Self.words($0.outcome, $1) })
         }
-        try await copy.finish(list, items: ids, done)
+        try await copy.finish(
+            list, items: added.map(\.item), added.map { Self.words($0.outcome, $0.draft) })
     }
 
     private func drafts(_ text: String, for assignee: UserID?, at shops: ShopSet?) throws

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ItemRules
+import LarderKit
 import ListCRDT
 import ListFiles
 import PlainText
@@ -64,11 +65,7 @@ struct NewCommand: AsyncParsableCommand {
 
     func run() async throws {
         let copy = try await options.open(pulling: .named([]))
-        let (name, username) = (name, copy.store.username)
-        let list = try await copy.store.edit { writer in
-            try writer.newList(named: name, username: username)
-        }
-        try await copy.finish(list, ["new list \(name)"])
+        try await copy.finish(copy.kit.newList(named: name), ["new list \(name)"])
     }
 }
 

@@ -1,4 +1,5 @@
 import Foundation
+import LarderKit
 import ListCRDT
 import ReplicaStore
 import SyncProtocol
@@ -25,6 +26,8 @@ final class LocalCopy {
     /// Why the last pull did not complete.
     private var failure: String?
     private lazy var deadline = ContinuousClock.now + syncLimit
+
+    var kit: LarderStore { LarderStore(replica: store) }
 
     /// What is left of `syncLimit`, which counts from the first use of this.
     var timeLeft: Duration { max(.zero, deadline - .now) }
@@ -113,16 +116,19 @@ final class LocalCopy {
         _ name: String, to purpose: NameChoice.Purpose = .use,
         _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID) throws -> Result
     ) async throws -> (list: DocumentID, result: Result) {
-        let exact = exact
-        let (list, result) = try await find(in: [name]) {
-            try await store.edit { writer in
-                writer.takesExactNames = exact
-                let list = try writer.list(named: name, to: purpose)
-                return (list, try body(&writer, list))
-            }
+        try await choosing(name, to: purpose) { try await kit.edit($0, body) }
+    }
+
+    /// Runs an edit of the library on the list with this name.
+    func choosing<Result>(
+        _ name: String, to purpose: NameChoice.Purpose = .use,
+        _ edit: (LarderStore.Choice) async throws -> (list: DocumentID, result: Result)
+    ) async throws -> (list: DocumentID, result: Result) {
+        let edited = try await find(in: [name]) {
+            try await edit(.name(name, to: purpose, exactly: exact))
         }
-        used?.insert(list)
-        return (list, result)
+        used?.insert(edited.list)
+        return edited
     }
 
     // MARK: Reporting

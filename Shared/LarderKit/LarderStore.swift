@@ -1,7 +1,7 @@
 public import Foundation
 internal import ItemRules
 internal import ListCRDT
-internal import ReplicaStore
+package import ReplicaStore
 
 /// One account's lists on this device, in a folder.
 ///
@@ -9,6 +9,8 @@ internal import ReplicaStore
 /// ``sync(patience:)`` brings it to the server. Tasks and processes may share a folder.
 public struct LarderStore: Sendable {
     let replica: ReplicaStore
+
+    package init(replica: ReplicaStore) { self.replica = replica }
 
     /// The name of the account.
     public var username: String { replica.username }
