@@ -345,8 +345,8 @@ let package = Package(
             tests(
                 "ReplicaStore",
                 [
-                    "ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "ReplicaStore",
-                    "SyncProtocol", "TestSupport", grdb,
+                    "ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "ReplicaCore",
+                    "ReplicaStore", "SyncProtocol", "TestSupport", grdb,
                 ]),
             .target(
                 name: "Abuse",
@@ -357,7 +357,8 @@ let package = Package(
             .target(
                 name: "Chaos",
                 dependencies: [
-                    "Bus", "ListCRDT", "Postgres", "ReplicaStore", "Ring", "ShardStore",
+                    "Bus", "ListCRDT", "Postgres", "ReplicaCore", "ReplicaStore", "Ring",
+                    "ShardStore",
                     "SyncProtocol", "TestStack",
                     "TestSupport", asyncHTTPClient, logging, nioCore, nioHTTP1,
                 ], path: "Tests/Chaos",

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ListCRDT
+import ReplicaCore
 import ReplicaStore
 import SyncProtocol
 
@@ -40,8 +41,8 @@ struct SyncCommand: AsyncParsableCommand {
         try device.write(
             Report(
                 complete: report.outcome == .complete, acknowledged: report.acknowledged,
-                pending: report.pending, refused: report.refused, returned: report.returned,
-                returnedSince: report.returnedSinceMilliseconds,
+                pending: report.pending, refused: report.refused, returned: report.returned.count,
+                returnedSince: report.returned.sinceMilliseconds,
                 stayed: report.stayed.isEmpty ? nil : report.stayed, reason: reason),
             reason.map { "\(words): \($0)" } ?? "\(words).")
         switch report.outcome {

@@ -1,3 +1,4 @@
+import ReplicaCore
 import ReplicaStore
 
 extension SyncEngine.Report {
@@ -9,10 +10,10 @@ extension SyncEngine.Report {
     /// If the server had lost changes and this device has returned them, or if a move has failed,
     /// standard error says so, whatever the command is. With `--json` it has only errors.
     func tell() {
-        if returned > 0, !CommandLine.arguments.contains("--json") {
-            let since = returnedSinceMilliseconds.map { " since \(Terminal.day($0))" } ?? ""
+        if returned.count > 0, !CommandLine.arguments.contains("--json") {
+            let since = returned.sinceMilliseconds.map { " since \(Terminal.day($0))" } ?? ""
             Terminal.err(
-                "The server had lost changes\(since). This device returned \(returned).")
+                "The server had lost changes\(since). This device returned \(returned.count).")
         }
         if !stayed.isEmpty, !CommandLine.arguments.contains("--json") {
             Terminal.err(

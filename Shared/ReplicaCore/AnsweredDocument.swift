@@ -5,42 +5,35 @@ internal import SyncProtocol
 struct AnsweredDocument {
     let answer: SyncResponse.Part
     let sent: SentPart
-    private let pushedCount: Int
     var attempt: SyncAttempt
     var stored: StoredDocument
     var write: DocumentWrites
 
     init(_ answer: SyncResponse.Part, _ part: Exchange.Part, _ stored: StoredDocument) {
-        (self.answer, sent, pushedCount) = (answer, part.sent, part.pushedCount)
-        (attempt, self.stored, write) = (
-            part.before, stored, DocumentWrites(standing: stored.standing)
-        )
+        (self.answer, sent, attempt, self.stored) = (answer, part.sent, part.before, stored)
+        write = DocumentWrites(standing: stored.standing)
     }
 
-    /// Takes operations out of the outbox, and returns how many.
-    private mutating func remove(where leaves: (PendingOperation) -> Bool) -> Int {
-        var staying: [PendingOperation] = []
-        for operation in stored.operations {
-            if leaves(operation) {
-                write.removed.append(operation)
-            } else {
-                staying.append(operation)
-            }
+    /// Takes operations out of the outbox. They are given in its order.
+    private mutating func remove(_ leaving: [PendingOperation]) {
+        var next = leaving[...]
+        stored.operations = stored.operations.filter {
+            $0.sequence != next.first?.sequence || next.popFirst() == nil
         }
-        let count = stored.operations.count - staying.count
-        (stored.operations, stored.waiting) = (staying, stored.waiting - count)
-        return count
+        stored.waiting -= leaving.count
+        write.removed += leaving
     }
 
     /// Returns false, and does nothing, if the replay before it could not be carried out.
     mutating func acknowledge(from sender: ReplicaID) -> Bool {
-        let isReplayed = sent.replay != nil || answer.status == .staleReplica
+        let isReplayed = sent.standing.replay != nil || answer.status == .staleReplica
         if isReplayed, stored.standing.replay != nil { return false }
         let (through, durable) = (sent.pushedThrough, answer.context)
-        let count = remove {
+        let delivered = stored.operations.filter {
             $0.dot.replica == sender && $0.dot.counter <= through && durable.contains($0.dot)
         }
-        write.deliveredCount += count
+        remove(delivered)
+        write.deliveredCount += delivered.count
         write.isCurrent = answer.status == .ok
         stored.standing.acknowledged.formUnion(durable)
         (stored.standing.trouble, stored.standing.held) = (nil, nil)
@@ -50,28 +43,19 @@ struct AnsweredDocument {
 
     mutating func note(_ status: SyncStatus) {
         // The server cannot know a list that is still to be pushed.
-        if attempt.isPull, sent.acknowledged.isEmpty, stored.waiting > 0 { return }
+        if attempt.isPull, sent.standing.acknowledged.isEmpty, stored.waiting > 0 { return }
         stored.standing.note(status)
     }
 
     mutating func take(_ outcome: Replay.Outcome) {
         write.deliveredCount += outcome.delivered.count
         stored.standing.replay = nil
-        // Both are in the order of the outbox.
-        var delivered = outcome.delivered[...]
-        _ = remove { operation in
-            guard operation.sequence == delivered.first?.sequence else {
-                return outcome.redone != nil
-            }
-            delivered = delivered.dropFirst()
-            return true
-        }
+        remove(outcome.redone == nil ? outcome.delivered : stored.operations)
         guard let redone = outcome.redone else { return write.joined = answer.delta }
         write.redone = redone
         (stored.operations, stored.waiting) = (redone.operations, redone.operations.count)
-        (stored.standing.context, stored.standing.counter) = (
-            redone.document.context, redone.counter
-        )
+        stored.standing.context = redone.document.context
+        stored.standing.counter = redone.counter
     }
 
     // MARK: Refused pushes
@@ -86,8 +70,8 @@ struct AnsweredDocument {
     /// whole document, to see whether the server still has all that was durable.
     mutating func verify() {
         if isForOne(answer.status) {
-            attempt.portion = max(stored.pushedMin, pushedCount / 2)
-            if pushedCount > stored.pushedMin { return }
+            attempt.portion = max(stored.pushedMin, sent.pushedCount / 2)
+            if sent.pushedCount > stored.pushedMin { return }
         }
         stored.standing.takeWhole(.afresh, after: answer.status)
     }
@@ -95,12 +79,9 @@ struct AnsweredDocument {
     /// Without a portion, an earlier sync has looked for the refused operation. Then nothing is set
     /// aside, and pushing again finds it.
     mutating func setAside() {
-        write.refusal = sent.trouble ?? .invalid
-        var left = isForOne(write.refusal) ? attempt.portion ?? 0 : .max
-        _ = remove { _ in
-            left -= 1
-            return left >= 0
-        }
+        write.refusal = sent.standing.trouble ?? .invalid
+        let count = isForOne(write.refusal) ? attempt.portion ?? 0 : .max
+        remove(Array(stored.operations.prefix(count)))
         write.setAside = write.removed.filter { !$0.key.collection.isBookkeeping }
     }
 
@@ -109,7 +90,7 @@ struct AnsweredDocument {
     /// - Parameter before: how many operations waited before the answer.
     func verdict(before: Int) -> SyncAttempt.Verdict {
         let standing = stored.standing
-        let isFruitless = pushedCount > 0 && answer.status == .ok && stored.pushable >= before
+        let isFruitless = sent.pushedCount > 0 && answer.status == .ok && stored.pushable >= before
         if answer.status == .notConfirmed || isFruitless { return .unconfirmed }
         // The server may take back what it has lost. It is asked once in each sync.
         let returns = standing.held != nil || standing.isOffered && sent.returned == nil

@@ -29,14 +29,9 @@ struct Answering {
     /// have to be, before the device takes a new one: only then does the server tell a clone that
     /// their dots, and the ids of their items, are taken.
     func sendable(besides id: DocumentID) -> [DocumentID] {
-        var others: [DocumentID] = []
-        for (index, other) in rows.enumerated()
-        where other.pushable > 0 && other.standing.trouble == nil && other.standing.id != id
-            && self.index(of: other.standing.id) == index
-        {
-            others.append(other.standing.id)
-        }
-        return others
+        rows.compactMap { row($0.standing.id) }
+            .filter { $0.pushable > 0 && $0.standing.trouble == nil && $0.standing.id != id }
+            .map { $0.standing.id }
     }
 
     /// Returns the attempt with its verdict.
@@ -52,9 +47,8 @@ struct Answering {
             answer = SyncResponse.Part(id: answer.id, status: .forbidden)
         }
         var one = AnsweredDocument(answer, part, rows[index])
-        let (before, consequences) = (
-            one.stored.waiting, SyncConsequence.read(answer, of: part.sent)
-        )
+        let before = one.stored.waiting
+        let consequences = SyncConsequence.read(answer, of: part.sent)
         for consequence in consequences { carryOut(consequence, &one) }
         one.write.standing = one.stored.standing
         one.stored.notice(writes.device.replica)
@@ -87,9 +81,8 @@ struct Answering {
         case .findOut: one.stored.standing.takeWhole(.findingOut)
         case .replay: replay(&one)
         case .restamp:
-            (writes.device.clockOffset, writes.device.stamp) = (
-                clocks.difference, clocks.server << 16
-            )
+            writes.device.clockOffset = clocks.difference
+            writes.device.stamp = clocks.server << 16
             one.stored.standing.takeWhole(.restamping)
         case .verify: one.verify()
         case .tryAgain: one.stored.standing.wasRefused = true
@@ -106,7 +99,7 @@ struct Answering {
         guard standing.replay != nil else { return one.write.joined = one.answer.delta }
         var clock = writes.device.clock
         let outcome = Replay(
-            one.sent.replay ?? .recognising, acknowledged: one.sent.acknowledged,
+            one.sent.standing.replay ?? .recognising, acknowledged: one.sent.standing.acknowledged,
             counter: standing.counter
         ).outcome(
             of: one.stored.operations, in: one.answer.delta ?? Delta(kind: standing.kind),

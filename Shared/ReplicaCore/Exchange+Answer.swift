@@ -10,11 +10,11 @@ extension Exchange {
             let (id, sent) = (parts[index].before.id, parts[index].sent)
             guard let answer = response.documents.first(where: { $0.id == id }) else { continue }
             parts[index].answer = answer
-            let replays = sent.replay != nil || SyncConsequence.isUnknown(answer, to: sent)
+            let replays = sent.standing.replay != nil || SyncConsequence.isUnknown(answer, to: sent)
             let isWhole = replays || sent.returned != nil
             needs.append(
                 Need(
-                    id: id, operations: isWhole ? .max : max(1, parts[index].pushedCount),
+                    id: id, operations: isWhole ? .max : max(1, sent.pushedCount),
                     withEntries: sent.returned != nil && answer.delta != nil))
             mayHaveClone = mayHaveClone || replays
         }

@@ -14,7 +14,6 @@ package struct Exchange: Sendable {
         /// The same after the answer.
         var attempt: SyncAttempt
         var sent: SentPart
-        var pushedCount = 0
         var answer: SyncResponse.Part?
     }
 
@@ -22,23 +21,16 @@ package struct Exchange: Sendable {
     let attempts: [SyncAttempt]
     let limits: SyncLimits
     package let timeoutMilliseconds: UInt64
-    package private(set) var request = SyncRequest(replica: ReplicaID(rawValue: 0), documents: [])
+    package internal(set) var request = SyncRequest(replica: ReplicaID(rawValue: 0), documents: [])
     /// How many of the attempts are packed, or have no document.
-    private(set) var lookedAt = 0
+    var lookedAt = 0
     var parts: [Part] = []
     /// Other documents that the answer makes it necessary to sync.
     var found: [DocumentID] = []
     /// When the request was packed, by the device's clock, and answered, by the server's.
-    private(set) var askedAt: UInt64 = 0
+    var askedAt: UInt64 = 0
     var answeredAt: UInt64 = 0
-    private var room = (operations: 0, bytes: 0)
-
-    init(number: Int, attempts: [SyncAttempt], limits: SyncLimits, timeoutMilliseconds: UInt64) {
-        self.number = number
-        self.attempts = attempts
-        self.limits = limits
-        self.timeoutMilliseconds = timeoutMilliseconds
-    }
+    var room = (operations: 0, bytes: 0)
 
     var isPull: Bool { attempts.allSatisfy { $0.isPull } }
 
@@ -81,36 +73,29 @@ package struct Exchange: Sendable {
     /// Returns false if the document has to wait for the next request.
     private mutating func add(_ attempt: SyncAttempt, _ stored: StoredDocument) -> Bool {
         let standing = stored.standing
-        let counter = standing.acknowledged.highest(of: request.replica)
-        var part = Part(
-            before: attempt, attempt: attempt,
-            sent: SentPart(
-                acknowledged: standing.acknowledged, acknowledgedCounter: counter,
-                replay: standing.replay, trouble: standing.trouble, wasRefused: standing.wasRefused)
-        )
+        var sent = SentPart(standing, of: request.replica)
+        sent.isWaiting = stored.pushable > 0 && standing.held == nil
         var asked = SyncRequest.Part(
             id: standing.id, kind: standing.kind,
             context: standing.replay == nil ? standing.context : Context(),
-            acknowledgedCounter: counter)
+            acknowledgedCounter: sent.acknowledgedCounter)
         if attempt.isPull {
         } else if let held = standing.held {
             guard room.bytes >= limits.bytes / 4 else { return false }
-            giveBack(stored, lackedBy: held, attempt, &asked, &part.sent)
+            giveBack(stored, lackedBy: held, attempt, &asked, &sent)
         } else if stored.pushable > 0 {
             guard let pushed = claim(stored, most: share(of: attempt)) else { return false }
             asked.delta = Delta(standing.kind, joining: pushed)
-            (part.pushedCount, part.sent.pushedThrough) = (
-                pushed.count, pushed.last?.dot.counter ?? 0
-            )
+            (sent.pushedCount, sent.pushedThrough) = (pushed.count, pushed.last?.dot.counter ?? 0)
         } else if standing.isOffered {
             (asked.delta, asked.isReturn) = (Delta(kind: standing.kind), true)
-            part.sent.returned = .offered
+            sent.returned = .offered
         }
         // Who may have a clone cannot tell what was acknowledged to which of the two.
         if asked.isReturn, standing.replay != nil { asked.acknowledgedCounter = .max }
         room.bytes -= asked.context.encoded().count
         request.documents.append(asked)
-        parts.append(part)
+        parts.append(Part(before: attempt, attempt: attempt, sent: sent))
         return true
     }
 
@@ -137,8 +122,7 @@ package struct Exchange: Sendable {
     /// unless that may need new dots or stamps.
     private mutating func giveBack(
         _ stored: StoredDocument, lackedBy held: Context, _ attempt: SyncAttempt,
-        _ asked: inout SyncRequest.Part,
-        _ sent: inout SentPart
+        _ asked: inout SyncRequest.Part, _ sent: inout SentPart
     ) {
         let (standing, bytesMax) = (stored.standing, min(room.bytes, ReturnPart.bytesMax))
         let document = stored.document

@@ -31,4 +31,12 @@ package struct PendingOperation: Hashable, Sendable {
     var makesItem: Bool {
         delta.kind == .list && key.collection == .items && key.id == EntryID(dot: dot)
     }
+
+    /// Another id for that item. Two clones that both have the operation choose the same.
+    var idApartFromDot: EntryID {
+        let fnv = delta.encoded().reduce(0xCBF2_9CE4_8422_2325) {
+            ($0 ^ UInt64($1)) &* 0x100_0000_01B3
+        }
+        return EntryID(high: key.id.high, low: fnv)
+    }
 }

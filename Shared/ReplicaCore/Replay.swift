@@ -75,8 +75,8 @@ package struct Replay {
         of pending: [PendingOperation], in whole: Delta, clock: inout HybridClock, spare: ReplicaID,
         now: UInt64
     ) -> Outcome? {
-        if reason == .recognising { return recognised(of: pending, in: whole) }
         let replica = clock.replica
+        if reason == .recognising { return recognised(of: pending, by: replica, in: whole) }
         var server = Document(kind: whole.kind)
         server.merge(whole)
         let delivery = Delivery(of: pending, in: server)
@@ -100,11 +100,26 @@ package struct Replay {
         return outcome
     }
 
-    private func recognised(of pending: [PendingOperation], in told: Delta) -> Outcome? {
+    /// On a busy list the server also tells what others have done during its read. That may have
+    /// replaced the device's versions, and then only their dots and their entry are left to compare.
+    private func recognised(of pending: [PendingOperation], by replica: ReplicaID, in told: Delta)
+        -> Outcome?
+    {
         let known = told.context
         let same = pending.filter { known.contains($0.dot) }
-        guard Delta(told.kind, joining: same) == told else { return nil }
-        return Outcome(delivered: same, takesNewReplica: false)
+        let made = Delta(told.kind, joining: same)
+        let isOurs = known.dots(of: replica).isSubset(of: acknowledged.union(made.context))
+        let isAlike = made.entries.allSatisfy { key, ours in
+            guard let theirs = told[key], theirs.covered != ours.covered else {
+                return told[key] == ours
+            }
+            return ours.covered.isSubset(of: theirs.covered)
+                && theirs.versions.allSatisfy {
+                    ours.versions.contains($0) || !ours.covered.contains($0.dot)
+                }
+        }
+        return isOurs && isAlike && !same.isEmpty
+            ? Outcome(delivered: same, takesNewReplica: false) : nil
     }
 }
 
@@ -156,7 +171,7 @@ private struct Again {
         // With a wrong stamp it could not be sent first, to tell the clone that the id is taken.
         let isUnsent = restamping && replica != dot.replica
         if operation.makesItem, isTwofold || isUnsent || server.context.contains(operation.dot) {
-            renamed[key] = EntryKey(.items, EntryID(dot: dot))
+            renamed[key] = EntryKey(.items, operation.idApartFromDot)
         }
         return renamed[key] ?? key
     }

@@ -43,20 +43,12 @@ package struct StoredDocument: Sendable {
     package var isEditor: Bool
     package var isTrashed: Bool
     /// The number of operations in the outbox, and the oldest of them.
-    package var waiting: Int
-    package var operations: [PendingOperation]
+    package var waiting = 0
+    package var operations: [PendingOperation] = []
     package var entries: [EntryKey: Entry]?
 
-    package init(
-        _ standing: Standing, isEditor: Bool = false, isTrashed: Bool = false, waiting: Int = 0,
-        operations: [PendingOperation] = [], entries: [EntryKey: Entry]? = nil
-    ) {
-        self.standing = standing
-        self.isEditor = isEditor
-        self.isTrashed = isTrashed
-        self.waiting = waiting
-        self.operations = operations
-        self.entries = entries
+    package init(_ standing: Standing, isEditor: Bool = false, isTrashed: Bool = false) {
+        (self.standing, self.isEditor, self.isTrashed) = (standing, isEditor, isTrashed)
     }
 
     /// Whether a sync has something to do about it, other than asking for news.

@@ -4,22 +4,18 @@ package import SyncProtocol
 /// What the device knew and asked about one document when it sent a request. The answer is
 /// interpreted by it.
 package struct SentPart: Hashable, Sendable {
-    /// All operations that the device knows to have been durable on the server.
-    package var acknowledged: Context
-    /// The highest counter of this replica in `acknowledged`.
-    package var acknowledgedCounter: UInt64
-    /// Why the device asked for the whole document, or nil if it did not.
-    package var replay: Replay.Reason?
+    package let standing: Standing
+    /// The highest counter of this replica that is acknowledged.
+    let acknowledgedCounter: UInt64
+    /// Whether the outbox could be pushed.
+    package var isWaiting = false
     /// The highest counter that was pushed, or 0 if the device only asked.
-    package var pushedThrough: UInt64
-    /// The refusal or the trouble that was last noted for the document.
-    package var trouble: SyncStatus?
-    /// As in `Standing`.
-    package var wasRefused: Bool
+    package var pushedThrough: UInt64 = 0
+    var pushedCount = 0
     /// Set if the device returned what the server has lost.
     package var returned: Return?
     /// What people are told of that, if the server has taken it.
-    package var changes = ReturnedChanges()
+    var changes = ReturnedChanges()
 
     package enum Return: Hashable, Sendable {
         /// The device asked whether the server takes anything back.
@@ -28,19 +24,9 @@ package struct SentPart: Hashable, Sendable {
         case made(lackedBy: Context, isLast: Bool)
     }
 
-    package init(
-        acknowledged: Context = Context(), acknowledgedCounter: UInt64,
-        replay: Replay.Reason? = nil,
-        pushedThrough: UInt64 = 0, trouble: SyncStatus? = nil, wasRefused: Bool = false,
-        returned: Return? = nil
-    ) {
-        self.acknowledged = acknowledged
-        self.acknowledgedCounter = acknowledgedCounter
-        self.replay = replay
-        self.pushedThrough = pushedThrough
-        self.trouble = trouble
-        self.wasRefused = wasRefused
-        self.returned = returned
+    package init(_ standing: Standing, of replica: ReplicaID) {
+        self.standing = standing
+        acknowledgedCounter = standing.acknowledged.highest(of: replica)
     }
 }
 
@@ -90,8 +76,12 @@ package enum SyncConsequence: Hashable, Sendable {
     }
 
     package static func read(_ answer: SyncResponse.Part, of sent: SentPart) -> [SyncConsequence] {
-        let showsAll = sent.acknowledged.isSubset(of: answer.context)
-        if isUnknown(answer, to: sent), sent.replay == nil {
+        let showsAll = sent.standing.acknowledged.isSubset(of: answer.context)
+        let replay = sent.standing.replay
+        if isUnknown(answer, to: sent), replay == nil {
+            // They may be waiting here. Only the answer to a push tells them as they came.
+            let mayWait = sent.isWaiting && answer.knownCounter <= sent.standing.counter
+            if mayWait, answer.status == .ok { return [.join] }
             let isTold = answer.status == .staleReplica && answer.delta != nil
             let steps: [SyncConsequence] = isTold ? [.findOut, .replay, .acknowledge] : [.findOut]
             // The return was taken before, with the edits that waited, but its answer was lost.
@@ -103,27 +93,27 @@ package enum SyncConsequence: Hashable, Sendable {
         }
         switch answer.status {
         case .ok: break
-        case .gone where sent.replay != nil && showsAll: break  // the server never had it
+        case .gone where replay != nil && showsAll: break  // the server never had it
         case .notConfirmed, .staleReplica: return []
         case .clockAhead: return [.restamp]
         case .forbidden, .gone, .invalid:
             let isJudged = sent.pushedThrough > 0 && (answer.status != .gone || showsAll)
             return [isJudged ? .verify : .note(answer.status)]
         }
-        let taken: SyncConsequence = sent.replay == nil ? .join : .replay
+        let taken: SyncConsequence = replay == nil ? .join : .replay
         if showsAll {
-            guard sent.replay == .afresh else { return [taken, .acknowledge] }
-            return sent.wasRefused
+            guard replay == .afresh else { return [taken, .acknowledge] }
+            return sent.standing.wasRefused
                 ? [.setAside, taken, .acknowledge] : [taken, .acknowledge, .tryAgain]
         }
         // The server would refuse the same change again, until it has everything that the change
         // builds on.
-        let isRefused = sent.replay == .afresh || sent.trouble == .invalid
+        let isRefused = replay == .afresh || sent.standing.trouble == .invalid
         let lack: SyncStatus =
-            isRefused ? .invalid : sent.replay == .restamping ? .gone : .notConfirmed
+            isRefused ? .invalid : replay == .restamping ? .gone : .notConfirmed
         // Who may have a clone cannot go on until the server has everything again.
         return [taken, .acknowledge, .note(lack)]
-            + (sent.replay == .findingOut ? [.returnLost] : [])
+            + (replay == .findingOut ? [.returnLost] : [])
     }
 
     /// A refused return takes nothing away: the trouble stays as it was, and the device offers
@@ -131,7 +121,7 @@ package enum SyncConsequence: Hashable, Sendable {
     private static func read(
         _ answer: SyncResponse.Part, to returned: SentPart.Return, of sent: SentPart, showsAll: Bool
     ) -> [SyncConsequence] {
-        let trouble = sent.trouble ?? .notConfirmed
+        let trouble = sent.standing.trouble ?? .notConfirmed
         // A server that has taken nothing does not get the same again.
         let (takesMore, isLast) =
             switch returned {
@@ -144,7 +134,7 @@ package enum SyncConsequence: Hashable, Sendable {
         let isTaken = returned != .offered && takesMore && (showsAll || !isLast)
         let told: [SyncConsequence] = isTaken ? [.tellReturned] : []
         // What the answer tells of this replica may be a clone's.
-        if sent.replay != nil {
+        if sent.standing.replay != nil {
             // A server that has the document again is asked for the whole of it.
             let trouble = trouble == .gone && answer.status != .gone ? .notConfirmed : trouble
             return told

@@ -11,8 +11,6 @@ package struct SyncMachine: Sendable {
     package enum Step: Sendable {
         /// Pack it and call `packed`. Send it, store its answer, and call `stored` or `failed`.
         case exchange(Exchange)
-        /// Call `refreshed` afterwards.
-        case refreshSession
         /// Wait for an event, but no longer than this.
         case wait(until: UInt64)
         /// A host that syncs by itself calls `want` again at `retryAt`, unless all is complete.
@@ -22,11 +20,19 @@ package struct SyncMachine: Sendable {
     package enum Failure: Error, Hashable, Sendable {
         case unreachable
         case busy(retryAfterSeconds: UInt32)
+        /// The session has ended, and cannot be refreshed.
         case unauthorised
         /// Sending the same again at once does not help, or the device's storage has failed.
         case refused
         /// The answer came after that to a later request, which another tab has made.
         case outdated
+
+        /// What an HTTP status other than 200 means.
+        package init(status: UInt, retryAfterSeconds: UInt32) {
+            let isBusy = status >= 500 || status == 429
+            let otherwise: Failure = status == 401 ? .unauthorised : .refused
+            self = isBusy ? .busy(retryAfterSeconds: retryAfterSeconds) : otherwise
+        }
     }
 
     /// Unless it is complete, the rest stays in the outbox.
@@ -59,10 +65,6 @@ package struct SyncMachine: Sendable {
     private var setback = Outcome.unconfirmed
     private var (isFinished, hasFailed) = (true, false)
     private var (progressAt, pausedUntil): (UInt64, UInt64) = (0, 0)
-    private var (needsRefresh, isRefreshing) = (false, false)
-    /// The last request that was sent before the session was refreshed, or nil if no request has
-    /// been refused for its access token. If a later one is refused too, the person has to log in.
-    private var refreshedThrough: Int?
 
     /// - Parameter seed: randomises the pauses, so that devices do not come back all at once.
     package init(_ limits: SyncLimits, seed: UInt64) {
@@ -76,7 +78,7 @@ package struct SyncMachine: Sendable {
     package mutating func want(_ ids: [DocumentID], isPull: Bool = false, now: UInt64) {
         if isFinished {
             (isFinished, hasFailed, progressAt, pausedUntil) = (false, false, now, 0)
-            (mendingRounds, sought, refreshedThrough) = (0, [], nil)
+            (mendingRounds, sought) = (0, [])
             for index in works.indices { works[index].restsUntil = 0 }
         }
         for id in ids { add(id, isPull: isPull) }
@@ -119,7 +121,7 @@ package struct SyncMachine: Sendable {
             works.append(Work(attempt: attempt))
         }
         end(exchange)
-        if isProgress { (setbacks, progressAt, refreshedThrough) = (0, now, nil) }
+        if isProgress { (setbacks, progressAt) = (0, now) }
         if !resting.isEmpty {
             setback = outcome
             let until = now + pause()
@@ -139,20 +141,11 @@ package struct SyncMachine: Sendable {
         }
         end(exchange)
         if failure == .outdated { return }
-        guard failure == .unauthorised else { return setBack(failure, now) }
-        if let refreshedThrough {
-            if exchange.number > refreshedThrough { setBack(failure, now) }
-        } else {
-            (needsRefresh, refreshedThrough) = (true, lastExchange)
-        }
-    }
-
-    /// - Parameter failure: `unauthorised` if the session has ended, and nil if it goes on.
-    package mutating func refreshed(_ failure: Failure?, now: UInt64) {
-        isRefreshing = false
-        guard let failure else { return }
-        refreshedThrough = nil
-        setBack(failure, now)
+        var wait = pause()
+        if case .busy(let seconds) = failure { wait = max(wait, UInt64(seconds) * 1_000) }
+        pausedUntil = max(pausedUntil, now + wait)
+        if hasFailed { return }
+        (setback, hasFailed) = (.failed(failure), failure == .refused || failure == .unauthorised)
     }
 
     /// The pause after a setback: exponential backoff, half of it fixed and half random.
@@ -169,11 +162,6 @@ package struct SyncMachine: Sendable {
 
     package mutating func next(now: UInt64) -> Step {
         if hasFailed { return finish(setback, pausedUntil) }
-        if needsRefresh {
-            (needsRefresh, isRefreshing) = (false, true)
-            return .refreshSession
-        }
-        if isRefreshing { return .wait(until: .max) }
         var due = dueAt
         if inFlight == 0, due > now, !mended.isEmpty, mendingRounds < Self.mendingRoundsMax {
             for id in mended { add(id, isPull: false) }
@@ -228,13 +216,5 @@ package struct SyncMachine: Sendable {
     private mutating func end(_ exchange: Exchange) {
         inFlight -= 1
         works.removeAll { $0.exchange == exchange.number }
-    }
-
-    private mutating func setBack(_ failure: Failure, _ now: UInt64) {
-        var wait = pause()
-        if case .busy(let seconds) = failure { wait = max(wait, UInt64(seconds) * 1_000) }
-        pausedUntil = max(pausedUntil, now + wait)
-        if hasFailed { return }
-        (setback, hasFailed) = (.failed(failure), failure == .refused || failure == .unauthorised)
     }
 }

@@ -9,6 +9,8 @@ package struct SyncWrites: Sendable {
     package internal(set) var documents: [DocumentWrites] = []
     /// What the server had lost, and has taken back from this device.
     package internal(set) var returned = ReturnedChanges()
+
+    package var deliveredCount: Int { documents.reduce(0) { $0 + $1.deliveredCount } }
 }
 
 package struct DocumentWrites: Sendable {

@@ -1,24 +1,18 @@
 internal import Foundation
 internal import ListCRDT
+internal import ReplicaCore
 internal import SyncProtocol
 internal import TestStack
 internal import TestSupport
 
 /// A simulated device with some lists. It edits all the time, whether it can reach the server or
-/// not, and syncs when it can.
+/// not, and syncs as `SyncMachine` says.
 actor Device {
     struct Habits: Sendable {
         var editsPerSecond = 25.0
         /// The pause between the end of a sync and the next one.
         var pauseMilliseconds = 120...240
-        var backoffMilliseconds = 200
-        var backoffMillisecondsMax = 2_000
-        /// The most operations of one list in one push.
-        var operationsInPush = 400
     }
-
-    /// If the server's time is closer than this, the device trusts its own clock again.
-    private static let clockToleranceMilliseconds = 30_000
 
     nonisolated let number: Int
     let person: String
@@ -26,16 +20,15 @@ actor Device {
     private let pulse: Pulse
     private let habits: Habits
     private var token: String
-    private var replicas: [Replica]
+    private var replica: Replica
+    private var machine: SyncMachine
+    private var sessions: [SessionWatch]
     private var editor: RandomEditor
     private var random: SeededRandom
     private var isEditing = false
     private var isResting = false
-    private var setbacks = 0
-    /// The error of the device's clock, and the correction that the server's answers have taught
-    /// it.
+    /// The error of the device's clock.
     private var skewMilliseconds = 0
-    private var correctionMilliseconds = 0
     private var cut: Wire.Cut?
 
     init(
@@ -51,9 +44,13 @@ actor Device {
         random = SeededRandom(seed: seed)
         editor = RandomEditor(seed: random.next())
         let id = ReplicaID(of: person.id, random: .random(in: .min ... .max))
-        replicas = lists.map {
-            Replica(list: $0, id: id, owner: "device \(number) (\(id.hex.prefix(8)))")
+        replica = Replica(MemoryStore(person.id, replica: id, lists: lists))
+        sessions = lists.map { _ in
+            SessionWatch(owner: "device \(number) (\(id.hex.prefix(8)))", replica: id)
         }
+        var limits = SyncLimits()
+        (limits.requestsInFlight, limits.longestPause) = (1, 2_000)
+        machine = SyncMachine(limits, seed: random.next())
     }
 
     // MARK: - Faults
@@ -66,24 +63,24 @@ actor Device {
 
     // MARK: - State
 
-    var isSettled: Bool { replicas.allSatisfy(\.isSettled) }
-    var pending: Int { replicas.reduce(0) { $0 + $1.pending } }
+    var isSettled: Bool { replica.isSettled }
+    var pending: Int { replica.pending }
 
     func documents() -> [DocumentID: Document] {
-        Dictionary(replicas.map { ($0.list, $0.document) }) { $1 }
+        Dictionary(replica.store.lists.map { ($0.standing.id, $0.document) }) { $1 }
     }
 
     /// The operations acknowledged since the last call, by list.
     func takeReports() -> [DocumentID: [Operation]] {
         var reports: [DocumentID: [Operation]] = [:]
-        for index in replicas.indices {
-            reports[replicas[index].list] = replicas[index].takeReport()
+        for (list, id) in replica.store.ids.enumerated() {
+            reports[id] = replica.takeReport(of: list)
         }
         return reports
     }
 
     func takeViolations() -> [Violation] {
-        replicas.indices.flatMap { replicas[$0].takeViolations() }
+        sessions.indices.flatMap { sessions[$0].takeViolations() }
     }
 
     // MARK: - Editing and syncing
@@ -106,16 +103,16 @@ actor Device {
             due = min(due + seconds * habits.editsPerSecond, habits.editsPerSecond)
             while due >= 1 {
                 due -= 1
-                let index = Int.random(in: replicas.indices, using: &random)
-                editor.edit(&replicas[index], now: now, at: pulse.moment)
+                let index = Int.random(in: sessions.indices, using: &random)
+                editor.edit(index, of: &replica, now: wallClock, at: pulse.moment)
             }
         }
     }
 
     /// Adds one item to each list.
     func addItems() {
-        for index in replicas.indices {
-            editor.add("item of \(number)", to: &replicas[index], now, pulse.moment)
+        for index in sessions.indices {
+            editor.add("item of \(number)", to: index, of: &replica, wallClock, pulse.moment)
         }
     }
 
@@ -128,82 +125,63 @@ actor Device {
 
     /// Syncs once. Returns how many milliseconds to wait before the next time.
     func sync() async -> Int {
-        let moment = pulse.moment
-        var parts: [SyncRequest.Part] = []
-        for index in replicas.indices {
-            parts.append(replicas[index].part(pushing: habits.operationsInPush, at: moment).part)
+        machine.want(replica.store.ids, now: moment)
+        while !isResting, !Task.isCancelled {
+            switch machine.next(now: moment) {
+            case .exchange(let planned):
+                await exchange(replica.store.pack(planned, wallClock: wallClock))
+            // Another task syncs.
+            case .wait: return habits.pauseMilliseconds.lowerBound
+            case .finish(.complete, _):
+                return Int.random(in: habits.pauseMilliseconds, using: &random)
+            case .finish(_, let retryAt):
+                pulse.count { $0.setbacks += 1 }
+                return max(0, Int(clamping: retryAt) - pulse.moment)
+            }
         }
-        guard let replica = replicas.first?.id else { return habits.backoffMillisecondsMax }
-        let request = SyncRequest(replica: replica, documents: parts)
-        if let cut, parts.contains(where: { $0.delta != nil }) {
-            wire.cut(request, token: token, cut)
+        return 0
+    }
+
+    private func exchange(_ packed: Exchange) async {
+        guard machine.packed(packed) else { return }
+        if let cut, packed.request.documents.contains(where: { $0.delta != nil }) {
+            wire.cut(packed.request, token: token, cut)
             pulse.count { $0.cuts += 1 }
             self.cut = nil
-            return habits.backoffMilliseconds
+            return machine.failed(packed, .unreachable, now: moment)
         }
-        do {
-            return take(try await wire.sync(request, token: token))
-        } catch { return await cope(with: error) }
+        do { take(try await wire.sync(packed.request, token: token), to: packed) } catch {
+            let failure = error as? SyncMachine.Failure ?? .refused
+            if failure == .refused { pulse.report(.refused("device \(number): \(error)")) }
+            if failure == .unauthorised { token = (try? await wire.token(of: person)) ?? token }
+            machine.failed(packed, failure, now: moment)
+        }
     }
 
-    private func take(_ answer: SyncResponse) -> Int {
-        let moment = pulse.moment
-        let apart = Int(answer.serverTimeMilliseconds) - wallClock
-        if abs(apart) < Self.clockToleranceMilliseconds { correctionMilliseconds = 0 }
-        var isSetBack = false
-        var acknowledged = 0
-        for part in answer.documents {
-            guard let index = replicas.firstIndex(where: { $0.list == part.id }) else { continue }
-            switch replicas[index].take(
-                part, serverTime: answer.serverTimeMilliseconds, now: now, at: moment)
-            {
-            case .acknowledged(let count): acknowledged += count
-            case .unconfirmed: isSetBack = true
-            case .clockAhead:
-                correctionMilliseconds = apart
-                pulse.count { $0.clockAhead += 1 }
-            case .refused(let status):
-                pulse.report(.refused("device \(number) was told \(status.name)"))
-                isSetBack = true
+    private func take(_ response: SyncResponse, to packed: Exchange) {
+        var exchange = packed
+        let writes = replica.take(response, to: &exchange, wallClock: wallClock, at: pulse.moment)
+        machine.stored(exchange, now: moment)
+        for answer in response.documents {
+            guard let list = replica.store.ids.firstIndex(of: answer.id) else { continue }
+            switch answer.status {
+            // An answer that makes the device ask for the whole list is not merged.
+            case .ok where replica.store.lists[list].standing.replay == nil:
+                sessions[list].heard(
+                    answer.context, has: replica.store.lists[list].document.context)
+            case .ok, .notConfirmed, .staleReplica: break
+            case .clockAhead: pulse.count { $0.clockAhead += 1 }
+            case .forbidden, .gone, .invalid:
+                pulse.report(.refused("device \(number) was told \(answer.status.name)"))
             }
         }
-        if acknowledged > 0 { pulse.beat(number, acknowledged: acknowledged) }
-        return isSetBack ? setBack() : settle()
+        if writes.deliveredCount > 0 { pulse.beat(number, acknowledged: writes.deliveredCount) }
     }
 
-    private func cope(with error: any Error) async -> Int {
-        switch error {
-        case Wire.Failure.unauthorised:
-            if let fresh = try? await wire.token(of: person) {
-                token = fresh
-                return 0
-            }
-            return setBack()
-        case Wire.Failure.busy(let retryAfter):
-            return max(setBack(), min(retryAfter, habits.backoffMillisecondsMax))
-        case Wire.Failure.none: return setBack()
-        default:
-            pulse.report(.refused("device \(number): \(error)"))
-            return setBack()
-        }
-    }
-
-    private func settle() -> Int {
-        setbacks = 0
-        return Int.random(in: habits.pauseMilliseconds, using: &random)
-    }
-
-    /// The pause after a failed sync. It grows with each failure in a row, and half of it is
-    /// random.
-    private func setBack() -> Int {
-        pulse.count { $0.setbacks += 1 }
-        let full = min(
-            habits.backoffMillisecondsMax, habits.backoffMilliseconds << min(setbacks, 10))
-        setbacks += 1
-        return full / 2 + Int.random(in: 0...(full / 2), using: &random)
-    }
+    private var moment: UInt64 { UInt64(pulse.moment) }
 
     /// The device's own clock, in milliseconds since 1970.
-    private var wallClock: Int { Int(Date().timeIntervalSince1970 * 1_000) + skewMilliseconds }
-    private var now: UInt64 { UInt64(max(0, wallClock + correctionMilliseconds)) }
+    private var wallClock: UInt64 {
+        UInt64(Int(Date().timeIntervalSince1970 * 1_000) + skewMilliseconds)
+    }
 }

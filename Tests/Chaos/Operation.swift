@@ -26,7 +26,6 @@ package struct Operation: Sendable {
     /// The operations that the device had received or made before this one.
     package let seen: Context
     package let madeAt: Int
-    package var sentAt: Int?
     package var acknowledgedAt: Int?
     /// The delta as the device made it. Nil once it is part of `ListHistory.reference`.
     package var delta: Delta?

@@ -1,171 +1,98 @@
 package import ListCRDT
+package import ReplicaCore
 package import SyncProtocol
 
-/// One device's copy of one list: its operations in order, and how many of them are acknowledged.
-///
-/// Like a real device it keeps an operation, and pushes it again, until an answer acknowledges it.
-/// It also records everything for the history. It is a plain value, to which the time is passed.
+/// A device's store, and the record of its edits for the history.
 package struct Replica: Sendable {
-    package let list: DocumentID
-    package let id: ReplicaID
-    package private(set) var document = Document(kind: .list)
-    /// Every operation that was made here. The one with counter n is at index n - 1.
-    package private(set) var operations: [Operation] = []
-    /// The number of operations that are acknowledged. They are always the first ones.
-    package private(set) var acknowledged: UInt64 = 0
-    package private(set) var session: SessionWatch
-    /// The field changes of each operation, for making it again with another stamp.
-    private var changes: [[FieldChange]] = []
-    private var clock: HybridClock
-    private var reported = 0
-    /// Why the next request asks for the whole list: because the server knows more of this
-    /// replica's operations than any answer has shown, or because it refused their stamps.
-    private enum Quest: Equatable { case none, findingOut, restamping(aheadOf: UInt64) }
-    private var quest = Quest.none
+    package var store: MemoryStore
+    /// Restored servers cannot tell a device which operations were its own. It does again those on
+    /// items that are gone, and the history then has both.
+    package var hasRestoredServers = false
+    /// For each list, the operations in the outbox with their sequence numbers.
+    package private(set) var waiting: [[(sequence: Int64, operation: Operation)]]
+    package private(set) var acknowledged: [[Operation]]
 
-    package init(list: DocumentID, id: ReplicaID, owner: String) {
-        self.list = list
-        self.id = id
-        clock = HybridClock(replica: id)
-        session = SessionWatch(owner: owner, replica: id)
+    package init(_ store: MemoryStore) {
+        self.store = store
+        waiting = store.lists.map { _ in [] }
+        acknowledged = store.lists.map { _ in [] }
     }
 
-    package var pending: Int { operations.count - Int(acknowledged) }
-    package var isSettled: Bool { pending == 0 && quest == .none }
+    package var pending: Int { waiting.reduce(0) { $0 + $1.count } }
 
-    // MARK: - Doing
+    /// Whether nothing waits, and the servers have lost nothing that the device knows.
+    package var isSettled: Bool {
+        pending == 0
+            && store.lists.allSatisfy { $0.standing.trouble == nil && $0.standing.replay == nil }
+    }
 
-    /// Makes an edit and keeps it. Does nothing if the item has been removed in the meantime.
+    /// Does nothing if the item has been removed in the meantime.
+    @discardableResult
     package mutating func act(
-        _ act: Act, on key: EntryKey, _ fields: [FieldChange], now: UInt64, at moment: Int
-    ) {
-        let dot = Dot(id, UInt64(operations.count) + 1)
-        let seen = document.context
-        if let latest = document.entries[key]?.shown.latestStamp { clock.observe(latest) }
-        let delta: Delta
-        if act == .remove {
-            delta = document.remove(key, dot: dot)
-        } else {
-            delta = document.edit(key, fields, dot: dot, stamp: clock.next(now: now))
+        _ act: Act, on key: EntryKey, in list: Int, _ fields: [FieldChange], wallClock: UInt64,
+        at moment: Int
+    ) -> Operation? {
+        let (seen, intent) = (
+            store.lists[list].document.context, act == .remove ? Intent.remove : .change(fields)
+        )
+        guard let made = store.perform(intent, on: key, in: list, wallClock: wallClock) else {
+            return nil
         }
-        guard !delta.isEmpty else { return }
-        operations.append(
-            Operation(dot: dot, key: key, act: act, seen: seen, madeAt: moment, delta: delta))
-        changes.append(fields)
+        let operation = Operation(
+            dot: made.dot, key: key, act: act, seen: seen, madeAt: moment, delta: made.delta)
+        waiting[list].append((made.sequence, operation))
+        return operation
     }
 
-    /// The dot of the next operation. A new item takes its id from it.
-    package var nextDot: Dot { Dot(id, UInt64(operations.count) + 1) }
-
-    // MARK: - Syncing
-
-    /// This list's part of a sync request, and the counter of the last operation that it pushes.
-    package mutating func part(pushing limit: Int, at moment: Int) -> (
-        part: SyncRequest.Part, through: UInt64
-    ) {
-        guard quest == .none else {
-            return (
-                SyncRequest.Part(
-                    id: list, kind: .list, context: Context(), acknowledgedCounter: acknowledged), 0
-            )
-        }
-        let first = Int(acknowledged)
-        let end = min(first + limit, operations.count)
-        var delta = Delta(kind: .list)
-        for index in first..<max(first, end) {
-            if operations[index].sentAt == nil { operations[index].sentAt = moment }
-            if let each = operations[index].delta { delta.merge(each) }
-        }
-        let part = SyncRequest.Part(
-            id: list, kind: .list, context: document.context, delta: delta.isEmpty ? nil : delta,
-            acknowledgedCounter: acknowledged)
-        return (part, delta.isEmpty ? 0 : UInt64(end))
-    }
-
-    package enum Outcome: Sendable {
-        /// The answer acknowledged this many operations.
-        case acknowledged(Int)
-        case unconfirmed
-        case clockAhead
-        case refused(SyncStatus)
-    }
-
-    /// Applies an answer.
-    ///
-    /// - Parameter now: the device's clock, corrected by this answer.
+    /// Stores an answer.
     package mutating func take(
-        _ answer: SyncResponse.Part, serverTime: UInt64, now: UInt64, at moment: Int
-    ) -> Outcome {
-        switch answer.status {
-        case .ok: return .acknowledged(joined(answer, now: now, at: moment))
-        case .notConfirmed: return .unconfirmed
-        case .staleReplica:
-            quest = .findingOut
-            return .unconfirmed
-        case .clockAhead:
-            quest = .restamping(aheadOf: serverTime)
-            return .clockAhead
-        case .forbidden, .gone, .invalid: return .refused(answer.status)
-        }
-    }
-
-    private mutating func joined(_ answer: SyncResponse.Part, now: UInt64, at moment: Int) -> Int {
-        // First: an earlier push whose answer was lost may have arrived before the clock was put back.
-        let before = acknowledged
-        while acknowledged < operations.count,
-            answer.context.contains(operations[Int(acknowledged)].dot)
-        {
-            operations[Int(acknowledged)].acknowledgedAt = moment
-            acknowledged += 1
-        }
-        if case .restamping(let server) = quest {
-            mintAnew(on: answer.delta, aheadOf: server, now: now, at: moment)
-        }
-        quest = .none
-        if let delta = answer.delta { document.merge(delta) }
-        session.heard(answer.context, has: document.context)
-        return Int(acknowledged - before)
-    }
-
-    /// Makes operations again that the server refused because their stamps were in its future, and
-    /// all that followed them. They were merged nowhere, so they keep their dots; they are applied
-    /// to the list as the server has it.
-    private mutating func mintAnew(
-        on whole: Delta?, aheadOf server: UInt64, now: UInt64, at moment: Int
-    ) {
-        let first = operations[Int(acknowledged)...].firstIndex { operation in
-            operation.delta?.latestStamp.map { $0.milliseconds > server } ?? false
-        }
-        guard let first else { return }
-        let again = Array(zip(operations[first...], changes[first...]))
-        operations.removeSubrange(first...)
-        changes.removeSubrange(first...)
-        document = Document(kind: .list)
-        if let whole { document.merge(whole) }
-        for operation in operations[Int(acknowledged)...] {
-            operation.delta.map { _ = document.merge($0) }
-        }
-        clock = HybridClock(replica: id)
-        var renamed: [EntryKey: EntryKey] = [:]
-        for (operation, fields) in again {
-            if case .add = operation.act {
-                renamed[operation.key] = EntryKey(.items, EntryID(dot: nextDot))
+        _ response: SyncResponse, to exchange: inout Exchange, wallClock: UInt64, at moment: Int
+    ) -> SyncWrites {
+        let writes = store.store(
+            response, to: &exchange, wallClock: wallClock,
+            random: UInt32(truncatingIfNeeded: wallClock))
+        for write in writes.documents {
+            guard let list = store.ids.firstIndex(of: write.standing.id) else { continue }
+            let (before, removed) = (waiting[list], Set(write.removed.map(\.sequence)))
+            let redone = write.redone?.operations ?? []
+            let told = response.documents.first { $0.id == write.standing.id }?.delta
+            waiting[list].removeAll { removed.contains($0.sequence) }
+            for (sequence, operation) in before where removed.contains(sequence) {
+                let again = redone.firstIndex { $0.sequence == sequence }
+                let isGone = told?[operation.key]?.versions.isEmpty != false
+                if write.standing.acknowledged.contains(operation.dot),
+                    again == nil || isGone && hasRestoredServers
+                {
+                    note(operation, list, moment)
+                }
+                guard let again else { continue }
+                let seen = write.standing.context.subtracting(Context(redone[again...].map(\.dot)))
+                let made = Operation(
+                    dot: redone[again].dot, key: redone[again].key, act: operation.act, seen: seen,
+                    madeAt: operation.madeAt, delta: redone[again].delta)
+                waiting[list].append((sequence, made))
             }
-            act(
-                operation.act, on: renamed[operation.key] ?? operation.key, fields, now: now,
-                at: moment)
         }
+        return writes
     }
 
-    // MARK: - For the history
+    /// For a device that asks the ring itself. Returns the operations that are acknowledged by this.
+    package mutating func acknowledge(_ context: Context, of list: Int) -> Context {
+        let durable = waiting[list].prefix { context.contains($0.operation.dot) }.map(\.operation)
+        for operation in durable { note(operation, list, 1) }
+        waiting[list].removeFirst(durable.count)
+        store.lists[list].outbox.removeFirst(durable.count)
+        return Context(durable.map(\.dot))
+    }
+
+    private mutating func note(_ operation: Operation, _ list: Int, _ moment: Int) {
+        acknowledged[list].append(operation)
+        acknowledged[list][acknowledged[list].count - 1].acknowledgedAt = moment
+    }
 
     /// The operations acknowledged since the last call.
-    package mutating func takeReport() -> [Operation] {
-        let fresh = operations[reported..<Int(acknowledged)]
-        reported = Int(acknowledged)
-        defer { for index in fresh.indices { operations[index].delta = nil } }
-        return Array(fresh)
+    mutating func takeReport(of list: Int) -> [Operation] {
+        defer { acknowledged[list] = [] }
+        return acknowledged[list]
     }
-
-    package mutating func takeViolations() -> [Violation] { session.takeViolations() }
 }

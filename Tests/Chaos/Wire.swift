@@ -3,6 +3,7 @@ internal import Foundation
 internal import ListCRDT
 internal import NIOCore
 internal import NIOHTTP1
+internal import ReplicaCore
 internal import SyncProtocol
 internal import Synchronization
 internal import TestStack
@@ -10,13 +11,10 @@ internal import TestSupport
 
 /// Sends requests to the gateway.
 final class Wire: Sendable {
-    enum Failure: Error {
-        /// There was no answer, so the request may or may not have been carried out.
-        case none(String)
-        case busy(retryAfterMilliseconds: Int)
-        case unauthorised
-        case refused(String)
-    }
+    typealias Failure = SyncMachine.Failure
+
+    /// A status that no fault explains.
+    struct Unexpected: Error { let answer: String }
 
     /// Where the connection of a push breaks: after half of the request, or before the answer.
     enum Cut: Sendable { case half, answer }
@@ -39,7 +37,7 @@ final class Wire: Sendable {
     private func dropSome() throws {
         guard Int.random(in: 0..<100) < dropPercent.load(ordering: .relaxed) else { return }
         pulse.count { $0.drops += 1 }
-        throw Failure.none("dropped")
+        throw Failure.unreachable
     }
 
     func send(
@@ -66,16 +64,15 @@ final class Wire: Sendable {
         do {
             response = try await client.execute(message, timeout: Self.patience)
             body = try await response.body.collect(upTo: Self.answerBytesMax)
-        } catch { throw Failure.none("\(error)") }
+        } catch { throw Failure.unreachable }
         try dropSome()
         switch response.status.code {
         case 200: return try SyncResponse(decoding: Array(body.readableBytesView))
-        case 401: throw Failure.unauthorised
-        case 429, 503:
-            let seconds = response.headers.first(name: "retry-after").flatMap { Int($0) } ?? 0
-            throw Failure.busy(retryAfterMilliseconds: seconds * 1_000)
+        case 401, 429, 503:
+            let seconds = response.headers.first(name: "retry-after").flatMap { UInt32($0) } ?? 0
+            throw Failure(status: response.status.code, retryAfterSeconds: seconds)
         default:
-            throw Failure.refused("\(response.status.code) \(String(buffer: body).prefix(200))")
+            throw Unexpected(answer: "\(response.status.code) \(String(buffer: body).prefix(200))")
         }
     }
 
@@ -98,7 +95,7 @@ final class Wire: Sendable {
 
     func token(of person: String) async throws -> String {
         guard let token = try await logIn(person).json["accessToken"] as? String else {
-            throw Failure.busy(retryAfterMilliseconds: 1_000)
+            throw Failure.busy(retryAfterSeconds: 1)
         }
         return token
     }

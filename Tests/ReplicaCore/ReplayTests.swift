@@ -90,6 +90,46 @@ struct ReplayTests {
         #expect(device.clock.replica == Self.replica)
     }
 
+    @Test(
+        "What others have done meanwhile may be told too, and may have replaced what waits",
+        arguments: [1, 2] as [UInt64])
+    func busyList(item: UInt64) throws {
+        var device = Device()
+        device.server.merge(device.pending[1].delta)
+        var told = device.pending[0].delta
+        told.merge(device.pending[1].delta)
+        let (key, other) = (
+            EntryKey(.items, EntryID(dot: Dot(Self.replica, item))), ReplicaID(rawValue: 9)
+        )
+        let stamp = Stamp(time: (Self.now + 9) << 16, replica: other)
+        told.merge(
+            device.server.edit(key, [.set(.name, .string("Jam"))], dot: Dot(other, 1), stamp: stamp)
+        )
+        if item == 2 { told.merge(device.server.remove(key, dot: Dot(other, 2))) }
+        func delivered(of pending: [PendingOperation]) -> [Int64]? {
+            Replay(.recognising, acknowledged: Context(), counter: 2)
+                .outcome(
+                    of: pending, in: told, clock: &device.clock, spare: Self.spare, now: Self.now)?
+                .delivered.map(\.sequence)
+        }
+        #expect(delivered(of: device.pending) == [1, 2])
+        #expect(delivered(of: [device.pending[0]]) == nil, "a clone has made the second")
+    }
+
+    @Test("Two clones that do the same item again give it the same id")
+    func sameID() throws {
+        var device = Device()
+        device.meetClone()
+        let keys = try [8, 9].map { spare in
+            var clock = device.clock
+            let outcome = Replay(.findingOut, acknowledged: Context(), counter: 2).outcome(
+                of: device.pending, in: device.server.asDelta, clock: &clock,
+                spare: ReplicaID(rawValue: spare), now: Self.now)
+            return try #require(outcome?.redone?.operations.first).key
+        }
+        #expect(keys[0] == keys[1] && keys[0] != device.pending[1].key)
+    }
+
     @Test("A clock that ran ahead: what waits is stamped anew, under dots of its own")
     func restamping() throws {
         var device = Device()

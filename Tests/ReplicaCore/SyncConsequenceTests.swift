@@ -23,12 +23,23 @@ struct SyncConsequenceTests {
 
     private func asked(
         _ replay: Replay.Reason? = nil, pushing: Bool = false, _ trouble: SyncStatus? = nil,
-        wasRefused: Bool = false, returned: SentPart.Return? = nil
+        wasRefused: Bool = false, returned: SentPart.Return? = nil, durable: Context = acknowledged
     ) -> SentPart {
-        SentPart(
-            acknowledged: Self.acknowledged, acknowledgedCounter: 2, replay: replay,
-            pushedThrough: pushing ? 3 : 0,
-            trouble: trouble, wasRefused: wasRefused, returned: returned)
+        var standing = Standing(id: .zero, kind: .list)
+        (standing.acknowledged, standing.counter, standing.replay) = (durable, 3, replay)
+        (standing.trouble, standing.wasRefused) = (trouble, wasRefused)
+        var sent = SentPart(standing, of: Self.ours)
+        (sent.pushedThrough, sent.returned) = (pushing ? 3 : 0, returned)
+        return sent
+    }
+
+    @Test("Unacknowledged operations that may wait in the outbox are left to a push")
+    func mayWait() {
+        var sent = asked()
+        #expect(read(.ok, sent, known: 3) == [.findOut])
+        sent.isWaiting = true
+        #expect(read(.ok, sent, known: 3) == [.join])
+        #expect(read(.ok, sent, known: 4) == [.findOut])
     }
 
     @Test(
@@ -85,10 +96,9 @@ struct SyncConsequenceTests {
 
     @Test("What the server never had may go: a list whose founding it refused")
     func neverDurable() {
-        let pushed = SentPart(acknowledgedCounter: 0, pushedThrough: 3)
+        let pushed = asked(pushing: true, durable: Context())
         #expect(read(.gone, pushed, Context(), known: 0) == [.verify])
-        let verified = SentPart(
-            acknowledgedCounter: 0, replay: .afresh, trouble: .invalid, wasRefused: true)
+        let verified = asked(.afresh, .invalid, wasRefused: true, durable: Context())
         #expect(read(.gone, verified, Context(), known: 0) == [.setAside, .replay, .acknowledge])
     }
 

@@ -27,7 +27,8 @@ private struct Host {
 
     mutating func add(_ number: UInt64, operations count: Int = 0) {
         var stored = StoredDocument(
-            Standing(id: Self.id(number), kind: number == 0 ? .shelf : .list), waiting: count)
+            Standing(id: Self.id(number), kind: number == 0 ? .shelf : .list))
+        stored.waiting = count
         stored.operations = (0..<count).map { index in
             let dot = Dot(Self.replica, UInt64(index + 1))
             let key = EntryKey(.items, EntryID(dot: dot))
@@ -55,7 +56,6 @@ private struct Host {
                 "\($0.id.low)+\($0.delta?.entries.count ?? 0)"
             }
             return ["send " + parts.joined(separator: " ")] + steps()
-        case .refreshSession: return ["refresh"] + steps()
         case .wait(let until): return until == .max ? [] : ["wait \(until)"]
         case .finish(let outcome, _):
             return ["\(outcome)".replacing("ReplicaCore.SyncMachine.Failure.", with: "")]
@@ -202,26 +202,33 @@ struct SyncMachineTests {
         #expect(transcript == Array(repeating: "send 1+0", count: 13) + ["complete"])
     }
 
-    @Test("A session that has run out is refreshed once for all requests under way")
-    func refresh() {
-        var host = Host([1: 0, 2: 0]) { $0.documents = 1 }
-        _ = host.steps()
-        #expect(host.fail(.unauthorised) == ["refresh"])
-        host.machine.refreshed(nil, now: 0)
-        #expect(host.steps() == ["send 1+0"])
-        #expect(host.fail(.unauthorised) == ["send 2+0"])
-        #expect(host.fail(.unauthorised) == ["failed(unauthorised)"])
+    @Test("An ended session or a refusal ends the sync at once, and a server's fault does not")
+    func statuses() {
+        for (status, end) in [
+            401: "failed(unauthorised)", 413: "failed(refused)", 429: "wait 2000", 502: "wait 2000",
+        ] {
+            var host = Host([1: 0])
+            _ = host.steps()
+            #expect(host.fail(.init(status: UInt(status), retryAfterSeconds: 2)) == [end])
+        }
     }
 
-    @Test("A refresh that gets no answer is tried again after a pause, and logs nobody out")
-    func refreshLost() {
-        var host = Host([1: 0])
-        _ = host.steps()
-        _ = host.fail(.unauthorised)
-        host.machine.refreshed(.unreachable, now: 0)
-        #expect(host.steps().first?.hasPrefix("wait") == true)
-        #expect(host.steps(at: 500) == ["send 1+0"])
-        #expect(host.fail(.unauthorised) == ["refresh"])
+    @Test("Which occasions begin a sync, by the policies manual, periodic and live")
+    func occasions() {
+        func begins(_ occasion: SyncOccasion, isConnected: Bool = false, isSetBack: Bool = false)
+            -> [Bool]
+        {
+            [.manual, .periodic, .live].map {
+                occasion.beginsSync(by: $0, isConnected: isConnected, isSetBack: isSetBack)
+            }
+        }
+        #expect(begins(.start, isConnected: true, isSetBack: true) == [false, true, true])
+        #expect(begins(.interval) == [false, true, true])
+        #expect(begins(.interval, isConnected: true) == [false, true, false])
+        #expect(begins(.edit, isConnected: true) == [false, false, true])
+        #expect(begins(.edit, isSetBack: true) == [false, false, false])
+        #expect(begins(.look, isSetBack: true) == [false, false, true])
+        #expect(begins(.look, isConnected: true) == [false, false, false])
     }
 
     @Test("A busy server is left alone for as long as it says; an outdated answer costs no pause")

@@ -198,6 +198,4 @@ final class ModelTransport: SyncTransport {
             throw .refused("\(error)")
         }
     }
-
-    func refreshSession() async -> Bool { false }
 }

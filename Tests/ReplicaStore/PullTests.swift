@@ -1,3 +1,4 @@
+import ItemRules
 import ListCRDT
 import ReplicaStore
 import SyncProtocol
@@ -56,6 +57,30 @@ struct PullTests {
         #expect(server.backup.isEmpty)
         try await device.sync()
         #expect(server.document(list)?.list.items.map(\.name) == ["milk"])
+    }
+
+    @Test("After a lost answer, a pull brings back no item that another has removed")
+    func lostAnswer() async throws {
+        let (one, two) = (try await Device(server), try await Device(server))
+        server.tellsUnheard(true)
+        let list = try await one.newList("Shop")
+        try await one.sync()
+        try await one.add("milk", to: list)
+        one.transport.set(.init(lostAnswers: 100))
+        _ = try await SyncEngine(store: one.store, transport: one.transport).run(
+            .pending, patience: .zero)
+        one.transport.set(.init())
+        try await two.sync()
+        try await two.store.edit { writer in
+            try writer.perform(.remove, on: writer.rows(named: ["milk"], in: list)[0], of: list)
+        }
+        try await two.add("jam", to: list)
+        try await two.sync()
+
+        #expect(try await one.pull() == .complete)
+        #expect(try await one.names(list) == ["jam"])
+        #expect(try await one.sync().pending == 0)
+        #expect(server.document(list)?.list.items.map(\.name) == ["jam"])
     }
 
     @Test("Each list has an age of its own, which a failed pull does not change")

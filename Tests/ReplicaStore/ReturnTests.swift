@@ -1,5 +1,6 @@
 import ItemRules
 import ListCRDT
+import ReplicaCore
 import ReplicaStore
 import SyncProtocol
 import TestSupport
@@ -44,8 +45,8 @@ struct ReturnTests {
 
         server.restore(old)
         let report = try await one.sync()
-        #expect(report.returned == 5)
-        #expect(report.returnedSinceMilliseconds == changedAt)
+        #expect(report.returned.count == 5)
+        #expect(report.returned.sinceMilliseconds == changedAt)
         try await expectWhole(list, on: [one])
         #expect(server.document(list) == before, "one device that knows everything is enough")
         try await expectWhole(list, on: [one, other])
@@ -112,7 +113,7 @@ struct ReturnTests {
         server.restore(old)
         try await device.change(milk, of: list, .set(.checked, .bool(true)))
         try await device.add("bread", to: list)
-        #expect(try await device.sync().returned == 2, "making the list, and the milk")
+        #expect(try await device.sync().returned.count == 2, "making the list, and the milk")
         try await expectWhole(list, on: [device])
         #expect(server.document(list)?.list.items.map(\.checked) == [true, false])
     }
@@ -128,7 +129,7 @@ struct ReturnTests {
         server.restore(old)
         if hasWaitingEdit { try await device.add("bread", to: list) }
         device.transport.set(.init(lostAnswer: device.transport.requests.count + lost))
-        #expect(try await device.sync().returned + device.sync().returned == 2)
+        #expect(try await device.sync().returned.count + device.sync().returned.count == 2)
         device.transport.set(.init())
         try await expectWhole(list, on: [device])
     }
@@ -165,7 +166,7 @@ struct ReturnTests {
         try await device.sync()
         server.restore(old)
         let asked = device.transport.requests.count
-        #expect(try await device.sync().returned == 1_001)
+        #expect(try await device.sync().returned.count == 1_001)
         try await expectWhole(list, on: [device])
         let returned = device.transport.requests.dropFirst(asked).filter { request in
             request.documents.contains { $0.isReturn && $0.delta?.isEmpty == false }

@@ -34,8 +34,6 @@ private final class Stubborn: SyncTransport {
         }
         return SyncResponse(serverTimeMilliseconds: server.clock.now, documents: parts)
     }
-
-    func refreshSession() async -> Bool { false }
 }
 
 @Suite("A server that does not take what it is sent")

@@ -20,7 +20,7 @@ struct SimulatedDevice {
         let floor: Context
     }
 
-    var copy: RecordedStore
+    var copy: Replica
     var machine: SyncMachine
     /// The id of the push under way.
     var push: UInt64?
@@ -37,7 +37,7 @@ struct SimulatedDevice {
     init(_ user: UserID, replica: ReplicaID, list: DocumentID, document: Document, seed: UInt64) {
         var store = MemoryStore(user, replica: replica, lists: [list])
         store.join(document.asDelta, into: 0)
-        copy = RecordedStore(store)
+        copy = Replica(store)
         machine = SyncMachine(SyncLimits(), seed: seed)
     }
 

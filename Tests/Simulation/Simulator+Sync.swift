@@ -83,7 +83,6 @@ extension Simulator {
             let pause = Self.retryMilliseconds << UInt64(min(copy.troubleCount, 6))
             plan(again, in: min(pause, Self.pauseMillisecondsMax))
         case .finish(_, let time), .wait(let time): plan(again, in: time - now)
-        case .refreshSession: report(.refused("the session of device \(device + 1)"))
         }
     }
 

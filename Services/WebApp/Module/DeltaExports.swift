@@ -30,13 +30,16 @@ func deltaSubjects(
     }
 }
 
-/// Joins encoded deltas of one document (`n × delta: bytes`) into one.
+/// Joins encoded deltas of one document (`n × delta: bytes`, at least one) into one.
 @_expose(wasm, "larder_delta_join") @_cdecl("larder_delta_join")
 func deltaJoin(_ start: UnsafeRawPointer, _ count: Int32) -> Int32 {
     answer { () throws(CallFailure) in
         try decoding { () throws(DecodingFailure) in
             var reader = ByteReader(array(start, count))
-            return try reader.deltas().encoded()
+            let number = try reader.count()
+            var joined = try Delta(decoding: try reader.bytes())
+            for _ in 1..<max(1, number) { joined.merge(try Delta(decoding: try reader.bytes())) }
+            return joined.encoded()
         }
     }
 }

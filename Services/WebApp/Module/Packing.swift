@@ -44,15 +44,6 @@ extension ByteReader {
         return entries
     }
 
-    /// Reads deltas and joins them. Without any, the result is empty.
-    mutating func deltas() throws(DecodingFailure) -> Delta {
-        let number = try count()
-        guard number > 0 else { return Delta(kind: .list) }
-        var joined = try Delta(decoding: try bytes())
-        for _ in 1..<number { joined.merge(try Delta(decoding: try bytes())) }
-        return joined
-    }
-
     mutating func operation() throws(DecodingFailure) -> PendingOperation {
         PendingOperation(
             sequence: Int64(bitPattern: try varint()), dot: try dot(), key: try key(),

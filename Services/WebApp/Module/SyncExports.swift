@@ -32,7 +32,7 @@ struct Sync {
         case writes
         /// `n × id` of the lists that were edited.
         case stored
-        /// `failure: byte · seconds to wait`. The failures are 0 outdated, 1 refused and 2 busy.
+        /// `HTTP status, or 0 · seconds to wait`. The status 200 stands for an outdated answer.
         case failed
     }
 
@@ -65,7 +65,6 @@ struct Sync {
         switch machine.next(now: now) {
         case .exchange(let next): (exchange, step) = (next, 0)
         case .wait(let until): time = until
-        case .refreshSession: break  // the page does that within each request
         case .finish(.complete, _): step = 2
         case .finish(.unconfirmed, let retryAt): (step, time) = (3, retryAt)
         case .finish(.stalled, let retryAt): (step, time) = (4, retryAt)
@@ -99,11 +98,10 @@ struct Sync {
                 exchange.writes(to: device, try reader.stored(), wallClock: time, spare: spare))
         case .stored: machine.stored(exchange, edited: try reader.identifiers(), now: now)
         default:
-            let (kind, seconds) = (try reader.byte(), UInt32(clamping: try reader.varint()))
-            machine.failed(
-                exchange,
-                kind == 0 ? .outdated : kind == 1 ? .refused : .busy(retryAfterSeconds: seconds),
-                now: now)
+            let (status, seconds) = (try reader.varint(), UInt32(clamping: try reader.varint()))
+            let failure = SyncMachine.Failure(
+                status: UInt(clamping: status), retryAfterSeconds: seconds)
+            machine.failed(exchange, status == 200 ? .outdated : failure, now: now)
         }
     }
 }
@@ -136,9 +134,19 @@ func sync(_ handle: Int32, _ call: Int32, _ now: Int64, _ start: UnsafeRawPointe
 /// edit it, plus 4 if it is mendable.
 @_expose(wasm, "larder_standing") @_cdecl("larder_standing")
 func standing(_ replay: Int32, _ trouble: Int32, _ flags: Int32, _ waiting: Int32) -> Int32 {
-    var stored = StoredDocument(Standing(id: .zero, kind: .list), waiting: Int(waiting))
+    var stored = StoredDocument(Standing(id: .zero, kind: .list))
+    stored.waiting = Int(waiting)
     stored.take(replay: UInt8(clamping: replay), UInt8(clamping: trouble), UInt8(clamping: flags))
     return (stored.isDue ? 1 : 0) + (stored.mayEdit ? 2 : 0) + (stored.isMendable ? 4 : 0)
+}
+
+/// 1 if a `SyncOccasion` begins a sync, else 0.
+@_expose(wasm, "larder_begins_sync") @_cdecl("larder_begins_sync")
+func beginsSync(_ occasion: UInt8, _ policy: UInt8, _ isConnected: Bool, _ isSetBack: Bool) -> Bool
+{
+    let policy = SyncOccasion.Policy(rawValue: policy) ?? .manual
+    return SyncOccasion(rawValue: occasion)?
+        .beginsSync(by: policy, isConnected: isConnected, isSetBack: isSetBack) == true
 }
 
 /// Returns a `MoveEnding`. Takes `2 · source: stored · target: stored · 1 if a copy waits, else 0

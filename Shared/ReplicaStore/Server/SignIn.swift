@@ -144,22 +144,28 @@ extension ReplicaStore {
     package static let signedOut = DeviceError.refused(
         "logged_out", "Your session has ended. Log in again with: larder login NAME")
 
-    /// Sends a request with this person's access token. If the token has expired, it refreshes the
-    /// session and tries once more.
     func ask<Content: Encodable, Result: Decodable>(
         _ method: HTTPMethod, _ path: String, _ content: Content? = GatewayClient.Nothing?.none,
         timeout: TimeAmount = GatewayClient.patience
     ) async throws -> Result {
-        let gateway = try await gateway()
         let body = try content.map { [UInt8](try JSONEncoder().encode($0)) }
-        let token = try await accessToken()
-        var answer = try await gateway.send(
-            method, path, token: token, body: body, timeout: timeout)
-        if answer.status == .unauthorized {
-            try await refreshSession(refused: token)
-            answer = try await gateway.send(
-                method, path, token: try await accessToken(), body: body, timeout: timeout)
+        return try await gateway().decode(send(method, path, body: body, timeout: timeout))
+    }
+
+    /// Sends a request with this person's access token. If the token has expired, it refreshes the
+    /// session and tries once more.
+    func send(
+        _ method: HTTPMethod, _ path: String, contentType: String = "application/json",
+        body: [UInt8]?, timeout: TimeAmount
+    ) async throws -> GatewayClient.Answer {
+        func send(_ token: String?) async throws -> GatewayClient.Answer {
+            try await gateway().send(
+                method, path, token: token, contentType: contentType, body: body, timeout: timeout)
         }
-        return try gateway.decode(answer)
+        let token = try await accessToken()
+        let answer = try await send(token)
+        guard answer.status == .unauthorized else { return answer }
+        try await refreshSession(refused: token)
+        return try await send(accessToken())
     }
 }

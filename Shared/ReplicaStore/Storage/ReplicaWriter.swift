@@ -110,9 +110,7 @@ package struct ReplicaWriter {
 
     /// Merges what the server sent into a document.
     mutating func join(_ delta: Delta, into id: DocumentID) throws {
-        if let latest = delta.entries.compactMap(\.value.latestStamp).max() {
-            clock.observe(latest)
-        }
+        if let latest = delta.latestStamp { clock.observe(latest) }
         var row = try require(id)
         let known = try entries(of: id, namedBy: delta)
         var view = Document(kind: row.kind, context: row.context, entries: known)

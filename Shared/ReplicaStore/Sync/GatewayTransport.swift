@@ -1,5 +1,6 @@
 internal import NIOCore
 internal import NIOHTTP1
+internal import ReplicaCore
 package import SyncProtocol
 
 /// Sends sync requests to a gateway, as `POST /v1/sync`.
@@ -13,21 +14,18 @@ package struct GatewayTransport: SyncTransport {
     ) async throws(SyncFailure) -> SyncResponse {
         let answer: GatewayClient.Answer
         do {
-            answer = try await store.gateway().send(
-                .POST, "/v1/sync", token: try await store.accessToken(),
-                contentType: SyncFormat.mediaType,
-                body: request.encoded(), timeout: TimeAmount(timeout))
-        } catch {
-            throw .unreachable((error as? DeviceError)?.description ?? "\(error)")
-        }
-        switch answer.status {
-        case .ok: return try Self.response(in: answer.body)
-        case .unauthorized: throw .unauthorised
-        case .serviceUnavailable, .tooManyRequests, .badGateway, .gatewayTimeout,
-            .internalServerError:
-            throw .busy(retryAfterSeconds: answer.retryAfterSeconds)
-        default: throw .refused(answer.trouble.description)
-        }
+            answer = try await store.send(
+                .POST, "/v1/sync", contentType: SyncFormat.mediaType, body: request.encoded(),
+                timeout: TimeAmount(timeout))
+        } catch let error as DeviceError where error.kind != .tryAgain {
+            let isOver = error.code == ReplicaStore.signedOut.code
+            throw SyncFailure(kind: isOver ? .unauthorised : .refused, why: error.description)
+        } catch { throw .unreachable(DeviceError(explaining: error).description) }
+        if answer.status == .ok { return try Self.response(in: answer.body) }
+        let kind = SyncMachine.Failure(
+            status: answer.status.code, retryAfterSeconds: answer.retryAfterSeconds ?? 0)
+        throw SyncFailure(
+            kind: kind, why: kind == .refused ? answer.trouble.description : "The server is busy.")
     }
 
     package static func response(in body: [UInt8]) throws(SyncFailure) -> SyncResponse {
@@ -37,15 +35,6 @@ package struct GatewayTransport: SyncTransport {
                 throw .unreachable("What answered is not the server.")
             }
             throw .refused("The server's answer cannot be read (\(error)). Is this larder too old?")
-        }
-    }
-
-    package func refreshSession() async throws -> Bool {
-        do {
-            try await store.refreshSession(refused: try await store.accessToken())
-            return true
-        } catch let error as DeviceError where error.kind != .tryAgain {
-            return false
         }
     }
 }

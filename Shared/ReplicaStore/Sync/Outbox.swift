@@ -63,8 +63,7 @@ extension ReplicaWriter {
             for operation in redone.operations { try record(operation, of: id) }
             try redirectDepartures(to: id, from: write.removed, to: redone.operations)
         }
-        let delivered = writes.documents.reduce(0) { $0 + $1.deliveredCount }
-        try db.run("UPDATE device SET acknowledged = acknowledged + ?", [delivered])
+        try db.run("UPDATE device SET acknowledged = acknowledged + ?", [writes.deliveredCount])
     }
 
     private func setAside(_ operation: PendingOperation, _ status: SyncStatus) throws {

@@ -13,12 +13,6 @@ package enum SyncScope: Sendable, Equatable {
     case only([DocumentID])
 }
 
-struct StoredAnswer {
-    let exchange: Exchange
-    let returned: ReturnedChanges
-    let settled: ReplicaWriter.Settled
-}
-
 /// What `SyncEngine` needs from the store.
 extension ReplicaStore {
     /// The shelf comes first, because it may name more.
@@ -46,7 +40,9 @@ extension ReplicaStore {
     }
 
     /// Stores an answer, ends moves and mends lists, in one transaction.
-    func store(_ response: SyncResponse, to sent: Exchange) async throws -> StoredAnswer {
+    func store(_ response: SyncResponse, to sent: Exchange) async throws
+        -> (Exchange, SyncWrites, ReplicaWriter.Settled)
+    {
         let now = wallClock()
         return try await edit { writer in
             var exchange = sent
@@ -57,7 +53,7 @@ extension ReplicaStore {
             var settled = try writer.settleDepartures(
                 to: Set(writes.documents.filter(\.endsMoves).map(\.standing.id)))
             try writer.mend(&settled)
-            return StoredAnswer(exchange: exchange, returned: writes.returned, settled: settled)
+            return (exchange, writes, settled)
         }
     }
 
@@ -79,14 +75,6 @@ extension ReplicaStore {
 
     package func pendingCount() async throws -> Int {
         try await read { db in try Int.fetchOne(db, sql: "SELECT count(*) FROM operation") ?? 0 }
-    }
-
-    func refusedCount() async throws -> Int {
-        try await read { db in try Int.fetchOne(db, sql: "SELECT count(*) FROM setAside") ?? 0 }
-    }
-
-    func acknowledgedCount() async throws -> Int {
-        try await read { db in try Int.fetchOne(db, sql: "SELECT acknowledged FROM device") ?? 0 }
     }
 
     func noteSynced() async throws {

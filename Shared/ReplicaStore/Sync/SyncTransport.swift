@@ -5,8 +5,6 @@ package import SyncProtocol
 package protocol SyncTransport: Sendable {
     func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncFailure)
         -> SyncResponse
-    /// Returns false if the person has to log in again, and throws if that is not known.
-    func refreshSession() async throws -> Bool
 }
 
 /// Why a request got no answer, with words for people.
@@ -14,13 +12,8 @@ package struct SyncFailure: Error, Equatable {
     let kind: SyncMachine.Failure
     let why: String
 
-    package static let unauthorised = Self(kind: .unauthorised, why: "")
     package static func unreachable(_ why: String) -> Self { Self(kind: .unreachable, why: why) }
     package static func refused(_ why: String) -> Self { Self(kind: .refused, why: why) }
-
-    package static func busy(retryAfterSeconds: UInt32?) -> Self {
-        Self(kind: .busy(retryAfterSeconds: retryAfterSeconds ?? 0), why: "The server is busy.")
-    }
 }
 
 /// How a sync has ended. The texts are for people.

@@ -11,7 +11,7 @@ final class ItemHistory {
     enum Deed {
         case add(list: Int), take(item: Int), remove(item: Int), move(item: Int)
         case trash(list: Int, Bool)
-        case sync, steps(Int, World.Mishap?), deliverLate
+        case sync, pull, steps(Int, World.Mishap?), deliverLate
         case backUp, rollBack, clone, skewClock
         case role(Role?, list: Int)
         case wait(minutes: UInt64)
@@ -56,7 +56,7 @@ final class ItemHistory {
                 .add(list: list), .add(list: list), .add(list: list), .take(item: item),
                 .take(item: item),
                 .remove(item: item), hasMoves ? .move(item: item) : .add(list: list), .sync, .sync,
-                .sync,
+                item == 0 ? .pull : .sync,
                 .steps(1 + item, nil),
                 .steps(2 + item, World.Mishap.allCases.randomElement(using: &random)),
                 .steps(2, .answerIsLost), .deliverLate,
@@ -95,6 +95,7 @@ final class ItemHistory {
         switch deed {
         case .add, .take, .remove, .move, .trash: return edit(deed, on: phone)
         case .sync: try world.sync(phone)
+        case .pull: try world.pull(phone)
         case .steps(let count, let mishap):
             for step in 1...count { try world.step(phone, step == count ? mishap : nil) }
         case .deliverLate: try world.deliverLate()

@@ -88,12 +88,14 @@ final class World {
 
     /// Begins a sync unless one is running, and takes its next step. Returns how it has ended, if it has.
     @discardableResult
-    func step(_ phone: Int, _ mishap: Mishap? = nil) throws -> SyncMachine.Outcome? {
+    func step(_ phone: Int, _ mishap: Mishap? = nil, isPull: Bool = false) throws -> SyncMachine
+        .Outcome?
+    {
         server.shard.now += 1
         if mishap == .crash { tell("\(name(phone)) crashes") }
         if mishap == .crash || processes.count <= phone { crash(phone) }
         if !processes[phone].isSyncing {
-            processes[phone].machine.want(lists, now: now)
+            processes[phone].machine.want(lists, isPull: isPull, now: now)
             (processes[phone].isSyncing, processes[phone].requests) = (true, 0)
         }
         switch processes[phone].machine.next(now: now) {
@@ -109,7 +111,6 @@ final class World {
             }
         case .wait(let until) where processes[phone].flights.isEmpty: server.shard.now = until
         case .wait: try fly(phone, mishap)
-        case .refreshSession: throw Broken("a session is refreshed for no reason")
         case .finish(let outcome, _):
             processes[phone].isSyncing = false
             if outcome != .complete { tell("\(name(phone)) gives up: \(outcome)") }
@@ -123,6 +124,9 @@ final class World {
     func sync(_ phone: Int) throws -> SyncMachine.Outcome {
         while true { if let outcome = try step(phone) { return outcome } }
     }
+
+    /// The same, but a new one only fetches news, as before a command.
+    func pull(_ phone: Int) throws { while try step(phone, isPull: true) == nil {} }
 
     /// Requests that were given up arrive after all.
     func deliverLate() throws {

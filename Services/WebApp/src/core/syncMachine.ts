@@ -62,7 +62,8 @@ export interface SyncWrites {
 }
 
 export const steps = { exchange: 0, wait: 1, complete: 2, unconfirmed: 3, stalled: 4, failed: 5 } as const;
-export const failures = { outdated: 0, refused: 1, busy: 2 } as const;
+export const occasions = { start: 0, interval: 1, edit: 2, look: 3 } as const;
+export const policies = { manual: 0, periodic: 1, live: 2 } as const;
 export const moveEndings = { underWay: 0, arrived: 1, targetRefuses: 2, targetIsTrashed: 3, sourceRefuses: 4 } as const;
 export const traits = { isDue: 1, mayEdit: 2, isMendable: 4 } as const;
 const calls = {
@@ -139,8 +140,9 @@ export class SyncMachine {
         this.call(calls.stored, writeIds(edited));
     }
 
-    failed(failure: number, retryAfterSeconds = 0): void {
-        this.call(calls.failed, new Writer().byte(failure).varint(retryAfterSeconds));
+    /** With the HTTP status, or 0 if there is none. Without it, the answer is outdated or not needed. */
+    failed(status = 200, retryAfterSeconds = 0): void {
+        this.call(calls.failed, new Writer().varint(status).varint(Math.ceil(retryAfterSeconds)));
     }
 
     private call(call: number, input = new Writer()): Reader {

@@ -1,6 +1,6 @@
 // Does what the sync machine says: reads rows, sends requests, stores answers and sets timers.
 import { ListError } from "../../core/listModule";
-import { failures, hasTrait, steps, SyncMachine, traits, type Need } from "../../core/syncMachine";
+import { hasTrait, occasions, policies, steps, SyncMachine, traits, type Need } from "../../core/syncMachine";
 import { settle } from "./departures";
 import { GatewayError, notTheServer, type Gateway } from "../account/gateway";
 import { mend } from "./mending";
@@ -20,8 +20,6 @@ interface Setback {
 export class SyncQueue {
     /** Called after each exchange with the server. */
     onExchanged: () => void = () => undefined;
-    /** Called when a run has ended well. Edits may have been made since its last request. */
-    onDone: () => void = () => undefined;
     isRunning = false;
     isClosed = false;
     private readonly machine: SyncMachine;
@@ -47,6 +45,17 @@ export class SyncQueue {
         this.machine.want(documents === "everything" ? this.everything : documents);
         this.forgetRetry();
         if (!this.isRunning) void this.run();
+    }
+
+    /** Syncs if this `SyncOccasion` is a reason to, and returns whether it is. */
+    notice(occasion: number): boolean {
+        const { phase, policy, live } = this.report.status.get();
+        const kind = phase === "signed-out" ? policies.manual : policies[typeof policy === "number" ? "periodic" : policy];
+        const isSetBack = ["offline", "unconfirmed", "refused"].includes(phase);
+        if (!this.replica.module.number("larder_begins_sync", [occasion, kind, Number(live), Number(isSetBack)])) return false;
+        const documents = occasion === occasions.edit ? this.waiting : "everything";
+        if (documents.length > 0) this.want(documents);
+        return true;
     }
 
     hurry(): void {
@@ -87,7 +96,7 @@ export class SyncQueue {
         if (setback) return this.fail(setback.error, setback.pause);
         if (hasExchanged) this.report.say({ phase: "synced", problem: null });
         if (this.isWanted) this.want([]);
-        this.onDone();
+        else this.notice(occasions.edit);
     }
 
     private async untilAtRest(mayExchange: () => boolean): Promise<Setback | void> {
@@ -100,8 +109,7 @@ export class SyncQueue {
                 return setback;
             }
             if (wasEverything && this.report.isLeader) await this.noteSynced();
-            // Edits made during the last exchange.
-            if (this.report.status.get().policy === "live" && this.waiting.length > 0) this.want(this.waiting);
+            this.notice(occasions.edit); // during the last exchange
         }
     }
 
@@ -138,7 +146,7 @@ export class SyncQueue {
             if (step === steps.complete) return;
             if (step === steps.wait) await wait(pause);
             else if (step !== steps.exchange) return { error: step === steps.failed ? error : new Unconfirmed(step === steps.stalled), pause };
-            else if (!mayExchange()) return machine.failed(failures.outdated);
+            else if (!mayExchange()) return machine.failed();
             else error = await this.exchangeOnce(machine);
         }
     }
@@ -155,11 +163,11 @@ export class SyncQueue {
             });
             if (!hasRequest) return;
         } catch (error) {
-            const isBusy = error instanceof GatewayError && (error.status >= 500 || error.status === 429);
-            machine.failed(isBusy ? failures.busy : failures.refused, isBusy ? Math.ceil(error.retryAfterSeconds ?? 0) : 0);
+            const refusal = error instanceof GatewayError ? error : null;
+            machine.failed(refusal?.status ?? 0, refusal?.retryAfterSeconds ?? 0);
             return error;
         }
-        if (!edited) return machine.failed(failures.outdated);
+        if (!edited) return machine.failed();
         machine.stored(edited);
         this.onExchanged();
         await this.report.showSetAside();

@@ -1,5 +1,6 @@
-// Decides when to sync: by the person's policy, the network, and what other tabs ask for. Of all
-// tabs with the same account, one does it for all of them.
+// Tells the sync of timers, the network, and what other tabs ask for. Of all tabs with the same
+// account, one syncs for all of them.
+import { occasions } from "../../core/syncMachine";
 import type { Gateway } from "../account/gateway";
 import { StorageError } from "../storage/indexed";
 import { Live } from "./live";
@@ -34,7 +35,6 @@ export class Syncer {
         this.live.onBehind = (documents) => this.queue.want(documents);
         this.queue = new SyncQueue(replica, gateway, this.report);
         this.queue.onExchanged = () => this.live.afterSync();
-        this.queue.onDone = () => this.changed();
         this.openLists = new OpenLists(replica, () => {
             if (this.report.isLeader) this.live.tellOpen(this.openLists.all);
         });
@@ -156,30 +156,19 @@ export class Syncer {
         if (phase === "signed-out") return;
         if (policy === "live") this.live.start();
         else this.live.stop();
-        if (policy !== "manual") {
-            const minutes = policy === "live" ? 1 : policy;
-            this.interval = window.setInterval(() => {
-                if (policy !== "live" || !this.status.get().live) this.queue.want("everything");
-            }, minutes * 60_000);
-            this.queue.want("everything");
-        }
+        this.interval = window.setInterval(() => this.queue.notice(occasions.interval), (typeof policy === "number" ? policy : 1) * 60_000);
+        this.queue.notice(occasions.start);
         this.openLists.tell();
     }
 
-    /**
-     * Called after a transaction of any tab. Takes over a new policy, and with `live`
-     * sends what waits.
-     */
+    /** Called after a transaction of any tab, which may have stored edits or a new policy. */
     private changed(): void {
         const { policy } = this.replica.library.device;
         const isNewPolicy = policy !== this.status.get().policy;
         this.report.say({ policy });
         if (!this.report.isLeader) return;
         if (isNewPolicy) this.begin();
-        if (this.queue.isRunning) return;
-        const { phase } = this.status.get();
-        const mayStart = phase !== "signed-out" && phase !== "offline" && phase !== "unconfirmed" && phase !== "refused";
-        if (policy === "live" && mayStart && this.queue.waiting.length > 0) this.queue.want(this.queue.waiting);
+        if (!this.queue.isRunning) this.queue.notice(occasions.edit);
     }
 
     // Other tabs
@@ -212,9 +201,7 @@ export class Syncer {
         this.queue.hurry();
         const { phase, policy } = this.status.get();
         if (policy === "manual" && phase === "offline" && this.report.isLeader) this.report.say({ phase: "synced" });
-        if (policy === "manual" || phase === "signed-out") return;
-        this.live.hurry();
-        this.queue.want("everything");
+        if (this.queue.notice(occasions.start)) this.live.hurry();
     };
 
     /**
@@ -232,9 +219,6 @@ export class Syncer {
         this.openLists.tell();
         if (document.visibilityState !== "visible") return;
         void this.replica.catchUp().catch(() => undefined);
-        if (!this.report.isLeader) return;
-        if (this.status.get().policy !== "live" || this.status.get().live) return;
-        this.live.hurry();
-        this.queue.want("everything");
+        if (this.queue.notice(occasions.look)) this.live.hurry();
     };
 }

@@ -1,22 +1,22 @@
-internal import ListCRDT
-internal import ReplicaCore
-internal import SyncProtocol
+package import ListCRDT
+package import ReplicaCore
+package import SyncProtocol
 
-/// What SQLite is to the command line, for the devices of the simulator: the rows that
+/// What SQLite is to the command line, for the devices of chaos and of the simulator: the rows that
 /// `SyncMachine` reads and writes. Each call is a transaction, and a copy of the value is a backup.
-struct MemoryStore: Sendable {
-    struct List: Sendable {
-        var standing: Standing
-        var document: Document { didSet { standing.context = document.context } }
-        var outbox: [PendingOperation] = []
+package struct MemoryStore: Sendable {
+    package struct List: Sendable {
+        package var standing: Standing
+        package var document: Document { didSet { standing.context = document.context } }
+        package var outbox: [PendingOperation] = []
     }
 
-    let user: UserID
-    var device: StoredDevice
-    var lists: [List]
+    package let user: UserID
+    package var device: StoredDevice
+    package var lists: [List]
     private var sequence: Int64 = 0
 
-    init(_ user: UserID, replica: ReplicaID, lists ids: [DocumentID]) {
+    package init(_ user: UserID, replica: ReplicaID, lists ids: [DocumentID]) {
         self.user = user
         device = StoredDevice(replica: replica)
         lists = ids.map {
@@ -24,12 +24,12 @@ struct MemoryStore: Sendable {
         }
     }
 
-    var ids: [DocumentID] { lists.map(\.standing.id) }
+    package var ids: [DocumentID] { lists.map(\.standing.id) }
 
     // MARK: Editing
 
     /// Nil if the document does not take it.
-    mutating func perform(
+    package mutating func perform(
         _ intent: Intent, on key: EntryKey, in list: Int, wallClock: UInt64
     )
         -> PendingOperation?
@@ -48,9 +48,9 @@ struct MemoryStore: Sendable {
         return operation
     }
 
-    func nextDot(_ list: Int) -> Dot { lists[list].standing.nextDot(of: device.replica) }
+    package func nextDot(_ list: Int) -> Dot { lists[list].standing.nextDot(of: device.replica) }
 
-    mutating func join(_ delta: Delta, into list: Int) {
+    package mutating func join(_ delta: Delta, into list: Int) {
         lists[list].document.merge(delta)
         device.stamp = max(device.stamp, delta.latestStamp?.time ?? 0)
         let known = lists[list].standing.acknowledged
@@ -60,12 +60,14 @@ struct MemoryStore: Sendable {
     // MARK: Syncing
 
     /// Without operations and entries.
-    func stored(_ list: Int) -> StoredDocument {
+    package func stored(_ list: Int) -> StoredDocument {
         let document = lists[list].document
         let role = document.entries[EntryKey(.members, user)]?.shown[.role]?.integer
-        return StoredDocument(
+        var stored = StoredDocument(
             lists[list].standing, isEditor: role.flatMap(Role.init)?.canEdit == true,
-            isTrashed: document.trashed != nil, waiting: lists[list].outbox.count)
+            isTrashed: document.trashed != nil)
+        stored.waiting = lists[list].outbox.count
+        return stored
     }
 
     private func read(_ need: Need) -> [StoredDocument] {
@@ -84,7 +86,7 @@ struct MemoryStore: Sendable {
         }
     }
 
-    func pack(_ planned: Exchange, wallClock: UInt64) -> Exchange {
+    package func pack(_ planned: Exchange, wallClock: UInt64) -> Exchange {
         var exchange = planned
         var next = exchange.begin(as: device.replica, wallClock: wallClock)
         while let need = next { next = exchange.pack(read(need).first) }
@@ -92,7 +94,7 @@ struct MemoryStore: Sendable {
     }
 
     /// - Parameter random: for a new replica id.
-    mutating func store(
+    package mutating func store(
         _ response: SyncResponse, to exchange: inout Exchange, wallClock: UInt64, random: UInt32
     ) -> SyncWrites {
         let rows = exchange.hear(response).flatMap(read)
