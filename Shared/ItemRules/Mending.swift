@@ -47,11 +47,14 @@ package enum Mending: Sendable {
     package init?(_ trail: [Trace]) {
         guard let here = trail.first, let last = trail.last, let own = here.wish ?? here.retired
         else { return nil }
-        let arrived = (last.wish ?? last.retired)?.arrived ?? 0
-        // Of two that point to each other, the later arrival stays.
+        let there = trail.count > 1 ? last.wish ?? last.retired : nil
+        let arrived = there?.arrived ?? 0
+        // Of two that point to each other, the later arrival stays. One that has come back and was
+        // removed may be there by a late edit, which knows of no arrival.
         let hasMoved =
-            trail.count > 1 && arrived > 0
-            && (arrived > last.moved || (arrived, last.list) > (own.arrived, here.list))
+            arrived > 0
+            ? arrived > last.moved || (arrived, last.list) > (own.arrived, here.list)
+            : there != nil && last.movedTo == nil
         if here.retired != nil, here.wish != nil || hasMoved {
             self = .edit([
                 EntryEdit(EntryKey(.items, own.id), adopting: EntryKey(.retired, own.id)),

@@ -91,7 +91,8 @@ struct AnsweredDocument {
     func verdict(before: Int) -> SyncAttempt.Verdict {
         let standing = stored.standing
         let isFruitless = sent.pushedCount > 0 && answer.status == .ok && stored.pushable >= before
-        if answer.status == .notConfirmed || isFruitless { return .unconfirmed }
+        let isHeldBack = isFruitless && !SyncConsequence.isUnknown(answer, to: sent)
+        if answer.status == .notConfirmed || isHeldBack { return .unconfirmed }
         // The server may take back what it has lost. It is asked once in each sync.
         let returns = standing.held != nil || standing.isOffered && sent.returned == nil
         if !attempt.isPull, returns || stored.pushable > 0 { return .more }

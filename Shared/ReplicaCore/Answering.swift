@@ -5,20 +5,11 @@ internal import SyncProtocol
 struct Answering {
     /// The replica id with which the request was sent. If the device has taken a new one since,
     /// only what does not depend on the id is done.
-    private let sender: ReplicaID
-    private let spare: ReplicaID
-    private let clocks: ClockReading
-    private var rows: [StoredDocument]
-    private(set) var writes: SyncWrites
-
-    init(
-        sender: ReplicaID, spare: ReplicaID, clocks: ClockReading, rows: [StoredDocument],
-        writes: SyncWrites
-    ) {
-        (self.sender, self.spare, self.clocks) = (sender, spare, clocks)
-        (self.rows, self.writes) = (rows, writes)
-        for index in rows.indices { self.rows[index].notice(writes.device.replica) }
-    }
+    let sender: ReplicaID
+    let spare: ReplicaID
+    let clocks: ClockReading
+    var rows: [StoredDocument]
+    var writes: SyncWrites
 
     /// A document may have been read twice. The first is kept up to date.
     private func index(of id: DocumentID) -> Int? { rows.firstIndex { $0.standing.id == id } }
@@ -98,10 +89,12 @@ struct Answering {
         let standing = one.stored.standing
         guard standing.replay != nil else { return one.write.joined = one.answer.delta }
         var clock = writes.device.clock
-        let outcome = Replay(
-            one.sent.standing.replay ?? .recognising, acknowledged: one.sent.standing.acknowledged,
-            counter: standing.counter
-        ).outcome(
+        let asked = one.sent.standing
+        var replay = Replay(
+            asked.replay ?? .recognising, acknowledged: asked.acknowledged,
+            counter: standing.counter)
+        replay.unansweredThrough = one.attempt.unansweredThrough
+        let outcome = replay.outcome(
             of: one.stored.operations, in: one.answer.delta ?? Delta(kind: standing.kind),
             clock: &clock, spare: spare, now: writes.device.now(wallClock: clocks.device))
         guard let outcome else { return }

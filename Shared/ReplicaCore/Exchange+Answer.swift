@@ -33,6 +33,7 @@ extension Exchange {
             sender: request.replica, spare: spare,
             clocks: ClockReading(server: answeredAt, asked: askedAt, device: wallClock),
             rows: rows, writes: SyncWrites(device: device))
+        for index in rows.indices { answering.rows[index].notice(device.replica) }
         found = []
         for index in parts.indices {
             parts[index].attempt = answering.take(parts[index])

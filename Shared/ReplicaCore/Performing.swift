@@ -17,17 +17,18 @@ extension Document {
             switch intent {
             case .change(let changes): edit(key, changes, dot: dot, stamp: stamp)
             case .remove: remove(key, dot: dot)
+            // A replay may have given it other dots and stamps.
+            case .removeAsOf(let earlier) where entries[key]?.repeats(earlier, by: dot) == true:
+                remove(key, dot: dot)
             case .removeAsOf(let earlier): remove(key, asOf: earlier, dot: dot)
             }
         return delta.isEmpty ? nil : (delta, stamp)
     }
 }
 
-extension HybridClock {
-    /// A clock for another replica id, which continues from the time of this one.
-    package mutating func renewed(as replica: ReplicaID, now: UInt64) -> HybridClock {
-        var renewed = HybridClock(replica: replica)
-        renewed.observe(next(now: now))
-        return renewed
+extension Entry {
+    fileprivate func repeats(_ earlier: Entry, by dot: Dot) -> Bool {
+        versions.allSatisfy { $0.dot.replica == dot.replica }
+            && shown.asChanges == earlier.shown.asChanges
     }
 }

@@ -51,14 +51,14 @@ package struct Replay {
     private let reason: Reason
     private let acknowledged: Context
     private let counter: UInt64
+    /// As in `SyncAttempt`.
+    package var unansweredThrough: UInt64 = 0
 
     /// - Parameters:
     ///   - acknowledged: what the server last said is durable, before this answer.
     ///   - counter: the highest that the device's replica has used in the document.
     package init(_ reason: Reason, acknowledged: Context, counter: UInt64) {
-        self.reason = reason
-        self.acknowledged = acknowledged
-        self.counter = counter
+        (self.reason, self.acknowledged, self.counter) = (reason, acknowledged, counter)
     }
 
     /// Nil if pending operations need new dots, but the server lacks durable operations on top of
@@ -87,7 +87,9 @@ package struct Replay {
         guard stands || showsAll else { return nil }
         var outcome = Outcome(delivered: delivery.there, takesNewReplica: isTwofold)
         if let latest = whole.latestStamp { clock.observe(latest) }
-        if isTwofold { clock = clock.renewed(as: spare, now: now) }
+        if isTwofold {
+            clock = StoredDevice(replica: spare, stamp: clock.next(now: now).time).clock
+        }
         if stands, reason == .findingOut || !showsAll { return outcome }
 
         let minted = max(isTwofold ? 0 : counter, server.context.highest(of: clock.replica))
@@ -102,23 +104,24 @@ package struct Replay {
 
     /// On a busy list the server also tells what others have done during its read. That may have
     /// replaced the device's versions, and then only their dots and their entry are left to compare.
+    /// Without its log only the dots are left, which suffices for a push that got no answer.
     private func recognised(of pending: [PendingOperation], by replica: ReplicaID, in told: Delta)
         -> Outcome?
     {
         let known = told.context
         let same = pending.filter { known.contains($0.dot) }
         let made = Delta(told.kind, joining: same)
-        let isOurs = known.dots(of: replica).isSubset(of: acknowledged.union(made.context))
+        let ended = known.highest(of: replica) <= unansweredThrough ? told.loose : Context()
         let isAlike = made.entries.allSatisfy { key, ours in
-            guard let theirs = told[key], theirs.covered != ours.covered else {
-                return told[key] == ours
-            }
-            return ours.covered.isSubset(of: theirs.covered)
+            let theirs = told[key] ?? EntryDelta(covered: Context())
+            if theirs.covered == ours.covered { return theirs == ours }
+            return ours.covered.subtracting(theirs.covered).isSubset(of: ended)
                 && theirs.versions.allSatisfy {
                     ours.versions.contains($0) || !ours.covered.contains($0.dot)
                 }
         }
-        return isOurs && isAlike && !same.isEmpty
+        let isAll = known.dots(of: replica).isSubset(of: acknowledged.union(made.context))
+        return isAlike && isAll && !same.isEmpty
             ? Outcome(delivered: same, takesNewReplica: false) : nil
     }
 }
@@ -201,7 +204,7 @@ private struct Again {
 
 extension Fields {
     /// The changes that produce these fields in an empty entry.
-    fileprivate var asChanges: [FieldChange] {
+    var asChanges: [FieldChange] {
         registers.map { .set($0.field, $0.content.value) }
             + toldCounters.flatMap { slot -> [FieldChange] in
                 let opened = FieldChange.setTarget(slot.field, slot.content.target)

@@ -63,7 +63,7 @@ package struct SyncMachine: Sendable {
     /// Lists that are synced when nothing else is due, and those that were ever sought.
     private var (mended, sought): ([DocumentID], [DocumentID]) = ([], [])
     private var setback = Outcome.unconfirmed
-    private var (isFinished, hasFailed) = (true, false)
+    private var (isFinished, hasFailed, hasCompleted) = (true, false, false)
     private var (progressAt, pausedUntil): (UInt64, UInt64) = (0, 0)
 
     /// - Parameter seed: randomises the pauses, so that devices do not come back all at once.
@@ -138,6 +138,10 @@ package struct SyncMachine: Sendable {
     package mutating func failed(_ exchange: Exchange, _ failure: Failure, now: UInt64) {
         for index in works.indices where works[index].exchange == exchange.number {
             works[index].exchange = 0
+            let sent = exchange.parts.first { $0.before.id == works[index].attempt.id }?.sent
+            guard hasCompleted, let pushed = sent?.pushedThrough else { continue }
+            works[index].attempt.unansweredThrough = max(
+                works[index].attempt.unansweredThrough, pushed)
         }
         end(exchange)
         if failure == .outdated { return }
@@ -198,7 +202,7 @@ package struct SyncMachine: Sendable {
     }
 
     private mutating func finish(_ outcome: Outcome, _ retryAt: UInt64) -> Step {
-        isFinished = true
+        (isFinished, hasCompleted) = (true, hasCompleted || outcome == .complete)
         return .finish(outcome, retryAt: retryAt)
     }
 

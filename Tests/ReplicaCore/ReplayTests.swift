@@ -116,6 +116,22 @@ struct ReplayTests {
         #expect(delivered(of: [device.pending[0]]) == nil, "a clone has made the second")
     }
 
+    @Test(
+        "Without the server's log, a removed item counts as delivered only if its push got no answer"
+    )
+    func unanswered() {
+        var device = Device()
+        _ = device.server.remove(device.pending[0].key, dot: Dot(ReplicaID(rawValue: 9), 1))
+        var replay = Replay(.recognising, acknowledged: Context(), counter: 2)
+        for (through, delivered) in [(0, nil), (1, [1])] as [(UInt64, [Int64]?)] {
+            replay.unansweredThrough = through
+            let outcome = replay.outcome(
+                of: device.pending, in: device.server.asDelta, clock: &device.clock,
+                spare: Self.spare, now: Self.now)
+            #expect(outcome?.delivered.map(\.sequence) == delivered)
+        }
+    }
+
     @Test("Two clones that do the same item again give it the same id")
     func sameID() throws {
         var device = Device()

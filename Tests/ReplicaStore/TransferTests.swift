@@ -210,6 +210,24 @@ struct TransferTests {
         #expect(sizes[7] == sizes[9])
     }
 
+    @Test(
+        "A new item that is moved and counted with a wrong clock keeps its count",
+        arguments: [true, false])
+    func wrongClock(goesHome: Bool) async throws {
+        let (source, target) = goesHome ? (party, home) : (home, party)
+        device.clock.advance(7_200_000)
+        try await device.add("jam", to: source, target: 3)
+        try await device.transfer("jam", from: source, to: target)
+        try await device.store.edit {
+            try $0.perform(.take(1), on: $0.rows(named: ["jam"], in: target)[0], of: target)
+        }
+        #expect(try await device.sync().pending == 0)
+        let jams = [source, target].map {
+            server.document($0)?.list.items.filter { $0.name == "jam" }
+        }
+        #expect(jams.map { $0?.map { $0.quantity?.acquired } } == [[], [1]])
+    }
+
     @Test("An item that is moved there and back before a sync is there once")
     func andBack() async throws {
         try await device.transfer("milk", from: home, to: party)

@@ -7,18 +7,11 @@ internal import ReplicaCore
 struct DeviceRow {
     let user: UserID
     let username: String
-    var replica: ReplicaID
     /// Where the file was when it was last opened, see `StoreFile.home`.
     var home: String
-    /// The time of the latest stamp, in the form of `Stamp.time`.
-    var stamp: UInt64
-    /// Milliseconds to add to this device's clock to get the server's time. It is 0 while the
-    /// device's clock is right.
-    var clockOffset: Int64
+    var stored: StoredDevice
 
-    var stored: StoredDevice {
-        StoredDevice(replica: replica, stamp: stamp, clockOffset: clockOffset)
-    }
+    var replica: ReplicaID { stored.replica }
 
     static func load(_ db: Database) throws -> DeviceRow {
         guard let row = try db.row("SELECT * FROM device") else {
@@ -26,8 +19,10 @@ struct DeviceRow {
         }
         return DeviceRow(
             user: try row.identifier("user"), username: try row.decode(forColumn: "username"),
-            replica: try row.replica("replica"), home: try row.decode(forColumn: "home"),
-            stamp: try row.number("stamp"), clockOffset: try row.decode(forColumn: "clockOffset"))
+            home: try row.decode(forColumn: "home"),
+            stored: try StoredDevice(
+                replica: row.replica("replica"), stamp: row.number("stamp"),
+                clockOffset: row.decode(forColumn: "clockOffset")))
     }
 
     /// Creates the row and the person's shelf. If the row exists already, only server and user name
@@ -56,7 +51,7 @@ struct DeviceRow {
     /// Uses a new replica id from now on. Operations that are not acknowledged get new dots at the
     /// next sync.
     mutating func takeNewReplica(_ replica: ReplicaID, _ db: Database) throws {
-        self.replica = replica
+        stored.replica = replica
         try save(db)
         try db.run("UPDATE document SET counter = 0")
     }
@@ -64,7 +59,7 @@ struct DeviceRow {
     func save(_ db: Database) throws {
         try db.run(
             "UPDATE device SET replica = ?, home = ?, stamp = ?, clockOffset = ?",
-            [replica.rawValue.column, home, stamp.column, clockOffset])
+            [replica.rawValue.column, home, stored.stamp.column, stored.clockOffset])
     }
 }
 

@@ -11,8 +11,7 @@ internal import ReplicaCore
 package struct ReplicaWriter {
     let db: Database
     var device: DeviceRow
-    /// Milliseconds since 1970, corrected by `DeviceRow.clockOffset` if this device's clock is
-    /// wrong.
+    /// Milliseconds since 1970, corrected if this device's clock is wrong.
     package let now: UInt64
     var clock: HybridClock
     /// Whether what is looked up by name needs all of its name.
@@ -172,7 +171,7 @@ package struct ReplicaWriter {
     mutating func finish() throws {
         for id in opened { try rows[id]?.save(db) }
         // The clock has no property for its latest time; the next stamp is one tick later.
-        device.stamp = clock.next(now: 0).time
+        device.stored.stamp = clock.next(now: 0).time
         try device.save(db)
     }
 }

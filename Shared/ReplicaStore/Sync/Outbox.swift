@@ -46,7 +46,7 @@ extension ReplicaWriter {
 
     mutating func store(_ writes: SyncWrites, wallClock: UInt64) throws {
         if writes.device.replica != device.replica { try takeNewReplica(writes.device.replica) }
-        (clock, device.clockOffset) = (writes.device.clock, writes.device.clockOffset)
+        (clock, device.stored) = (writes.device.clock, writes.device)
         for write in writes.documents {
             let id = write.standing.id
             try change(id) {

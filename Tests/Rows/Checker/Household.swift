@@ -135,7 +135,10 @@ package struct Household {
 
     package subscript(who: Int) -> Device {
         get { people[who].device }
-        set { people[who].device = newValue }
+        set {
+            people[who].device = newValue
+            people[who].look()
+        }
     }
 
     /// The server has all that this person did, who has heard nothing from it.

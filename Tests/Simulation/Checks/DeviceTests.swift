@@ -20,8 +20,16 @@ struct DeviceTests {
     }
 
     @Test(
+        "A short push after a long one, a late edit of what came back, twins, and a move after a restore"
+    )
+    func rarer() {
+        let campaign = DeviceCampaign([7_944, 25_839, 55_969, 86_492, 95_819])
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test(
         "Promises also hold where faults meet that are kept apart",
-        arguments: [4_370, 7_802, 6_470] as [UInt64])
+        arguments: [4_370, 7_802, 3_211] as [UInt64])
     func allPairs(seed: UInt64) {
         withKnownIssue("See Known issues in Tests/Simulation/README.md") {
             let campaign = DeviceCampaign([seed], hasAllPairs: true)

@@ -46,7 +46,7 @@ final class ItemHistory {
     {
         var faults = Fault.allCases.filter { _ in random.below(3) == 0 }
         if !hasAllPairs, faults.contains(.twins) { faults.removeAll { $0 == .restores } }
-        let hasMoves = hasAllPairs || !faults.contains(.twins) && !faults.contains(.wrongClocks)
+        let hasMoves = hasAllPairs || !faults.contains(.twins)
         return (0..<12 + random.below(24)).flatMap { _ -> [(Int, Deed)] in
             let (phone, list, item) = (random.below(4), random.below(2), random.below(4))
             let role = [nil, Role.viewer, .editor][random.below(3)]

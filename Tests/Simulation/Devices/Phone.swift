@@ -79,8 +79,10 @@ struct Phone {
             if ending != .arrived { stored.stayed.append(departure.wish.draft.name) }
             if source.mayEdit { hands.end(departure, hasArrived: ending == .arrived) }
         }
-        hands.mend()
         stored.edited = keep(hands, now: now)
+        hands = self.hands(now: now)
+        hands.mend()
+        stored.edited += keep(hands, now: now)
         return stored
     }
 }

@@ -12,10 +12,7 @@ import { readRows, storeWrites } from "./syncRows";
 export const wait = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Why a sync has ended early, and how many milliseconds to wait before the next. */
-interface Setback {
-    error: unknown;
-    pause: number;
-}
+type Setback = { error: unknown; pause: number };
 
 export class SyncQueue {
     /** Called after each exchange with the server. */

@@ -100,9 +100,9 @@ export class Syncer {
         return this.report.forgetSetAside();
     }
 
-    signedIn(): void {
+    signedIn(isHere = true): void {
         this.report.say({ phase: "waiting", problem: null });
-        this.replica.tell({ kind: "signedIn" });
+        if (isHere) this.replica.tell({ kind: "signedIn" });
         if (this.report.isLeader) this.begin();
     }
 
@@ -180,7 +180,7 @@ export class Syncer {
         else if (message.kind === "ask" && message.what === "open") this.openLists.tell();
         else if (message.kind === "changed") this.changed();
         else if (message.kind === "aside") void this.report.showSetAside();
-        else if (message.kind === "signedIn" && isLeader) this.signedInElsewhere();
+        else if (message.kind === "signedIn" && isLeader) this.signedIn(false);
         else if (message.kind === "open") {
             this.openLists.hear(message.tab, message.lists);
             if (isLeader) for (const [list, names] of this.replica.library.visited) this.replica.tell({ kind: "present", list, names });
@@ -188,11 +188,6 @@ export class Syncer {
             if (message.what === "sync") this.syncNow();
             else this.report.tell();
         }
-    }
-
-    private signedInElsewhere(): void {
-        this.report.say({ phase: "waiting", problem: null });
-        this.begin();
     }
 
     // The network, and whether anybody looks at this tab
