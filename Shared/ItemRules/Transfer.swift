@@ -90,15 +90,14 @@ package struct Transfer: Sendable {
 
     /// What the source remembers once the target has taken a wish, or refused it. A wish that only
     /// follows leaves the note as old as it is, since somebody may have moved it back meanwhile.
+    /// The name tells its author, if an answer was lost, that the server has had it.
     package static func noting(
-        _ id: EntryID, movedTo target: DocumentID, isTaken: Bool = true, follows: Bool = false
+        _ id: EntryID, named name: String?, movedTo target: DocumentID, isTaken: Bool = true,
+        follows: Bool = false
     ) -> [EntryEdit] {
-        isTaken == follows
-            ? []
-            : [
-                EntryEdit(
-                    id: id, in: .moved, changes: isTaken ? [.text(.movedTo, target.hex)] : nil)
-            ]
+        let note: [FieldChange] = [.text(.movedTo, target.hex), .text(.name, name)]
+        return isTaken == follows
+            ? [] : [EntryEdit(id: id, in: .moved, changes: isTaken ? note : nil)]
     }
 
     package func id(of wish: EntryID) -> EntryID { wish.moved(from: source.id, to: target.id) }

@@ -30,7 +30,7 @@ struct Delivery {
         let certain = Self.lastCertain(operations, in: document)
         for (index, operation) in operations.enumerated() {
             let entry = document.entries[renamed[operation.key] ?? operation.key]
-            if let last = certain[operation.dot.replica], index <= last,
+            if index <= certain[operation.dot.replica] ?? -1 || document.hasMoved(operation),
                 document.context.contains(operation.dot)
             {
                 underOwnDots.insert(operation.dot)
@@ -55,20 +55,28 @@ struct Delivery {
         where document.context.contains(operation.dot) {
             let entry = document.entries[operation.key]
             // A clone has used this dot for something else, so it has made the later ones too.
-            let own = operation.delta.entries.first?.value.versions.first
             if standing.contains(operation.dot),
-                entry?.versions.contains(where: { $0 == own }) != true
+                entry?.versions.contains(where: { $0 == operation.version }) != true
             {
                 break
             }
             let removed =
                 operation.intent.removes && entry == nil
                 && last[operation.dot.replica] == index - 1
-            if removed || entry?.hasTrace(of: operation, by: .stamp) == true {
+            let left = entry ?? document.entries[EntryKey(.retired, operation.key.id)]
+            if removed || left?.hasTrace(of: operation, by: .stamp) == true {
                 last[operation.dot.replica] = index
             }
         }
         return last
+    }
+}
+
+extension Document {
+    /// Whether the item that the operation made has gone to another list, by its id and name.
+    fileprivate func hasMoved(_ operation: PendingOperation) -> Bool {
+        let name = entries[EntryKey(.moved, operation.key.id)]?.shown[.name]
+        return operation.makesItem && name != nil && name == operation.version?.fields[.name]
     }
 }
 
@@ -93,7 +101,7 @@ private struct Births {
     }
 
     func item(madeBy operation: PendingOperation) -> EntryKey? {
-        guard let made = operation.delta.entries.first?.value.versions.first else { return nil }
+        guard let made = operation.version else { return nil }
         return Self.marks(made.fields).lazy.compactMap { items[$0] }.first
     }
 
@@ -116,9 +124,7 @@ private enum Likeness {
 
 extension Entry {
     fileprivate func hasTrace(of operation: PendingOperation, by likeness: Likeness) -> Bool {
-        guard let version = operation.delta.entries.first?.value.versions.first else {
-            return false
-        }
+        guard let version = operation.version else { return false }
         if versions.contains(version) { return true }
         guard case .change(let changes) = operation.intent else { return false }
         let shown = shown

@@ -26,6 +26,9 @@ package struct PendingOperation: Hashable, Sendable {
         self.atMilliseconds = atMilliseconds
     }
 
+    /// Nil for a removal.
+    var version: Version? { delta.entries.first?.value.versions.first }
+
     /// Whether this operation created its item. An item's id is made of the dot of the operation
     /// that created it.
     var makesItem: Bool {

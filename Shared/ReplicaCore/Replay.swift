@@ -193,9 +193,7 @@ private struct Again {
             if case .adopt = changes.first { return operation.intent }
             // The item is new, or somebody removed it who had not seen this edit. The edit outlives
             // the removal, so it brings back the whole item.
-            return operation.delta.entries.first?.value.versions.first.map {
-                .change($0.fields.asChanges)
-            }
+            return operation.version.map { .change($0.fields.asChanges) }
         case (.change, _?):
             return operation.intent
         }

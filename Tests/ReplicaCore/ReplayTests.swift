@@ -132,6 +132,26 @@ struct ReplayTests {
         }
     }
 
+    @Test(
+        "An item that has been cleared or moved is known by what the list remembers",
+        arguments: ["cleared", "Milk", "Rice"])
+    func remembered(_ trace: String) throws {
+        var device = Device()
+        let (key, other) = (device.pending[0].key, ReplicaID(rawValue: 9))
+        let entry = try #require(device.server.entries[key])
+        let (collection, change): (DocumentCollection, FieldChange) =
+            trace == "cleared"
+            ? (.retired, FieldChange(adopting: entry, but: []))
+            : (.moved, .set(.name, .string(trace)))
+        _ = device.server.edit(
+            EntryKey(collection, key.id), [change], dot: Dot(other, 1),
+            stamp: Stamp(time: (Self.now + 9) << 16, replica: other))
+        _ = device.server.remove(key, dot: Dot(other, 2))
+        #expect(
+            try device.replay(.findingOut).delivered.map(\.sequence) == (trace == "Rice" ? [] : [1])
+        )
+    }
+
     @Test("Two clones that do the same item again give it the same id")
     func sameID() throws {
         var device = Device()

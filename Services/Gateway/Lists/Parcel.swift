@@ -69,7 +69,7 @@ extension DocumentEdit {
                 Wish(ItemView(edit.id, $0)).draft
             }
             if drafts[0] == drafts[1] { remove(EntryKey(.items, wish.id)) }
-            apply(Transfer.noting(wish.id, movedTo: parcel.target))
+            apply(Transfer.noting(wish.id, named: wish.draft.name, movedTo: parcel.target))
         }
         forget()
     }

@@ -127,7 +127,8 @@ extension ReplicaWriter {
             guard from.mayEdit else { continue }
             try apply(
                 Transfer.noting(
-                    key.id, movedTo: target.id, isTaken: leaves, follows: departure.follows),
+                    key.id, named: entry?.shown[.name]?.text, movedTo: target.id, isTaken: leaves,
+                    follows: departure.follows),
                 to: source)
             settled.changed.insert(source)
         }

@@ -179,7 +179,8 @@ package struct Device {
         }
         apply(
             Transfer.noting(
-                key.id, movedTo: ids[1 - list], isTaken: hasArrived, follows: departure.follows),
+                key.id, named: departure.wish.draft.name, movedTo: ids[1 - list],
+                isTaken: hasArrived, follows: departure.follows),
             to: list)
     }
 

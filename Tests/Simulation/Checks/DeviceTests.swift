@@ -23,7 +23,7 @@ struct DeviceTests {
         "A short push after a long one, a late edit of what came back, twins, and a move after a restore"
     )
     func rarer() {
-        let campaign = DeviceCampaign([7_944, 25_839, 55_969, 86_492, 95_819])
+        let campaign = DeviceCampaign([7_944, 25_839, 55_969, 78_253, 86_492, 95_819])
         #expect(campaign.findings.isEmpty, "\(campaign.report)")
     }
 

@@ -132,7 +132,7 @@ struct Ledger {
         }
         if all.count > 1,
             !item.isMoved
-                || !(item.mayStay || item.lacksEdit || hasRefusals || isRestored || mayHaveLost)
+                || !(item.mayStay || item.lacksEdit || hasRefusals || mayHaveLost)
         {
             throw Broken("on both lists", name)
         }

@@ -41,7 +41,8 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
         }
         return JSON(
             edits: Transfer.noting(
-                id, movedTo: list, isTaken: request["isTaken"].isTrue,
+                id, named: request["name"].string, movedTo: list,
+                isTaken: request["isTaken"].isTrue,
                 follows: request["follows"].isTrue))
     case "forget":
         return JSON(

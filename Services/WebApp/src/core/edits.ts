@@ -63,7 +63,7 @@ export const edits = {
     room: (way: Way, wishes: readonly Wish[], there: readonly Wish[], isCopy: boolean): Edit[] => ask("room", { ...way, wishes, there, isCopy }),
     move: (way: Way, wish: Wish, earlier?: Wish): Edit => ask<Edit[]>("move", { ...way, wishes: [wish], earlier })[0],
     follow: (way: Way, wish: Wish): Edit => ask<Edit[]>("follow", { ...way, wishes: [wish] })[0],
-    note: (id: string, list: string, isTaken: boolean, follows: boolean): Edit[] => ask("note", { id, list, isTaken, follows }),
+    note: (id: string, name: string | null, list: string, isTaken: boolean, follows: boolean): Edit[] => ask("note", { id, name, list, isTaken, follows }),
 
     mend: (trail: readonly Trace[]): { look?: [list: string, id: string]; edits?: Edit[]; waits?: true; follow?: string } => ask("mend", { trail }),
     /** Takes ids with the newest last. */

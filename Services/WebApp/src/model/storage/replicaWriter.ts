@@ -134,20 +134,13 @@ export class ReplicaWriter {
 
     // Operations
 
-    /** The dot that the next operation on a document will get. */
-    async nextDot(id: string): Promise<Dot> {
-        const row = await this.row(id);
-        return row ? this.dotAfter(row) : { replica: this.device.replica, counter: 1 };
-    }
-
     /**
-     * A copy of this profile may have used the same replica id, and its operations may have come
-     * here by a sync. The next dot has to come after those too, because a dot that is in the
-     * document already is refused.
+     * The dot that the next operation on a document will get. A copy of this profile may have used the
+     * same replica id, so it comes after all that are in the document.
      */
-    private dotAfter({ counter, context }: DocumentRow): Dot {
-        const { replica } = this.device;
-        return { replica, counter: Math.max(counter, this.module.highest(context, replica)) + 1 };
+    async nextDot(id: string): Promise<Dot> {
+        const [{ replica }, row] = [this.device, await this.row(id)];
+        return { replica, counter: row ? Math.max(row.counter, this.module.highest(row.context, replica)) + 1 : 1 };
     }
 
     /**
@@ -161,7 +154,7 @@ export class ReplicaWriter {
         const handle = this.module.open(kind, row.context, old ? [old] : []);
         try {
             const encoded = encodeIntent(intent);
-            const dot = this.dotAfter(row);
+            const dot = await this.nextDot(id);
             const clock = { latest: this.device.stamp, now: Math.max(this.now, 0) };
             const { time, delta } = this.module.perform(handle, key, dot, encoded, clock);
             this.device.stamp = time;

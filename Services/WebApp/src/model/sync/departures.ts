@@ -52,12 +52,13 @@ export async function settle(writer: ReplicaWriter, row: DocumentRow): Promise<s
         for (const id of ids) {
             const entry = await writer.entry(source, id);
             const away = entry?.away?.since === since ? entry.away : undefined;
+            const name = text(away?.view ?? entry?.view, fields.name);
             // What has changed meanwhile shows again, and follows by mending.
             const leaves = hasArrived && (away || left && !entry?.away);
             if (leaves) await writer.operate(source, 0, { collection: collections.items, id }, left ? { asOf: left } : null);
             if (away) await stay(writer, source, id);
             if (hasTrait(writer.module, traits.mayEdit, from)) {
-                for (const note of edits.note(id, row.id, hasArrived, follows)) await writer.operate(source, 0, note, intentOf(note));
+                for (const note of edits.note(id, name, row.id, hasArrived, follows)) await writer.operate(source, 0, note, intentOf(note));
                 sources.push(source);
             }
             if (!away || hasArrived) continue;
@@ -66,7 +67,7 @@ export async function settle(writer: ReplicaWriter, row: DocumentRow): Promise<s
             const refused = await writer.transaction.get<AsideRow>("aside", sequence);
             const list = ending === moveEndings.sourceRefuses ? source : row.id;
             const aside: AsideRow = {
-                sequence, list, listName: await nameOf(list), itemName: text(away.view, fields.name), changes: [],
+                sequence, list, listName: await nameOf(list), itemName: name, changes: [],
                 reason: refused?.reason ?? troubles[row.trouble ?? 0] ?? "forbidden", atMilliseconds: writer.now,
                 isTrashed: ending === moveEndings.targetIsTrashed, staysOn: await nameOf(source),
             };
