@@ -156,7 +156,7 @@ struct ReplayTests {
     func sameID() throws {
         var device = Device()
         device.meetClone()
-        let keys = try [8, 9].map { spare in
+        let keys = try [8, 9].map { (spare: UInt64) in
             var clock = device.clock
             let outcome = Replay(.findingOut, acknowledged: Context(), counter: 2).outcome(
                 of: device.pending, in: device.server.asDelta, clock: &clock,
