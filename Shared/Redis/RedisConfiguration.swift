@@ -17,6 +17,9 @@ package struct RedisConfiguration: Sendable {
     /// Whether a connection is given up unless its server calls itself a primary.
     private var wantsPrimary = false
     private var tls: NIOSSLContext?
+    /// The first host name in the address. Sentinels and clusters tell of servers by IP address,
+    /// which few certificates have, so such a server may show one for this name instead.
+    private var groupName: String?
 
     package init(host: String = "127.0.0.1", port: Int = 6379) {
         self.host = host
@@ -80,6 +83,8 @@ extension RedisConfiguration {
     /// For a connection to one of the servers that hold the data.
     func forPrimary(_ endpoint: RedisEndpoint) -> RedisConfiguration {
         var one = self
+        one.groupName =
+            seeds.first { (try? SocketAddress(ipAddress: $0.host, port: $0.port)) == nil }?.host
         (one.host, one.port, one.topology) = (endpoint.host, endpoint.port, .single)
         if case .sentinel = topology { one.wantsPrimary = true }
         return one
@@ -114,7 +119,7 @@ extension RedisConfiguration {
     func makeTLSHandler() throws -> NIOSSLClientHandler? {
         guard let tls else { return nil }
         return try NIOSSLClientHandler(
-            context: tls, serverHostname: socketAddress == nil ? host : nil)
+            context: tls, serverHostname: socketAddress == nil ? host : groupName)
     }
 
     /// Nil when the host is a name, which has to be resolved first.

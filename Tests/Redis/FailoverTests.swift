@@ -33,6 +33,42 @@ struct FailoverTests {
         try await group.stop()
     }
 
+    @Test(
+        "Over TLS, a node that is told by its IP address has a certificate for that or the URL's name",
+        arguments: [
+            ("DNS:localhost", "localhost", true), ("IP:127.0.0.1", "localhost", true),
+            ("DNS:localhost", "127.0.0.1", false), ("DNS:other.test", "localhost", false),
+        ])
+    func tls(names: String, host: String, isTrusted: Bool) async throws {
+        var options = RedisServer.Options(tls: true)
+        options.names = names
+        options.arguments = [
+            "--cluster-enabled", "yes", "--tls-cluster", "yes", "--cluster-announce-ip",
+            "127.0.0.1", "--cluster-port", "\(try LoopbackPort.free())",
+        ]
+        let server = try await RedisServer.started(options)
+        func ask(_ words: String...) async throws -> String {
+            let all = ["--tls", "--insecure", "-p", "\(server.port)", "CLUSTER"] + words
+            return try await CommandResult.of("/usr/bin/redis-cli", all, environment: [:]).output
+        }
+        _ = try await ask("ADDSLOTSRANGE", "0", "16383")
+        try await eventually(within: .seconds(20), "the node serves all slots") {
+            try await ask("INFO").contains("cluster_state:ok")
+        }
+        let url = "rediss+cluster://\(host):\(server.port)?ca=\(server.certificate.path)"
+        let client = try makeClient(at: url, limits: .patient)
+        try await client.whileRunning {
+            try await eventually(within: .seconds(20), "the certificate was judged") {
+                guard let trouble = client.trouble else { return isTrusted }
+                return !isTrusted && trouble.contains("failedToValidateHostname")
+            }
+            guard isTrusted else { return }
+            let count = try await client.send(RedisCommand("INCR", "a"))
+            #expect(count == .integer(1))
+        }
+        try await server.stop()
+    }
+
     private func spreads(_ redis: RedisClient, _ group: RedisGroup) async throws {
         let counts = (Self.keys + Self.keys).map { RedisCommand("INCR", .string($0)) }
         let replies = try await redis.pipeline([RedisCommand("PING")] + counts)

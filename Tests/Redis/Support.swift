@@ -25,7 +25,7 @@ func makeClient(of server: RedisServer, limits: RedisLimits = .patient) throws -
     try makeClient(at: server.url, limits: limits)
 }
 
-private func makeClient(at url: String, limits: RedisLimits) throws -> RedisClient {
+func makeClient(at url: String, limits: RedisLimits) throws -> RedisClient {
     var configuration = try RedisConfiguration(url: url)
     configuration.limits = limits
     return RedisClient(

@@ -11,6 +11,10 @@ package final class RedisServer: Sendable {
         package var fsync = "always"
         package var password: String?
         package var tls = false
+        /// What its certificate is for.
+        package var names = "IP:127.0.0.1,DNS:localhost"
+        /// More arguments of redis-server.
+        package var arguments: [String] = []
         /// With more data than this, Redis refuses writes. 0 means no limit.
         package var memoryMegabytes = 0
         /// ACL lines (`user …`) as in redis.conf. If there are any, the tests log in as a user of
@@ -144,6 +148,7 @@ package final class RedisServer: Sendable {
         arguments += [
             "--auto-aof-rewrite-min-size", "256mb", "--maxmemory", "\(options.memoryMegabytes)mb",
         ]
+        arguments += options.arguments
         if !options.users.isEmpty { arguments += ["--aclfile", users.path] }
         if let password = options.password { arguments += ["--requirepass", password] }
         guard options.tls else { return arguments + ["--port", "\(port)"] }
@@ -157,13 +162,13 @@ package final class RedisServer: Sendable {
 
     private var users: URL { directory.file("users") }
 
-    private var certificate: URL { directory.file("certificate.pem") }
+    package var certificate: URL { directory.file("certificate.pem") }
 
     private func makeCertificate() async throws {
         try await run([
             "/usr/bin/openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
             "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", "-subj", "/CN=localhost",
-            "-addext", "subjectAltName=IP:127.0.0.1,DNS:localhost",
+            "-addext", "subjectAltName=\(options.names)",
             "-keyout", directory.file("key.pem").path, "-out", certificate.path,
         ])
     }
