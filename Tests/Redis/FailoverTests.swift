@@ -55,7 +55,7 @@ struct FailoverTests {
         try await eventually(within: .seconds(20), "the node serves all slots") {
             try await ask("INFO").contains("cluster_state:ok")
         }
-        let url = "rediss+cluster://\(host):\(server.port)?ca=\(server.certificate.path)"
+        let url = server.url.replacing("rediss://127.0.0.1", with: "rediss+cluster://\(host)")
         let client = try makeClient(at: url, limits: .patient)
         try await client.whileRunning {
             try await eventually(within: .seconds(20), "the certificate was judged") {

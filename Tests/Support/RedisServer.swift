@@ -162,7 +162,7 @@ package final class RedisServer: Sendable {
 
     private var users: URL { directory.file("users") }
 
-    package var certificate: URL { directory.file("certificate.pem") }
+    private var certificate: URL { directory.file("certificate.pem") }
 
     private func makeCertificate() async throws {
         try await run([
