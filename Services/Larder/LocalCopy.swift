@@ -1,6 +1,7 @@
 import Foundation
 import LarderKit
 import ListCRDT
+import ReplicaCore
 import ReplicaStore
 import SyncProtocol
 
@@ -23,8 +24,9 @@ final class LocalCopy {
     /// The lists that the command's names have meant, or nil if it uses all.
     private var used: Set<DocumentID>? = []
     private var pulled: Set<DocumentID> = []
+    private var lastPull = SyncOutcome.complete
     /// Why the last pull did not complete.
-    private var failure: String?
+    private var failure: String? { lastPull.words }
     private lazy var deadline = ContinuousClock.now + syncLimit
 
     var kit: LarderStore { LarderStore(replica: store) }
@@ -68,8 +70,7 @@ final class LocalCopy {
     }
 
     private func pull(_ scope: SyncScope, within limit: Duration) async throws {
-        failure = try await store.sync(scope, isPull: true, patience: .zero, limit: limit)
-            .outcome.words
+        lastPull = try await store.sync(scope, isPull: true, patience: .zero, limit: limit).outcome
     }
 
     /// Fetches what the command has had the server change.
@@ -97,7 +98,10 @@ final class LocalCopy {
                 try await pull(names, until: .now + timeLeft)
             }
             do { return try await body() } catch let lack as DeviceError where lack.isOfLack {
-                throw failure.map { lack.adding("The server could not be asked: \($0)") } ?? lack
+                guard let failure else { throw lack }
+                let mayPass = if case .unfinished = lastPull { true } else { false }
+                throw lack.adding(
+                    "The server could not be asked: \(failure)", as: mayPass ? .tryAgain : nil)
             }
         }
     }
@@ -160,7 +164,7 @@ extension DeviceError {
     /// Whether the command named something that this device does not have.
     fileprivate var isOfLack: Bool { code.hasPrefix("unknown_") || code == "not_here" }
 
-    fileprivate func adding(_ sentence: String) -> DeviceError {
-        DeviceError(kind, code, "\(description) \(sentence)")
+    fileprivate func adding(_ sentence: String, as other: Kind? = nil) -> DeviceError {
+        DeviceError(other ?? kind, code, "\(description) \(sentence)")
     }
 }

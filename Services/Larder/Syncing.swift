@@ -17,7 +17,7 @@ extension SyncEngine.Report {
         }
         if !stayed.isEmpty, !CommandLine.arguments.contains("--json") {
             Terminal.err(
-                "Not moved, because a list is in the trash or refuses the change: \(stayed.joined(separator: ", "))"
+                "Not moved, because a list is in the trash or refuses the change: \(stayed.joined(separator: ", ")). The other list may have a copy."
             )
         }
     }

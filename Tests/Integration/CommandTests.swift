@@ -32,7 +32,8 @@ extension Integration {
                 try await stack.end("gateway", SIGTERM)
                 let unasked = try await stack.larder("check", "Groceries", "plums", as: "bob")
                 #expect(
-                    unasked.status == 1 && unasked.errors.contains("The server could not be asked"),
+                    unasked.status == 75
+                        && unasked.errors.contains("The server could not be asked"),
                     "\(unasked)")
                 let offline = try await stack.larder(
                     "check", "Groceries", "plums", "--offline", as: "bob")
