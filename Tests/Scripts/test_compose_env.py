@@ -47,8 +47,8 @@ WRITTEN = ["a", "", "a b ", "a #b", "it's", '"', "$W ${W}", "a\\", "\\$", "a\nb"
 
 @pytest.fixture
 def folder(tmp_path):
-    libraries = ["lib.sh", "env.sh", "engine.sh", "postgres.sh", "starting.sh"]
-    for file in ["passwords", "up", "compose.yaml", *libraries]:
+    shutil.copytree(TODAY.root / "compose" / "lib", tmp_path / "lib")
+    for file in ["passwords", "up", "compose.yaml"]:
         shutil.copy(TODAY.root / "compose" / file, tmp_path)
     return tmp_path
 
@@ -62,7 +62,7 @@ def execute(folder, *command, **variables):
 
 
 def call(folder, *words, **variables):
-    done = execute(folder, "bash", "-c", '. ./lib.sh; "$@"', "bash", *words, **variables)
+    done = execute(folder, "bash", "-c", '. lib/common.sh; "$@"', "bash", *words, **variables)
     assert done.returncode == 0, done.stderr
     return done.stdout.removesuffix("\n")
 

@@ -1,7 +1,7 @@
-# What the scripts in this folder share. To be sourced, not run.
+# What the scripts in compose/ share. To be sourced, not run.
 # shellcheck shell=bash
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")"
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The services that may have any number of containers.
 PROGRAMS=(storage-replica ring-router sync-batcher gateway bridge backup)
@@ -17,9 +17,9 @@ chmod 600 .env
 
 die() { echo "error: $*" >&2; exit 1; }
 
-. ./engine.sh
-. ./env.sh
-. ./postgres.sh
+. lib/engine.sh
+. lib/env.sh
+. lib/postgres.sh
 
 # Only .env can name existing servers. A shell has these for operator commands, or from scripts/up.
 unset LARDER_REDIS_URL LARDER_POSTGRES_URLS

@@ -1,4 +1,4 @@
-# Starts services, and waits for them. To be sourced after lib.sh, not run.
+# Starts services, and waits for them. To be sourced after common.sh, not run.
 # shellcheck shell=bash
 
 WAIT_SECONDS="$(setting LARDER_WAIT_SECONDS 120)"

@@ -1,12 +1,12 @@
-# What compose/test and compose/test-setups share: a copy of this folder that deploys a project of
+# What compose/test and compose/test-setups share: a copy of compose/ that deploys a project of
 # its own, and is removed with it at the end. To be sourced, not run.
 # shellcheck shell=bash
 set -euo pipefail
 readonly GATEWAY=18080 BRIDGE=18081 HTTP=18082 HTTPS=18443
-SOURCE="$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")"
+SOURCE="$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")"
 WORK="$(mktemp -d)"
 # Without build-image, so that a test never compiles.
-cp -r "$SOURCE"/compose/{compose.yaml,home.env,.env.example,*.sh,Containerfile*,caddy,servers} \
+cp -r "$SOURCE"/compose/{compose.yaml,home.env,.env.example,lib,Containerfile*,caddy,programs,servers} \
   "$SOURCE"/compose/{backup,up,down,larder,passwords,replace-zone,restore,grow,drain,studio} "$WORK/"
 
 settings() {
@@ -21,10 +21,10 @@ LARDER_HTTPS_PUBLISH=$HTTPS:443
 ENVIRONMENT
 }
 settings >"$WORK/.env"
-# shellcheck source=compose/lib.sh
-. "$WORK/lib.sh" # which also goes there
-# shellcheck source=compose/starting.sh
-. ./starting.sh
+# shellcheck source=compose/lib/common.sh
+. "$WORK/lib/common.sh" # which also goes there
+# shellcheck source=compose/lib/starting.sh
+. lib/starting.sh
 
 IMAGE="localhost/larder:${LARDER_VERSION:-latest}"
 for image in "$IMAGE" localhost/larder-{servers,caddy}":${LARDER_SERVERS_VERSION:-latest}"; do

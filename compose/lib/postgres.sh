@@ -1,4 +1,4 @@
-# Which Postgres servers the settings name, and adding and removing them. To be sourced by lib.sh.
+# Which Postgres servers the settings name, and adding and removing them. To be sourced by common.sh.
 # shellcheck shell=bash
 
 service_of() { echo "postgres-${1/\//-}"; } # SERVER
