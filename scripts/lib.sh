@@ -3,10 +3,11 @@
 # shellcheck shell=bash
 set -euo pipefail
 
+[ "$(uname)" = Linux ] || { echo "error: this script needs Linux; elsewhere, see compose/README.md" >&2; exit 1; }
+
 ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 LARDER_HOME="$(realpath -m "${LARDER_HOME:-$ROOT/.larder}")"
 BIN="$ROOT/.build/release"
-POSTGRES_BIN=/usr/lib/postgresql/15/bin
 TEST_PYTHON="$ROOT/.build/python"
 
 # Debug information takes long to compile and link, and images strip it. Symbols stay without it.
@@ -25,6 +26,9 @@ WEB_PACKAGES=(wasi-libc lld binaryen nodejs esbuild node-typescript node-react n
 
 say() { printf '\033[1m%s\033[0m %s\n' '──' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
+
+# shellcheck source=scripts/machine.sh
+. "$ROOT/scripts/machine.sh"
 
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
 
@@ -66,7 +70,14 @@ need_test_tools() {
 }
 
 need_swift() {
-  command -v swift >/dev/null || die "Swift 6.2 or later is needed (https://www.swift.org/install/linux); it is not on the PATH"
+  command -v swift >/dev/null || die "Swift 6.3 is needed (https://www.swift.org/install/linux); it is not on the PATH"
+}
+
+# Prints the folder of Swift's toolchain. The compiler knows it; swiftly's link to it does not.
+toolchain() {
+  local resources
+  resources="$(swiftc -print-target-info | grep -oP '"runtimeResourcePath": "\K[^"]+')" || return
+  realpath "$resources/../.."
 }
 
 # Builds products in one call, which keeps all cores busy, and shows how far it is.
@@ -77,13 +88,15 @@ build() { # PRODUCT...
   LARDER_BUILD_ONLY="$*" swift_build programs
 }
 
-# Builds what a deployment needs: all programs, and meanwhile the list app.
-build_everything() {
+# Builds what a deployment needs: the programs, by default all, and meanwhile the list app.
+build_everything() { # [PROGRAM...]
+  [ $# -gt 0 ] || set -- "${PROGRAMS[@]}"
   need_swift
+  need_room "$ROOT"
   install_packages "${BUILD_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
   say "building the list app for browsers"
   # A pipeline, because Ctrl-C would not reach a background job.
-  { "$ROOT/scripts/build-webapp" >&2 || die "the list app could not be built"; } | build "${PROGRAMS[@]}"
+  { "$ROOT/scripts/build-webapp" >&2 || die "the list app could not be built"; } | build "$@"
 }
 
 # Ends the script unless these programs and the list app have been built.
@@ -100,17 +113,16 @@ need_built() { # PROGRAM...
 # other versions of Swift go without. Checked by content, the headers stay valid if apt replaces them
 # during a build.
 precompile_cxx_headers() {
-  local resources CXX_HEADERS="$ROOT/.build/cxx-headers"
+  local CXX_HEADERS="$ROOT/.build/cxx-headers"
   CXX_OPTIONS=()
   # A debug build optimises C++ too: otherwise each password would take seconds to hash.
   [[ " ${SWIFT_OPTIONS[*]} " != *" debug "* ]] || CXX_OPTIONS=(-Xcxx -O2)
   [[ "$(swiftc --version 2>&1)" == *"Swift version 6.3"* ]] || return 0
   CXX_OPTIONS+=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
-  resources="$(swiftc -print-target-info | grep -oP '"runtimeResourcePath": "\K[^"]+')"
   # A file with a new date would have all of them compiled again.
   [ -s "$CXX_HEADERS.h" ] ||
     printf '#include <%s>\n' algorithm array atomic cstdint iterator memory optional string_view type_traits utility >"$CXX_HEADERS.h"
-  "${CC:-$resources/../../bin/clang}" -x c++-header -std=c++17 -O2 -fblocks -fPIC -fpch-instantiate-templates \
+  "${CC:-$(toolchain)/bin/clang}" -x c++-header -std=c++17 -O2 -fblocks -fPIC -fpch-instantiate-templates \
     -fpch-validate-input-files-content "$CXX_HEADERS.h" -o "$CXX_HEADERS.pch"
 }
 
@@ -119,7 +131,7 @@ swift_build() { # WHAT OPTION...
   mkdir -p "$ROOT/.build"
   precompile_cxx_headers
   # The compilers are faster with the allocator that the programs link anyway, and with large pages.
-  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1 swift build "${SWIFT_OPTIONS[@]}" "${CXX_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
+  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1 swift build -j "$(build_jobs)" "${SWIFT_OPTIONS[@]}" "${CXX_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
     grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
     die "$1 could not be built; the whole output is in $log"
   }
@@ -236,6 +248,19 @@ await() { # SECONDS WHAT COMMAND...
 AS_POSTGRES=(env)
 [ "$(id -u)" = 0 ] && AS_POSTGRES=(setpriv --reuid=postgres --regid=postgres --init-groups)
 
+# Prints the folder of Postgres' programs: of the version that made a data folder, or else the newest.
+postgres_bin() { # [DATA-FOLDER]
+  local version server
+  if [ -e "${1:-}/PG_VERSION" ]; then
+    version="$(cat "$1/PG_VERSION")" server="/usr/lib/postgresql/$version/bin/postgres"
+    [ -x "$server" ] || die "the data in $1 is of Postgres $version, which is not installed: see compose/guide/upgrading.md"
+  else
+    server="$(printf '%s\n' /usr/lib/postgresql/*/bin/postgres | sort -V | tail -n 1)"
+    [ -x "$server" ] || die "there is no Postgres in /usr/lib/postgresql: apt-get install postgresql"
+  fi
+  dirname "$server"
+}
+
 postgres_folder() {
   if [ "$(id -u)" = 0 ]; then echo "/var/lib/larder/$(tr -d '\n' <"$LARDER_HOME/folder" | cksum | cut -d' ' -f1)"; else echo "$LARDER_HOME/postgres"; fi
 }
@@ -272,14 +297,15 @@ redis_url() { # USER
 }
 
 start_postgres() {
-  local folder
+  local folder bin
   folder="$(postgres_folder)"
+  bin="$(postgres_bin "$folder")"
   if [ ! -e "$folder/PG_VERSION" ]; then
     # A start that is cut short must not leave half a database: the folder gets its name at the end.
     rm -rf "$folder" "$folder.new"
     mkdir -p "$folder.new"
     [ "$(id -u)" = 0 ] && chown postgres:postgres "$folder.new"
-    (cd / && "${AS_POSTGRES[@]}" "$POSTGRES_BIN/initdb" -D "$folder.new" -U larder --auth=trust -E UTF8 --locale=C.UTF-8 >/dev/null)
+    (cd / && "${AS_POSTGRES[@]}" "$bin/initdb" -D "$folder.new" -U larder --auth=trust -E UTF8 --locale=C.UTF-8 >/dev/null)
     mv "$folder.new" "$folder"
   fi
   mkdir -p "$LARDER_HOME/logs" "$LARDER_HOME/run"
@@ -287,8 +313,9 @@ start_postgres() {
   running postgres && [ ! -s "$LARDER_HOME/secrets/postgres" ] &&
     die "what runs is of an earlier version: scripts/down stops it (data stays), then scripts/up starts it anew"
   if ! running postgres; then
+    "$ROOT/compose/servers/unlock-postgres" "$folder"
     [ -s "$LARDER_HOME/secrets/postgres" ] || protect_postgres "$folder"
-    (cd / && start postgres "${AS_POSTGRES[@]}" "$POSTGRES_BIN/postgres" -D "$folder" -c listen_addresses=127.0.0.1 \
+    (cd / && start postgres "${AS_POSTGRES[@]}" "$bin/postgres" -D "$folder" -c listen_addresses=127.0.0.1 \
       -c port="$(port postgres)" -c unix_socket_directories='' -c max_connections=200 -c shared_buffers=128MB)
   fi
   await 30 Postgres postgres_answers
@@ -300,7 +327,7 @@ start_postgres() {
 protect_postgres() { # FOLDER
   local password
   password="$(secret postgres.next)"
-  (cd / && echo "alter role larder password '$password'" | "${AS_POSTGRES[@]}" "$POSTGRES_BIN/postgres" --single -D "$1" postgres) \
+  (cd / && echo "alter role larder password '$password'" | "${AS_POSTGRES[@]}" "$(postgres_bin "$1")/postgres" --single -D "$1" postgres) \
     >>"$LARDER_HOME/logs/postgres.log" 2>&1
   echo 'host all all 127.0.0.1/32 scram-sha-256' >"$1/pg_hba.conf"
   mv "$LARDER_HOME/secrets/postgres.next" "$LARDER_HOME/secrets/postgres"
