@@ -1,6 +1,7 @@
 # Redis, three Postgres servers (one a zone), and any number of containers of each program.
-# compose/up starts them, or `docker compose up -d`. The passwords are in .env, where
-# compose/passwords writes them; every other variable has a default here.
+# compose/up starts them, or `docker compose up -d`. Every variable has a default. A password that
+# .env lacks is drawn at the first start and kept in the volume `secrets`, where group_add decides who
+# may read it (servers/with-passwords). Variables are not nested: podman-compose garbles that before 1.6.
 #
 # No service depends on another: programs wait for Redis and Postgres by themselves. With
 # depends_on, podman could neither restart nor replace one container alone.
@@ -8,53 +9,85 @@
 # Only one service of each image has a build section, or Compose would build it many times at once.
 name: larder
 
+x-secrets: &secrets secrets:/var/lib/larder/secrets
+x-read-secrets: &read-secrets secrets:/var/lib/larder/secrets:ro
+
 x-safe: &safe
   # Not unless-stopped: podman-restart.service starts only these after a reboot.
   restart: always
-  pull_policy: never
+  pull_policy: ${LARDER_PULL:-never}
+  logging:
+    driver: ${LARDER_LOG_DRIVER:-json-file}
+    options: {max-size: 10m, max-file: "3"}
   read_only: true
   cap_drop: [ALL]
   security_opt: [no-new-privileges]
 
 x-program: &program
   <<: *safe
-  image: localhost/larder:${LARDER_VERSION:-latest}
+  image: ${LARDER_IMAGE:-localhost/larder}:${LARDER_VERSION:-latest}
   # Must be longer than LARDER_SHUTDOWN_SECONDS, within which a program finishes what it accepted.
   stop_grace_period: 30s
   tmpfs: [/tmp]
+  volumes: [*read-secrets]
   expose: ["9090"]
   healthcheck:
     test: curl -fsS http://127.0.0.1:9090/readyz
     interval: 30s
     timeout: 3s
 
+# programs/addresses.sh makes the servers' addresses of these parts, unless they are given whole.
+x-redis-address: &redis-address
+  LARDER_REDIS_URL: ${LARDER_REDIS_URL:-}
+  LARDER_REDIS_SCHEME: ${LARDER_REDIS_SCHEME:-redis}
+  LARDER_REDIS_HOSTS: ${LARDER_REDIS_HOSTS:-redis:6379}
+
+# compose/grow and compose/drain set LARDER_POSTGRES_Z1_B and LARDER_WITHOUT_Z1, which is empty.
+x-postgres-addresses: &postgres-addresses
+  LARDER_POSTGRES_URLS: ${LARDER_POSTGRES_URLS:-}
+  LARDER_POSTGRES_USER: ${LARDER_POSTGRES_USER:-larder}
+  LARDER_POSTGRES_PASSWORD: ${LARDER_POSTGRES_PASSWORD:-}
+  LARDER_POSTGRES_Z1: ${LARDER_POSTGRES_Z1:-postgres-z1}
+  LARDER_POSTGRES_Z2: ${LARDER_POSTGRES_Z2:-postgres-z2}
+  LARDER_POSTGRES_Z3: ${LARDER_POSTGRES_Z3:-postgres-z3}
+  LARDER_POSTGRES_Z1_B: ${LARDER_POSTGRES_Z1_B:-}
+  LARDER_POSTGRES_Z2_B: ${LARDER_POSTGRES_Z2_B:-}
+  LARDER_POSTGRES_Z3_B: ${LARDER_POSTGRES_Z3_B:-}
+  LARDER_WITHOUT_Z1: ${LARDER_WITHOUT_Z1-unset}
+  LARDER_WITHOUT_Z2: ${LARDER_WITHOUT_Z2-unset}
+  LARDER_WITHOUT_Z3: ${LARDER_WITHOUT_Z3-unset}
+
+x-operator-environment: &operator-environment
+  <<: [*redis-address, *postgres-addresses]
+  LARDER_REDIS_USER: operator
+  LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:-}
+  LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
+  LARDER_SERVER: http://gateway:8080
+
+# The folder with the backups is one of this machine and may belong to anybody, so this runs as root.
+x-with-backups: &with-backups
+  <<: *safe
+  image: ${LARDER_IMAGE:-localhost/larder}:${LARDER_VERSION:-latest}
+  user: root
+  cap_add: [CHOWN, DAC_OVERRIDE]
+  tmpfs: [/tmp]
+  volumes: ["keys:/var/lib/larder/keys", *read-secrets, "${LARDER_BACKUP_FOLDER:-./backups}:/backups"]
+
 x-program-environment: &program-environment
+  <<: *redis-address
   LARDER_HEALTH_LISTEN: 0.0.0.0:9090
   LARDER_LOG_FORMAT: ${LARDER_LOG_FORMAT:-json}
   LARDER_LOG_LEVEL: ${LARDER_LOG_LEVEL:-info}
   LARDER_SHUTDOWN_SECONDS: "20"
 
-# compose/up replaces the containers that were made for another domain.
-x-domain: &domain
-  larder.domain: ${LARDER_DOMAIN:-}
-
-# compose/grow and compose/drain set LARDER_POSTGRES_Z1_B and LARDER_WITHOUT_Z1, which is empty.
-x-postgres-urls: &postgres-urls "${LARDER_POSTGRES_URLS:-\
-  ${LARDER_WITHOUT_Z1-z1=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z1:-postgres-z1}/larder,}\
-  ${LARDER_WITHOUT_Z2-z2=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z2:-postgres-z2}/larder,}\
-  ${LARDER_WITHOUT_Z3-z3=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3:-postgres-z3}/larder,}\
-  ${LARDER_POSTGRES_Z1_B:+z1/b=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z1_B:-}/larder,}\
-  ${LARDER_POSTGRES_Z2_B:+z2/b=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z2_B:-}/larder,}\
-  ${LARDER_POSTGRES_Z3_B:+z3/b=postgresql://${LARDER_POSTGRES_USER:-larder}:${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}@${LARDER_POSTGRES_Z3_B:-}/larder,}}"
-
 x-postgres: &postgres
   <<: *safe
-  image: localhost/larder-servers:${LARDER_SERVERS_VERSION:-latest}
-  command: larder-postgres
+  image: ${LARDER_IMAGE:-localhost/larder}-servers:${LARDER_SERVERS_VERSION:-latest}
+  command: with-passwords postgres larder-postgres
   user: postgres
   environment:
     LARDER_POSTGRES_USER: ${LARDER_POSTGRES_USER:-larder}
-    LARDER_POSTGRES_PASSWORD: ${LARDER_POSTGRES_PASSWORD:?compose/passwords sets it}
+    LARDER_POSTGRES_PASSWORD: ${LARDER_POSTGRES_PASSWORD:-}
     LARDER_POSTGRES_SIZE: ${LARDER_POSTGRES_SIZE:-normal}
     LARDER_POSTGRES_BUFFERS: ${LARDER_POSTGRES_BUFFERS:-}
   stop_grace_period: 60s
@@ -67,23 +100,23 @@ x-postgres: &postgres
 
 x-redis: &redis
   <<: *safe
-  image: localhost/larder-servers:${LARDER_SERVERS_VERSION:-latest}
+  image: ${LARDER_IMAGE:-localhost/larder}-servers:${LARDER_SERVERS_VERSION:-latest}
   user: redis
   stop_grace_period: 30s
   tmpfs: [/tmp]
   healthcheck:
-    test: REDISCLI_AUTH=$$LARDER_REDIS_OPERATOR_PASSWORD redis-cli --user operator ping | grep -q PONG
+    test: REDISCLI_AUTH=$$(with-passwords redis printenv LARDER_REDIS_OPERATOR_PASSWORD) redis-cli --user operator ping | grep -q PONG
     interval: 30s
     timeout: 3s
 
 x-redis-environment: &redis-environment
   LARDER_REDIS_MEMORY: ${LARDER_REDIS_MEMORY:-512mb}
-  LARDER_REDIS_GATEWAY_PASSWORD: ${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}
-  LARDER_REDIS_RING_ROUTER_PASSWORD: ${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}
-  LARDER_REDIS_STORAGE_REPLICA_PASSWORD: ${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}
-  LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}
-  LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}
-  LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}
+  LARDER_REDIS_GATEWAY_PASSWORD: ${LARDER_REDIS_GATEWAY_PASSWORD:-}
+  LARDER_REDIS_RING_ROUTER_PASSWORD: ${LARDER_REDIS_RING_ROUTER_PASSWORD:-}
+  LARDER_REDIS_STORAGE_REPLICA_PASSWORD: ${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:-}
+  LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:-}
+  LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:-}
+  LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:-}
   LARDER_REDIS_BULL_PASSWORD: ${LARDER_REDIS_BULL_PASSWORD:-}
   LARDER_REDIS_STREAMS_PASSWORD: ${LARDER_REDIS_STREAMS_PASSWORD:-}
   LARDER_REDIS_PASSWORD: ${LARDER_REDIS_PASSWORD:-}
@@ -103,12 +136,13 @@ x-node-environment: &node-environment
 x-member: &member
   <<: *redis
   profiles: [sentinel]
-  command: larder-redis-group member
+  command: with-passwords redis larder-redis-group member
 
 x-sentinel: &sentinel
   <<: *redis
   profiles: [sentinel]
-  command: larder-redis-group sentinel
+  command: with-passwords redis larder-redis-group sentinel
+  volumes: [*secrets]
   healthcheck:
     test: redis-cli -e -p 26379 sentinel ckquorum larder
     interval: 30s
@@ -117,31 +151,34 @@ x-sentinel: &sentinel
 x-node: &node
   <<: *redis
   profiles: [cluster]
-  command: larder-redis-group node
+  command: with-passwords redis larder-redis-group node
 
 services:
   # compose/up starts none if LARDER_REDIS_URL names another, or LARDER_REDIS_MODE is set.
   redis:
     <<: *redis
-    build: {context: servers, dockerfile: ../Containerfile.servers}
-    command: larder-redis
+    build:
+      context: servers
+      dockerfile: ../Containerfile.servers
+      args: {DEBIAN: "${LARDER_SERVERS_DEBIAN:-bookworm}"}
+    command: with-passwords redis larder-redis
     environment: *redis-environment
-    volumes: ["redis:/var/lib/larder/redis"]
+    volumes: ["redis:/var/lib/larder/redis", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_REDIS:-1}"}
 
   # A Redis that fails over (guide/redis.md). compose/up turns on the profile that LARDER_REDIS_MODE names.
   redis-1:
     <<: *member
     environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-1:6379"}
-    volumes: ["redis-1:/var/lib/larder/redis"]
+    volumes: ["redis-1:/var/lib/larder/redis", *secrets]
   redis-2:
     <<: *member
     environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-2:6379"}
-    volumes: ["redis-2:/var/lib/larder/redis"]
+    volumes: ["redis-2:/var/lib/larder/redis", *secrets]
   redis-3:
     <<: *member
     environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-3:6379"}
-    volumes: ["redis-3:/var/lib/larder/redis"]
+    volumes: ["redis-3:/var/lib/larder/redis", *secrets]
   sentinel-1:
     <<: *sentinel
     environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-1:26379"}
@@ -154,66 +191,67 @@ services:
   cluster-1:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-1:6379"}
-    volumes: ["cluster-1:/var/lib/larder/redis"]
+    volumes: ["cluster-1:/var/lib/larder/redis", *secrets]
   cluster-2:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-2:6379"}
-    volumes: ["cluster-2:/var/lib/larder/redis"]
+    volumes: ["cluster-2:/var/lib/larder/redis", *secrets]
   cluster-3:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-3:6379"}
-    volumes: ["cluster-3:/var/lib/larder/redis"]
+    volumes: ["cluster-3:/var/lib/larder/redis", *secrets]
   cluster-4:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-4:6379"}
-    volumes: ["cluster-4:/var/lib/larder/redis"]
+    volumes: ["cluster-4:/var/lib/larder/redis", *secrets]
   cluster-5:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-5:6379"}
-    volumes: ["cluster-5:/var/lib/larder/redis"]
+    volumes: ["cluster-5:/var/lib/larder/redis", *secrets]
   cluster-6:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-6:6379"}
-    volumes: ["cluster-6:/var/lib/larder/redis"]
+    volumes: ["cluster-6:/var/lib/larder/redis", *secrets]
 
   # compose/up starts none for a zone whose Postgres is elsewhere (LARDER_POSTGRES_URLS, or
   # LARDER_POSTGRES_Z1 and so on).
   postgres-z1:
     <<: *postgres
-    volumes: ["postgres-z1:/var/lib/larder/postgres"]
+    volumes: ["postgres-z1:/var/lib/larder/postgres", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z1:-1}"}
   postgres-z2:
     <<: *postgres
-    volumes: ["postgres-z2:/var/lib/larder/postgres"]
+    volumes: ["postgres-z2:/var/lib/larder/postgres", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z2:-1}"}
   postgres-z3:
     <<: *postgres
-    volumes: ["postgres-z3:/var/lib/larder/postgres"]
+    volumes: ["postgres-z3:/var/lib/larder/postgres", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z3:-1}"}
   postgres-z1-b:
     <<: *postgres
-    volumes: ["postgres-z1-b:/var/lib/larder/postgres"]
+    volumes: ["postgres-z1-b:/var/lib/larder/postgres", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z1_B:-0}"}
   postgres-z2-b:
     <<: *postgres
-    volumes: ["postgres-z2-b:/var/lib/larder/postgres"]
+    volumes: ["postgres-z2-b:/var/lib/larder/postgres", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z2_B:-0}"}
   postgres-z3-b:
     <<: *postgres
-    volumes: ["postgres-z3-b:/var/lib/larder/postgres"]
+    volumes: ["postgres-z3-b:/var/lib/larder/postgres", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_POSTGRES_Z3_B:-0}"}
 
   # All of them share the shards.
   storage-replica:
     <<: *program
     command: larderd storage-replica
+    group_add: ["10010", "10013"]
     environment:
-      <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://storage-replica:${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
+      <<: [*program-environment, *postgres-addresses]
+      LARDER_REDIS_USER: storage-replica
+      LARDER_REDIS_STORAGE_REPLICA_PASSWORD: ${LARDER_REDIS_STORAGE_REPLICA_PASSWORD:-}
       LARDER_RING_SHARDS: ${LARDER_RING_SHARDS:-6}
       LARDER_CACHE_MEGABYTES: ${LARDER_CACHE_MEGABYTES:-128}
       LARDER_HISTORY_DAYS: ${LARDER_HISTORY_DAYS:-90}
-      LARDER_POSTGRES_URLS: *postgres-urls
     deploy:
       mode: replicated
       replicas: ${LARDER_STORAGE_REPLICAS:-3}
@@ -221,9 +259,11 @@ services:
   ring-router:
     <<: *program
     command: larderd ring-router
+    group_add: ["10012"]
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://ring-router:${LARDER_REDIS_RING_ROUTER_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
+      LARDER_REDIS_USER: ring-router
+      LARDER_REDIS_RING_ROUTER_PASSWORD: ${LARDER_REDIS_RING_ROUTER_PASSWORD:-}
     deploy:
       mode: replicated
       replicas: ${LARDER_RING_ROUTERS:-1}
@@ -231,9 +271,11 @@ services:
   sync-batcher:
     <<: *program
     command: larderd sync-batcher
+    group_add: ["10014"]
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://sync-batcher:${LARDER_REDIS_SYNC_BATCHER_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
+      LARDER_REDIS_USER: sync-batcher
+      LARDER_REDIS_SYNC_BATCHER_PASSWORD: ${LARDER_REDIS_SYNC_BATCHER_PASSWORD:-}
       LARDER_PUSH_HOSTS: ${LARDER_PUSH_HOSTS:-}
       LARDER_PUSH_CONTACT: ${LARDER_PUSH_CONTACT:-}
       LARDER_PUSH_JOIN_SECONDS: ${LARDER_PUSH_JOIN_SECONDS:-60}
@@ -247,11 +289,18 @@ services:
       context: ..
       dockerfile: compose/Containerfile
       target: compiled
-    command: [sh, -c, "exec ${LARDER_DOMAIN:+trust-neighbours} larderd gateway"]
-    labels: *domain
+    command:
+      - sh
+      - -c
+      - >-
+        . /opt/larder/defaults.sh;
+        [ -z "$$LARDER_DOMAIN" ] || exec trust-neighbours larderd gateway; exec larderd gateway
+    group_add: ["10011"]
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://gateway:${LARDER_REDIS_GATEWAY_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
+      LARDER_REDIS_USER: gateway
+      LARDER_REDIS_GATEWAY_PASSWORD: ${LARDER_REDIS_GATEWAY_PASSWORD:-}
+      LARDER_DOMAIN: ${LARDER_DOMAIN:-}
       LARDER_LISTEN: 0.0.0.0:8080
       LARDER_WEB_ROOT: /opt/larder/webapp
       LARDER_PUBLIC_URL: ${LARDER_PUBLIC_URL:-}
@@ -269,7 +318,7 @@ services:
       LARDER_OIDC_SECRET: ${LARDER_OIDC_SECRET:-}
       LARDER_OIDC_NAME: ${LARDER_OIDC_NAME:-OpenID}
       LARDER_OIDC_ONLY: ${LARDER_OIDC_ONLY:-false}
-    volumes: ["keys:/var/lib/larder/keys"]
+    volumes: ["keys:/var/lib/larder/keys", *read-secrets]
     ports: ["${LARDER_GATEWAY_PUBLISH:-8080:8080}"]
     deploy:
       mode: replicated
@@ -281,15 +330,17 @@ services:
     <<: *program
     command: [sh, -c, "LARDER_CHANGES_ADDRESS=tcp://$$(hostname -i | cut -d' ' -f1):7070 exec larderd bridge"]
     user: larder-bridge
+    group_add: ["10015"]
     environment:
       <<: *program-environment
-      LARDER_REDIS_URL: ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://bridge:${LARDER_REDIS_BRIDGE_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
+      LARDER_REDIS_USER: bridge
+      LARDER_REDIS_BRIDGE_PASSWORD: ${LARDER_REDIS_BRIDGE_PASSWORD:-}
       LARDER_LIVE_LISTEN: 0.0.0.0:8081
       LARDER_LIVE_URL: ${LARDER_LIVE_URL:-}
       LARDER_LIVE_ORIGINS: ${LARDER_LIVE_ORIGINS:-}
       LARDER_CHANGES_BIND: tcp://0.0.0.0:7070
       LARDER_VERIFYING_KEY: /var/lib/larder/keys/signing-key.pem.pub
-    volumes: ["keys:/var/lib/larder/keys:ro"]
+    volumes: ["keys:/var/lib/larder/keys:ro", *read-secrets]
     ports: ["${LARDER_BRIDGE_PUBLISH:-8081:8081}"]
     deploy:
       mode: replicated
@@ -299,9 +350,8 @@ services:
   caddy:
     <<: *safe
     profiles: [https]
-    image: localhost/larder-caddy:${LARDER_SERVERS_VERSION:-latest}
+    image: ${LARDER_IMAGE:-localhost/larder}-caddy:${LARDER_SERVERS_VERSION:-latest}
     build: {context: caddy, dockerfile: ../Containerfile.caddy}
-    labels: *domain
     environment:
       LARDER_DOMAIN: ${LARDER_DOMAIN:-}
       LARDER_CERTIFICATE: ${LARDER_CERTIFICATE:-}
@@ -315,29 +365,34 @@ services:
       interval: 30s
       timeout: 5s
 
-  # compose/up backup=1 starts it; compose/backup and compose/restore use it for one command. The
-  # folder with the backups is one of this machine and may belong to anybody, so it runs as root.
+  # For one operator command: docker compose run --rm larder ring status. compose/backup and
+  # compose/restore use it too.
+  larder:
+    <<: *with-backups
+    profiles: [operator]
+    restart: "no"
+    entrypoint: [larder]
+    command: [--help]
+    environment: *operator-environment
+
+  # compose/up backup=1 starts it.
   backup:
-    <<: *program
+    <<: *with-backups
+    stop_grace_period: 30s
     command:
       - sh
       - -c
       - >-
-        trap 'exit 0' TERM; while :; do
+        . /opt/larder/defaults.sh; trap 'exit 0' TERM; while :; do
         larder backup /backups --every $$LARDER_BACKUP_HOURS --keep $$LARDER_BACKUP_KEEP & wait $$!;
         sleep 3600 & wait $$!; done
-    user: root
-    cap_add: [CHOWN, DAC_OVERRIDE]
     environment:
-      LARDER_REDIS_URL: &operator-url ${LARDER_REDIS_URL:-${LARDER_REDIS_SCHEME:-redis}://operator:${LARDER_REDIS_OPERATOR_PASSWORD:?compose/passwords sets it}@${LARDER_REDIS_HOSTS:-redis:6379}}
-      LARDER_POSTGRES_URLS: *postgres-urls
-      LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
+      <<: *operator-environment
       LARDER_BACKUP_HOURS: ${LARDER_BACKUP_HOURS:-24}
       LARDER_BACKUP_KEEP: ${LARDER_BACKUP_KEEP:-14}
-    volumes: ["keys:/var/lib/larder/keys", "${LARDER_BACKUP_FOLDER:-./backups}:/backups"]
     # It is well if there was a backup within twice the time.
     healthcheck:
-      test: find /backups -maxdepth 1 -name '*Z' -mmin -$$((LARDER_BACKUP_HOURS * 120)) | grep -q .
+      test: . /opt/larder/defaults.sh; find /backups -maxdepth 1 -name '*Z' -mmin -$$((LARDER_BACKUP_HOURS * 120)) | grep -q .
       interval: 10m
       timeout: 10s
     deploy:
@@ -348,16 +403,13 @@ services:
   studio:
     <<: *safe
     profiles: [studio]
-    image: localhost/larder:${LARDER_VERSION:-latest}
+    image: ${LARDER_IMAGE:-localhost/larder}:${LARDER_VERSION:-latest}
     restart: "no"
     command: larder studio --listen 0.0.0.0:5555
-    environment:
-      LARDER_REDIS_URL: *operator-url
-      LARDER_POSTGRES_URLS: *postgres-urls
-      LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
-      LARDER_SERVER: http://gateway:8080
+    group_add: ["10010", "10016"]
+    environment: *operator-environment
     tmpfs: [/tmp]
-    volumes: ["keys:/var/lib/larder/keys:ro"]
+    volumes: ["keys:/var/lib/larder/keys:ro", *read-secrets]
 
 volumes:
   redis:
@@ -377,4 +429,5 @@ volumes:
   postgres-z2-b:
   postgres-z3-b:
   keys:
+  secrets:
   caddy:

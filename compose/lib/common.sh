@@ -2,6 +2,7 @@
 # shellcheck shell=bash
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. lib/shell.sh
 
 # The services that may have any number of containers.
 PROGRAMS=(storage-replica ring-router sync-batcher gateway bridge backup)
@@ -25,6 +26,22 @@ die() { echo "error: $*" >&2; exit 1; }
 unset LARDER_REDIS_URL LARDER_POSTGRES_URLS
 read_env
 PROJECT="$(setting COMPOSE_PROJECT_NAME larder)"
+
+# Prints the whole name of an image: larder, larder-servers or larder-caddy.
+image() { # NAME
+  local tag=LARDER_SERVERS_VERSION
+  [ "$1" != larder ] || tag=LARDER_VERSION
+  echo "$(setting LARDER_IMAGE localhost/larder)${1#larder}:$(setting $tag latest)"
+}
+
+# Runs a command that may use the passwords which servers have drawn, if there is such a volume.
+with_secrets() { # COMMAND...
+  ! has_volume "${PROJECT}_secrets" ||
+    "$ENGINE" run --rm --network none --user root -v "${PROJECT}_secrets:/var/lib/larder/secrets" "$(image larder)" "$@"
+}
+
+# Prints a password that a server has drawn because .env had none, or nothing.
+kept_password() { with_secrets find /var/lib/larder/secrets -name "$1" -exec cat {} +; } # VARIABLE
 
 # Prints which Redis runs here: single, sentinel, cluster, or nothing.
 redis_mode() { [ -n "$(setting LARDER_REDIS_URL)" ] || setting LARDER_REDIS_MODE single; }
@@ -67,14 +84,15 @@ compose() (
     is_wanted "$server" || export "LARDER_RUN_${name^^}=0"
   done
   set_redis_address
-  profiles="$(setting COMPOSE_PROFILES)"
+  # As options, because podman-compose reads COMPOSE_PROFILES only from 1.6 on.
+  profiles=()
+  for name in $(setting COMPOSE_PROFILES | tr , ' '); do profiles+=(--profile "$name"); done
   for pair in caddy=https sentinel-1=sentinel cluster-1=cluster; do
-    ! is_wanted "${pair%=*}" || profiles="${pair#*=}${profiles:+,$profiles}"
+    ! is_wanted "${pair%=*}" || profiles+=(--profile "${pair#*=}")
   done
-  [ -z "$profiles" ] || export COMPOSE_PROFILES="$profiles"
   command=(docker compose)
   [ "$ENGINE" = docker ] || command=(podman-compose)
-  "${command[@]}" -p "$PROJECT" "$@"
+  "${command[@]}" -p "$PROJECT" "${profiles[@]}" "$@"
 )
 
 # Prints the names of the containers that run, those with the highest numbers last. With -a, those
@@ -127,7 +145,7 @@ await() { # SECONDS WHAT COMMAND...
 # Runs an operator's command in the container of a storage-replica, which reaches all servers, or
 # of a gateway, which has the signing key.
 larder() {
-  local container service=storage-replica terminal=()
+  local container service=storage-replica terminal=() password
   if [[ "${1:-}" == users || "${1:-}" == doctor ]]; then
     service=gateway
     set -- "$@" --as-operator
@@ -136,12 +154,21 @@ larder() {
   [ -n "$container" ] || die "no $service is running: compose/up starts what is missing"
   if [ -t 0 ] && [ -t 1 ]; then terminal=(-it); fi
   set_redis_address
-  LARDER_REDIS_URL="$(setting LARDER_REDIS_URL "$LARDER_REDIS_SCHEME://operator:$(setting LARDER_REDIS_OPERATOR_PASSWORD)@$LARDER_REDIS_HOSTS")" \
+  password="$(setting LARDER_REDIS_OPERATOR_PASSWORD)"
+  [ -n "$password" ] || password="$(kept_password LARDER_REDIS_OPERATOR_PASSWORD)"
+  LARDER_REDIS_URL="$(setting LARDER_REDIS_URL "$LARDER_REDIS_SCHEME://operator:$password@$LARDER_REDIS_HOSTS")" \
     "$ENGINE" exec "${terminal[@]}" -e LARDER_REDIS_URL "$container" larder "$@"
 }
 
 # Runs a command in a container of its own, which reaches all servers and the signing key, and has a
 # folder of this machine as /backups.
-with_backups() { # FOLDER COMMAND...
-  LARDER_BACKUPS=1 LARDER_BACKUP_FOLDER="$1" compose run --rm -T --no-deps backup "${@:2}"
-}
+with_backups() ( # FOLDER COMMAND...
+  container="$PROJECT-larder-$$" status=0
+  trap '"$ENGINE" rm -f "$container" >/dev/null' EXIT
+  # The scripts are passed along, because the image may still be the one from before an upgrade.
+  COMPOSE_PROFILES=operator LARDER_BACKUP_FOLDER="$1" compose run -T --no-deps --name "$container" --entrypoint sh larder \
+    -c "$(cat servers/defaults.sh programs/addresses.sh)"$'\nexec "$@"' sh "${@:2}" || status=$?
+  # Docker Compose over Podman does not pass on a command's status.
+  [ $status != 0 ] || status="$("$ENGINE" wait "$container")" || exit
+  exit "$status"
+)

@@ -1,16 +1,50 @@
-# Sets ENGINE to the container engine. To be sourced, not run.
+# Sets ENGINE to the container engine, and checks it. To be sourced, not run.
 # shellcheck shell=bash
 
-ENGINE="${CONTAINER_ENGINE:-}"
-if [ -z "$ENGINE" ]; then
-  ENGINE=docker
-  # Podman without podman-compose cannot deploy, so Docker comes before that.
-  if command -v podman >/dev/null && { command -v podman-compose || ! command -v docker; } >/dev/null; then
-    ENGINE=podman
+is_installed() { command -v "$1" >/dev/null; } # PROGRAM
+
+# Docker if it works, unless Podman has a deployment: under another engine that would seem empty.
+choose_engine() {
+  if ! is_installed podman; then
+    echo docker
+  elif ! is_installed docker; then
+    echo podman
+  elif ! is_installed podman-compose; then
+    echo docker
+  elif [[ "$(podman volume ls -q 2>/dev/null)"$'\n' == *_keys$'\n'* ]]; then
+    echo podman
+  elif { docker compose version && docker ps; } >/dev/null 2>&1; then
+    echo docker
+  else
+    echo podman
   fi
-fi
+}
+ENGINE="${CONTAINER_ENGINE:-$(choose_engine)}"
 
 need_engine() {
-  command -v "$ENGINE" >/dev/null ||
-    die "${CONTAINER_ENGINE:-podman or docker} is needed; it is not on the PATH"
+  local said
+  is_installed "$ENGINE" || die "${CONTAINER_ENGINE:-podman or docker} is needed; it is not on the PATH"
+  said="$("$ENGINE" ps 2>&1)" || die "$ENGINE does not answer: $said
+Start it, and see that this user may use it. CONTAINER_ENGINE chooses between docker and podman."
 }
+
+need_compose() {
+  local said version='podman-compose version:? ([0-9]+)\.([0-9]+)'
+  local remedy="Install a newer one with: pipx install podman-compose"
+  need_engine
+  if [ "$ENGINE" = docker ]; then
+    said="$(docker compose version 2>&1)" ||
+      die "\`docker compose\` is needed. Its package is docker-compose-plugin, in Ubuntu docker-compose-v2. Docker says: $said"
+    return
+  fi
+  is_installed podman-compose || die "podman-compose is needed. Install it with: pipx install podman-compose"
+  said="$(podman-compose version 2>&1)" || die "podman-compose does not work: $said"
+  [[ "$said" =~ $version ]] || die "podman-compose tells no version: $said"
+  ((BASH_REMATCH[1] * 100 + BASH_REMATCH[2] >= 103)) ||
+    die "podman-compose 1.3 or later is needed, and this is ${BASH_REMATCH[1]}.${BASH_REMATCH[2]}. $remedy"
+}
+
+# Podman takes the beginning of a volume's name for the whole of it, so ask this before any removal.
+has_volume() { grep -qxF -- "$1" <<<"$(! is_installed "$ENGINE" || "$ENGINE" volume ls -q)"; } # NAME
+
+remove_volume() { ! has_volume "$1" || "$ENGINE" volume rm "$1" >/dev/null; } # NAME

@@ -157,6 +157,9 @@ env_quoted() { # VALUE
   if [[ "$1" =~ ^[A-Za-z0-9_.,:/@=+-]*$ ]]; then
     printf %s "$1"
   else
-    printf '"%s"' "$(printf %s "$1" | sed -z 's/[\\"$]/\\&/g; s/\n/\\n/g')"
+    local text="$1" character backslash=\\
+    for character in "$backslash" '"' '$'; do text=${text//"$character"/"$backslash$character"}; done
+    text=${text//$'\n'/"${backslash}n"}
+    printf '"%s"' "$text"
   fi
 }

@@ -19,7 +19,8 @@ postgres_of() { # SERVER
 # Prints the entries of LARDER_POSTGRES_URLS, one a line and each with its name. A comma separates
 # them only where another URL begins.
 named_urls() {
-  setting LARDER_POSTGRES_URLS | sed -E 's#,+(([^=@?:,]*=)?[^=/@?:,]+://|$)#\n\1#g' |
+  setting LARDER_POSTGRES_URLS | sed -E 's#,+(([^=@?:,]*=)?[^=/@?:,]+://|$)#\
+\1#g' |
     awk 'NF { if (!/^[^:=]*\/[^:=]*=/) zones++; print (/^[^:=]*=/ ? "" : "z" zones "=") $0 }'
 }
 
@@ -47,7 +48,7 @@ remove_server() { # SERVER
   local name
   name="$(capitals "$1")"
   if [ -n "$(setting LARDER_POSTGRES_URLS)" ]; then
-    change_env "LARDER_POSTGRES_URLS=$(named_urls | awk -F= -v gone="$1" '$1 != gone' | paste -sd,)"
+    change_env "LARDER_POSTGRES_URLS=$(named_urls | awk -F= -v gone="$1" '$1 != gone' | paste -sd, -)"
     return
   fi
   if [[ "$1" == */* ]]; then change_env "LARDER_POSTGRES_$name"; else change_env "LARDER_WITHOUT_$name="; fi

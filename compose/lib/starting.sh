@@ -1,38 +1,60 @@
 # Starts services, and waits for them. To be sourced after common.sh, not run.
 # shellcheck shell=bash
 
+# shellcheck source=compose/lib/applied.sh
+. lib/applied.sh
+
+# The label larder.form of the images that compose.yaml can run. Those of 0.3.0 have none.
+IMAGE_FORM=2
+
 WAIT_SECONDS="$(setting LARDER_WAIT_SECONDS 120)"
 [[ "$WAIT_SECONDS" =~ ^[1-9][0-9]*$ ]] || die "LARDER_WAIT_SECONDS is not a number of seconds: $WAIT_SECONDS"
 
-# Refuses what cannot work, then draws missing passwords and builds missing images.
+# Refuses what cannot work, then gets missing images and passwords.
 prepare() {
-  local name said missing=() own='(//|@|,|host=)(localhost|127\.[0-9.]+|\[::1\])([:/,?&]|$)'
+  local name needed=(larder) missing=() own='(//|@|,|host=)(localhost|127\.[0-9.]+|\[::1\])([:/,?&]|$)'
   for name in LARDER_REDIS_URL LARDER_POSTGRES_URLS; do
     [[ ! "$(setting "$name")" =~ $own ]] ||
       die "$name in .env names ${BASH_REMATCH[2]}, which in a container is that container: use this machine's address in your network"
   done
   [[ "$(redis_mode)" =~ ^(single|sentinel|cluster|)$ ]] ||
     die "LARDER_REDIS_MODE is single, sentinel or cluster, not $(redis_mode)"
-  need_engine
-  said="$("$ENGINE" ps 2>&1)" || die "$ENGINE does not answer: $said"
-  said="$(compose version 2>&1)" || die "docker compose, or podman-compose 1.5 or later, is needed: $said"
-  ./passwords
+  name="$(setting LARDER_IMAGE)"
+  [[ "${name##*/}" != *[:@]* ]] || die "LARDER_IMAGE is a name without a tag; put that into LARDER_VERSION and LARDER_SERVERS_VERSION"
+  need_compose
+  # Podman's own is often the journal, which limits itself, and which fail2ban reads.
+  if [[ "$ENGINE" != docker && -z "$(setting LARDER_LOG_DRIVER)" ]]; then
+    [ "$("$ENGINE" info --format '{{.Host.LogDriver}}')" != journald ] || export LARDER_LOG_DRIVER=journald
+  fi
 
-  local -x LARDER_VERSION LARDER_SERVERS_VERSION
-  LARDER_VERSION="$(setting LARDER_VERSION latest)"
-  LARDER_SERVERS_VERSION="$(setting LARDER_SERVERS_VERSION latest)"
-  has_image "larder:$LARDER_VERSION" || missing+=(larder)
-  [ -z "$(wanted "${SERVERS[@]}")" ] || has_image "larder-servers:$LARDER_SERVERS_VERSION" || missing+=(larder-servers)
-  ! is_wanted caddy || has_image "larder-caddy:$LARDER_SERVERS_VERSION" || missing+=(larder-caddy)
+  [ -z "$(wanted "${SERVERS[@]}")" ] || needed+=(larder-servers)
+  ! is_wanted caddy || needed+=(larder-caddy)
+  for name in "${needed[@]}"; do
+    if "$ENGINE" image inspect "$(image "$name")" >/dev/null 2>&1; then
+      need_form "$name"
+    elif [ -z "$(setting LARDER_IMAGE)" ]; then
+      missing+=("$name")
+    else
+      "$ENGINE" pull "$(image "$name")" || die "$(image "$name") cannot be pulled: check LARDER_IMAGE and the versions in .env"
+      need_form "$name"
+    fi
+  done
   [ ${#missing[@]} -eq 0 ] || ./build-image "${missing[@]}"
+  ./passwords
 }
 
-has_image() { "$ENGINE" image inspect "localhost/$1" >/dev/null 2>&1; } # NAME:TAG
+need_form() { # NAME
+  [[ "$1" = larder-caddy || "$("$ENGINE" image inspect -f '{{index .Config.Labels "larder.form"}}' "$(image "$1")")" = "$IMAGE_FORM" ]] ||
+    die "$(image "$1") is of another version than this folder: compose/build-image builds the images anew, or name newer ones in .env"
+}
 
 # Starts the containers that are missing. Without --no-recreate, podman-compose would stop all
 # containers of a service whose number has changed.
 start_missing() { # [SERVICE...]
-  compose up -d --no-recreate --no-build "$@" >/dev/null || die "not all containers could be started; the reason is above"
+  [ -n "${DEFINITIONS:-}" ] || read_definitions
+  # podman-compose 1.3 reports an error for each container that is there already.
+  noting_settings compose up -d --no-recreate --no-build "$@" 2>&1 >/dev/null |
+    sed '/container name .* is already in use/d' >&2 || die "not all containers could be started; the reason is above"
 }
 
 # Whether a container can work. Prints what it says about that.
@@ -40,7 +62,7 @@ probe() { # SERVICE CONTAINER
   local check
   # shellcheck disable=SC2016 # the container's shell expands it
   case "$1" in
-    redis | redis-* | cluster-*) check='REDISCLI_AUTH=$LARDER_REDIS_OPERATOR_PASSWORD redis-cli -e --user operator ping' ;;
+    redis | redis-* | cluster-*) check='REDISCLI_AUTH=$(with-passwords redis printenv LARDER_REDIS_OPERATOR_PASSWORD) redis-cli -e --user operator ping' ;;
     sentinel-*) check='redis-cli -e -p 26379 ping' ;;
     postgres-*) check='pg_isready -h 127.0.0.1' ;;
     caddy) check='larder-caddy --check' ;;
@@ -96,7 +118,7 @@ die_with_log() { # CONTAINER MESSAGE
   die "$2
 The end of \`$ENGINE logs $1\`:
 $("$ENGINE" logs "$1" 2>&1 | tail -n 12 | awk '!seen[$0]++ { print "  " $0 }')
-After changing a setting in $PWD/.env, run compose/up --recreate."
+After changing a setting in $PWD/.env, run compose/up again."
 }
 
 # Prints where a port of a service's first container is published, such as 0.0.0.0:8080.

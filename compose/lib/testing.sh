@@ -21,13 +21,15 @@ LARDER_HTTPS_PUBLISH=$HTTPS:443
 ENVIRONMENT
 }
 settings >"$WORK/.env"
+# Also while a test has taken .env away, nothing may reach the project of a real deployment.
+export COMPOSE_PROJECT_NAME=larder-test
 # shellcheck source=compose/lib/common.sh
 . "$WORK/lib/common.sh" # which also goes there
 # shellcheck source=compose/lib/starting.sh
 . lib/starting.sh
 
-IMAGE="localhost/larder:${LARDER_VERSION:-latest}"
-for image in "$IMAGE" localhost/larder-{servers,caddy}":${LARDER_SERVERS_VERSION:-latest}"; do
+IMAGE="$(image larder)"
+for image in "$IMAGE" "$(image larder-servers)" "$(image larder-caddy)"; do
   "$ENGINE" image inspect "$image" >/dev/null || die "no image $image: compose/build-image makes it"
 done
 
