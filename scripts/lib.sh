@@ -169,15 +169,22 @@ own_home() {
 }
 
 # Prints a TCP port on loopback on which nobody listens now, and which no name here has: its program
-# may not listen yet.
+# may not listen yet. Homes that share the folder LARDER_PORT_CLAIMS get no port of one another.
 free_port() { # [PREFERRED]
   local port
   for port in ${1:+"$1"} $(shuf -i "${LARDER_PORTS:-20000-29999}" -n 50); do
     ! grep -qsx "$port" "$LARDER_HOME"/ports/* || continue
-    if ! (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then echo "$port"; return; fi
+    if ! (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null && claim_port "$port"; then echo "$port"; return; fi
   done
   die "no free port found"
 }
+
+# A claim is a link to the home's ports, and ends with them.
+claim_port() ( # PORT
+  [ -n "${LARDER_PORT_CLAIMS:-}" ] || exit 0
+  mkdir -p "$LARDER_PORT_CLAIMS" && exec 8<"$LARDER_PORT_CLAIMS" && flock 8 &&
+    [ ! -e "$LARDER_PORT_CLAIMS/$1" ] && ln -sfn "$LARDER_HOME/ports" "$LARDER_PORT_CLAIMS/$1"
+)
 
 # Prints the port that is remembered under a name. The first call chooses a free one.
 port() { # NAME [PREFERRED]

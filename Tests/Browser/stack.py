@@ -142,7 +142,7 @@ class Stack:
         return done.stdout
 
     def _run(self, *command: str) -> subprocess.CompletedProcess:
-        keeps = {name: value for name, value in os.environ.items() if not name.startswith("LARDER_")}
+        keeps = {name: value for name, value in os.environ.items() if name == "LARDER_PORT_CLAIMS" or not name.startswith("LARDER_")}
         # Tests promote the jobs that join notifications, so these must not run by themselves meanwhile.
         push = {"LARDER_PUSH_HOSTS": self.push.origin, "LARDER_PUSH_JOIN_SECONDS": "600"} if self.push else {}
         return subprocess.run(command, cwd=ROOT, env={**keeps, **LAYOUT, **push, "LARDER_HOME": str(self.home)}, stdin=subprocess.DEVNULL,

@@ -17,7 +17,7 @@ def environment(variables: Mapping[str, str] | None = None) -> dict[str, str]:
     kept = {
         name: value
         for name, value in os.environ.items()
-        if name == "LARDER_PORTS" or not name.startswith("LARDER_")
+        if name == "LARDER_PORT_CLAIMS" or not name.startswith("LARDER_")
     }
     return {**kept, **(variables or {})}
 
