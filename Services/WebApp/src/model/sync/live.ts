@@ -2,6 +2,7 @@
 // not depend on it: whatever it loses, the next sync brings.
 import { fromBase64, toBase64 } from "../../core/bytes";
 import { collections } from "../../core/forms";
+import { SyncMachine } from "../../core/syncMachine";
 import type { Gateway } from "../account/gateway";
 import { liveAddress } from "./liveAddress";
 import { mend } from "./mending";
@@ -9,8 +10,6 @@ import type { Replica } from "../storage/replica";
 import { statuses } from "../storage/rows";
 import type { RemoteChange } from "../types";
 
-const pauseMillisecondsMin = 500;
-const pauseMillisecondsMax = 30_000;
 const silenceMillisecondsMax = 45_000;
 /** After a connection that lasted this long, reconnecting begins with the shortest pause again. */
 const steadyMilliseconds = 30_000;
@@ -62,7 +61,8 @@ export class Live {
     private refusedToken: string | null = null;
     private isWanted = false;
     private isReady = false;
-    private pause = pauseMillisecondsMin;
+    /** Tells the pauses between attempts to connect. */
+    private readonly machine: SyncMachine;
     private timer = 0;
     private silence = 0;
     private refollow = 0;
@@ -72,7 +72,9 @@ export class Live {
     private waiting: LiveChange[] = [];
     private isJoining = false;
 
-    constructor(private readonly replica: Replica, private readonly gateway: Gateway) {}
+    constructor(private readonly replica: Replica, private readonly gateway: Gateway) {
+        this.machine = new SyncMachine(replica.module);
+    }
 
     start(): void {
         if (this.isWanted) return;
@@ -92,7 +94,7 @@ export class Live {
     hurry(): void {
         if (!this.isWanted || this.socket) return;
         clearTimeout(this.timer);
-        this.pause = pauseMillisecondsMin;
+        this.machine.hurry();
         void this.connect();
     }
 
@@ -118,7 +120,7 @@ export class Live {
     private lost(socket: WebSocket): void {
         if (this.socket !== socket) return;
         this.socket = null;
-        if (this.isReady && performance.now() - this.readyAt > steadyMilliseconds) this.pause = pauseMillisecondsMin;
+        if (this.isReady && performance.now() - this.readyAt > steadyMilliseconds) this.machine.hurry();
         this.isReady = false;
         this.followed.clear();
         this.refused.clear();
@@ -131,8 +133,7 @@ export class Live {
     private retry(): void {
         if (!this.isWanted) return;
         clearTimeout(this.timer);
-        this.timer = window.setTimeout(() => void this.connect(), this.pause * (0.5 + Math.random()));
-        this.pause = Math.min(this.pause * 2, pauseMillisecondsMax);
+        this.timer = window.setTimeout(() => void this.connect(), this.machine.pause());
     }
 
     private send(frame: object): void {
