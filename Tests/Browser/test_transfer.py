@@ -92,6 +92,20 @@ def test_a_selection_moves_offline_with_its_details_and_outlives_the_tab(
     assert person.item(party, "milk")["assignee"] is None
 
 
+@pytest.mark.parametrize("action", ["Move", "Copy"])
+def test_the_button_is_busy_until_the_items_are_stored(laptop: Device, action: str) -> None:
+    with laptop.editor("milk") as sheet:
+        sheet.get_by_role("button", name=TITLE).click()
+    dialog = laptop.page.get_by_role("dialog", name=TITLE)
+    dialog.evaluate(
+        """(dialog) => new MutationObserver(() => {
+            window.busy ??= dialog.querySelector("[aria-busy=true]")?.textContent;
+        }).observe(dialog, { attributes: true, subtree: true })"""
+    )
+    choose(laptop, "Party", action)
+    assert laptop.page.evaluate("window.busy") == action
+
+
 def test_moves_and_copies_are_undone_before_and_after_a_sync(
     laptop: Device, person: Person, groceries: str, party: str
 ) -> None:

@@ -25,23 +25,23 @@ export function TransferDialog({ model, list, items, onDone }: TransferDialogPro
     const others = useStore(model.lists).filter((other) => other.id !== list && takesItems(other))
         .sort((left, right) => Number(left.template) - Number(right.template));
     const [chosen, setChosen] = useState(() => (others.find(({ id }) => id === lastChosen) ?? others[0])?.id);
-    const [isBusy, setBusy] = useState(false);
+    const [busy, setBusy] = useState<"copy" | "move" | null>(null);
     // A list that is lost meanwhile is not replaced by one that the person has not chosen.
     const target = others.find(({ id }) => id === chosen);
     const transfer = async (isCopy: boolean) => {
-        if (!target || isBusy) return;
+        if (!target || busy) return;
         lastChosen = target.id;
-        setBusy(true);
+        setBusy(isCopy ? "copy" : "move");
         const isDone = await done(model.transferItems(list, items, target.id, isCopy));
-        setBusy(false);
+        setBusy(null);
         if (!isDone) return;
         closeOverlay();
         onDone?.();
     };
     return (
         <Dialog title={t("transfer.title")} onClose={closeOverlay} onSubmit={() => void transfer(false)} footer={<>
-            <Button label={t("export.copy")} disabled={!target} onClick={() => void transfer(true)} />
-            <Button kind="primary" type="submit" label={t("list.moveHere")} disabled={!target} />
+            <Button label={t("export.copy")} busy={busy === "copy"} disabled={!target} onClick={() => void transfer(true)} />
+            <Button kind="primary" type="submit" label={t("list.moveHere")} busy={busy === "move"} disabled={!target} />
         </>}>
             {others.length === 0 ? <p>{t("transfer.none")}</p> : (
                 <fieldset className="options">
