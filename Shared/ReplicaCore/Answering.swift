@@ -88,8 +88,10 @@ struct Answering {
     private mutating func replay(_ one: inout AnsweredDocument) {
         let standing = one.stored.standing
         guard standing.replay != nil else { return one.write.joined = one.answer.delta }
-        var clock = writes.device.clock
         let asked = one.sent.standing
+        // Another list may have put the clock ahead again.
+        if asked.replay == .restamping { writes.device.stamp = clocks.server << 16 }
+        var clock = writes.device.clock
         var replay = Replay(
             asked.replay ?? .recognising, acknowledged: asked.acknowledged,
             counter: standing.counter)
@@ -111,5 +113,7 @@ struct Answering {
         }
         writes.device.stamp = clock.next(now: 0).time
         one.take(outcome)
+        // Later edits may be ahead again, and the server would refuse these with them.
+        if asked.replay == .restamping { one.attempt.portion = max(1, one.stored.waiting) }
     }
 }

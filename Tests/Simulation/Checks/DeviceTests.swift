@@ -12,6 +12,16 @@ struct DeviceTests {
     }
 
     @Test(
+        "Edits are confirmed while people go on editing, after a gateway's clock was put back",
+        arguments: 1...20 as ClosedRange<UInt64>)
+    func busy(seed: UInt64) throws {
+        // Earlier edits go first, in portions that double. Then its own push is refused, and the
+        // whole list comes.
+        let answers = try BusyHistory(seed: seed).longestWait
+        #expect(answers <= 6)
+    }
+
+    @Test(
         "Clones keep their items, and a wrong clock returns no list without its head"
     )
     func rare() {

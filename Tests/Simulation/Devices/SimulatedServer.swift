@@ -22,7 +22,7 @@ final class SimulatedServer {
 
     private static func gateway(over shard: LoneShard) -> (SyncHandler, AccessCache, TrashKeeper) {
         let logger = Logger(label: "gateway") { _ in SwiftLogNoOpLogHandler() }
-        let now: @Sendable () -> UInt64 = { shard.now }
+        let now: @Sendable () -> UInt64 = { shard.now + shard.gatewayAhead }
         let library = Library(ring: shard, rates: RequestRates(perSecond: 0), now: now)
         let trash = TrashKeeper(
             library: library, shelves: ShelfKeeper(library: library, logger: logger) { _ in },
@@ -120,6 +120,7 @@ final class LoneShard: DocumentStore {
         let schema: ShardSchemaTwin
         var twin: ShardTwin
         var now = Simulator.start
+        var gatewayAhead: UInt64 = 0
         var doubt: Doubt?
         var jobs: [(job: NewJob, at: UInt64)] = []
 
@@ -134,6 +135,11 @@ final class LoneShard: DocumentStore {
     var now: UInt64 {
         get { state.withLock { $0.now } }
         set { state.withLock { $0.now = newValue } }
+    }
+    /// By how many milliseconds the gateway's clock is wrong.
+    var gatewayAhead: UInt64 {
+        get { state.withLock { $0.gatewayAhead } }
+        set { state.withLock { $0.gatewayAhead = newValue } }
     }
     var backup: ShardTables { state.withLock { $0.schema.tables } }
 

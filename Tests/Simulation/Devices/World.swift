@@ -119,6 +119,9 @@ final class World {
         return nil
     }
 
+    /// A running sync takes up a list again that it was done with.
+    func want(_ list: Int, on phone: Int) { processes[phone].machine.want([lists[list]], now: now) }
+
     /// Ends the sync that is running, or runs a new one.
     @discardableResult
     func sync(_ phone: Int) throws -> SyncMachine.Outcome {
