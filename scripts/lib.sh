@@ -161,7 +161,7 @@ own_home() {
   if [ ! -e "$LARDER_HOME/folder" ]; then
     echo "$LARDER_HOME" >"$LARDER_HOME/folder"
     # Another folder may get this name once this one was moved. Earlier versions wrote no number.
-    [ -e "$LARDER_HOME/ports" ] || openssl rand -hex 8 >>"$LARDER_HOME/folder"
+    [ -e "$LARDER_HOME/ports" ] || od -An -N8 -tx8 /dev/urandom >>"$LARDER_HOME/folder"
   fi
   original="$(sed -n 1p "$LARDER_HOME/folder")"
   [ "$original" = "$LARDER_HOME" ] || ! cmp -s "$original/folder" "$LARDER_HOME/folder" ||
