@@ -87,6 +87,14 @@ def test_a_volume_is_known_by_its_whole_name_alone(folder, machine):
     assert execute(folder, *removal, **variables).returncode == 9
 
 
+def test_passwords_stay_if_the_images_cannot_take_new_ones(folder, machine):
+    variables = machine(docker='[ "$1" != ps ] || echo container')
+    assert execute(folder, "./passwords", **variables).returncode == 0
+    before = (folder / ".env").read_text()
+    assert "of another version" in execute(folder, "./passwords", "--change", **variables).stderr
+    assert (folder / ".env").read_text() == before
+
+
 def test_a_ready_image_names_all_three(folder):
     write(folder, "LARDER_IMAGE=images.test:5000/a/larder\nLARDER_VERSION=1\n")
     assert call(folder, "image", "larder") == "images.test:5000/a/larder:1"
