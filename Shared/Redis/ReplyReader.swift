@@ -102,21 +102,23 @@ extension ReplyBuilder {
     /// hiredis expects an object for each value. We return the builder itself every time, so there
     /// is nothing to free.
     static var functions: redisReplyObjectFunctions {
-        redisReplyObjectFunctions(
-            createString: { task, text, count in
-                ReplyBuilder.report(task) {
-                    .text(UnsafeRawBufferPointer(start: text, count: count), type: $0)
-                }
-            },
-            createArray: { task, count in
-                ReplyBuilder.of(task)?.begin(count: Int(count))
-                return task?.pointee.privdata
-            },
-            createInteger: { task, number in
-                ReplyBuilder.report(task) { _ in .integer(Int64(number)) }
-            },
-            createNil: { task in ReplyBuilder.report(task) { _ in .null } },
-            freeObject: { _ in })
+        // hiredis 1 has more of them, for RESP3, which we never ask for.
+        var functions = redisReplyObjectFunctions()
+        functions.createString = { task, text, count in
+            ReplyBuilder.report(task) {
+                .text(UnsafeRawBufferPointer(start: text, count: count), type: $0)
+            }
+        }
+        functions.createArray = { task, count in
+            ReplyBuilder.of(task)?.begin(count: Int(count))
+            return task?.pointee.privdata
+        }
+        functions.createInteger = { task, number in
+            ReplyBuilder.report(task) { _ in .integer(Int64(number)) }
+        }
+        functions.createNil = { task in ReplyBuilder.report(task) { _ in .null } }
+        functions.freeObject = { _ in }
+        return functions
     }
 
     private static func report(_ task: Task?, _ value: (Int32) -> RedisValue)
