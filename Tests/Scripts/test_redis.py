@@ -1,6 +1,9 @@
 """The Redis that scripts/up and compose start, with the shipped settings and users."""
 
 import json
+import os
+import signal
+import threading
 
 import pytest
 import redis
@@ -145,3 +148,18 @@ def test_a_refused_replay_in_a_log_fails_a_test():
         (servers.home / "logs" / "redis.log").write_text(
             "sending an error to its AOF-loading-client: '-NOPERM ACLs rules changed'"
         )
+
+
+def test_an_operator_command_waits_for_a_slow_connection():
+    with deployed(TODAY) as servers:
+        servers.up()
+        servers.wait_serving()
+        process = int((servers.home / "run" / "redis.pid").read_text().split()[0])
+        variables = servers.operator_variables()
+        os.kill(process, signal.SIGSTOP)
+        wake = threading.Timer(1.8, os.kill, (process, signal.SIGCONT))
+        wake.start()
+        done = run(TODAY.bin / "larder", "ring", "status", variables=variables)
+        wake.join()
+        assert "not sent to Redis" not in done.stderr
+        assert "s1" in done.stdout

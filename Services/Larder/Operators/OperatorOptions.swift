@@ -22,7 +22,7 @@ struct RedisOptions: ParsableArguments {
     ) async throws
         -> Result
     {
-        let redis = try client()
+        let redis = try client(isPatient: true)
         return try await redis.whileRunning {
             do { return try await body(redis) } catch let error as RedisError {
                 throw explaining(error)
@@ -30,8 +30,11 @@ struct RedisOptions: ParsableArguments {
         }
     }
 
-    func client() throws -> RedisClient {
-        RedisClient(try .ofLarder(url: redisURL.text), name: "larder-operator", logger: .quiet)
+    /// - Parameter isPatient: whether a request waits as long as connecting and logging in may take.
+    func client(isPatient: Bool = false) throws -> RedisClient {
+        var configuration = try RedisConfiguration.ofLarder(url: redisURL.text)
+        if isPatient { configuration.limits.waitMax = configuration.limits.connectMax * 2 }
+        return RedisClient(configuration, name: "larder-operator", logger: .quiet)
     }
 
     func explaining(_ error: RedisError) -> DeviceError {
