@@ -20,7 +20,8 @@ package final class HTTPDate: Sendable {
         gmtime_r(&time, &parts)
         return String(unsafeUninitializedCapacity: 40) { buffer in
             buffer.withMemoryRebound(to: CChar.self) {
-                strftime($0.baseAddress, $0.count, "%a, %d %b %Y %H:%M:%S GMT", &parts)
+                guard let start = $0.baseAddress else { return 0 }
+                return strftime(start, $0.count, "%a, %d %b %Y %H:%M:%S GMT", &parts)
             }
         }
     }
