@@ -12,7 +12,7 @@ package enum Launch {
     package static func service(_ command: (some AsyncParsableCommand).Type) async {
         // Memory that was freed goes back to the system at once. Otherwise a service keeps what it
         // needed in its worst moment.
-        mi_option_set(mi_option_decommit_delay, 0)
+        larder_set_purge_delay(0)
         identifyRelease()
         await command.main(recoveredArguments)
     }
