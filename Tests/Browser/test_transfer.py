@@ -9,6 +9,18 @@ from playwright.sync_api import expect
 from waiting import equals
 
 TITLE = "To another list"
+# Keeps the app's writes waiting, as a long list would.
+HOLD_STORAGE = """async () => {
+    for (const { name } of await indexedDB.databases()) {
+        const database = await new Promise((resolve) => {
+            indexedDB.open(name).onsuccess = ({ target }) => resolve(target.result);
+        });
+        if (!database.objectStoreNames.contains("entry")) continue;
+        const store = database.transaction("entry", "readwrite").objectStore("entry");
+        const hold = () => window.isReleased || (store.count().onsuccess = hold);
+        hold();
+    }
+}"""
 
 
 def choose(device: Device, target: str, action: str) -> None:
@@ -92,18 +104,28 @@ def test_a_selection_moves_offline_with_its_details_and_outlives_the_tab(
     assert person.item(party, "milk")["assignee"] is None
 
 
-@pytest.mark.parametrize("action", ["Move", "Copy"])
-def test_the_button_is_busy_until_the_items_are_stored(laptop: Device, action: str) -> None:
-    with laptop.editor("milk") as sheet:
-        sheet.get_by_role("button", name=TITLE).click()
+def test_a_copy_shows_as_running_until_it_is_stored_also_in_a_dialog_that_is_opened_again(
+    laptop: Device, person: Person, party: str
+) -> None:
     dialog = laptop.page.get_by_role("dialog", name=TITLE)
-    dialog.evaluate(
-        """(dialog) => new MutationObserver(() => {
-            window.busy ??= dialog.querySelector("[aria-busy=true]")?.textContent;
-        }).observe(dialog, { attributes: true, subtree: true })"""
-    )
-    choose(laptop, "Party", action)
-    assert laptop.page.evaluate("window.busy") == action
+    copy = dialog.get_by_role("button", name="Copy", exact=True)
+
+    def open_dialog() -> None:
+        with laptop.editor("milk") as sheet:
+            sheet.get_by_role("button", name=TITLE).click()
+        expect(dialog).to_be_visible()
+
+    open_dialog()
+    laptop.page.evaluate(HOLD_STORAGE)
+    copy.click()
+    expect(copy).to_have_attribute("aria-busy", "true")
+    laptop.page.keyboard.press("Escape")
+    expect(dialog).to_have_count(0)
+    open_dialog()
+    expect(copy).to_be_disabled()
+    laptop.page.evaluate("window.isReleased = true")
+    expect(dialog).to_have_count(0)
+    on_server(person, {party: ["milk"]})
 
 
 def test_moves_and_copies_are_undone_before_and_after_a_sync(

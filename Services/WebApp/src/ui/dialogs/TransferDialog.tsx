@@ -4,7 +4,7 @@ import { plural, t } from "../../i18n/i18n";
 import type { ID, ListSummary, Model } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
-import { useStore } from "../kit/store";
+import { createStore, useStore } from "../kit/store";
 import { closeOverlay } from "../overlay";
 import { done } from "../run";
 
@@ -17,6 +17,8 @@ interface TransferDialogProps {
 
 /** Things are often sorted out one by one, to the same list. */
 let lastChosen: ID | null = null;
+/** Closing the dialog cancels nothing, so the next one must not begin the same again. */
+const running = createStore<"copy" | "move" | null>(null);
 
 const takesItems = ({ role, trashed, archived, trouble }: ListSummary): boolean =>
     (role === "owner" || role === "editor") && !trashed && !archived && trouble !== "forbidden";
@@ -25,15 +27,15 @@ export function TransferDialog({ model, list, items, onDone }: TransferDialogPro
     const others = useStore(model.lists).filter((other) => other.id !== list && takesItems(other))
         .sort((left, right) => Number(left.template) - Number(right.template));
     const [chosen, setChosen] = useState(() => (others.find(({ id }) => id === lastChosen) ?? others[0])?.id);
-    const [busy, setBusy] = useState<"copy" | "move" | null>(null);
+    const busy = useStore(running);
     // A list that is lost meanwhile is not replaced by one that the person has not chosen.
     const target = others.find(({ id }) => id === chosen);
     const transfer = async (isCopy: boolean) => {
         if (!target || busy) return;
         lastChosen = target.id;
-        setBusy(isCopy ? "copy" : "move");
+        running.set(isCopy ? "copy" : "move");
         const isDone = await done(model.transferItems(list, items, target.id, isCopy));
-        setBusy(null);
+        running.set(null);
         if (!isDone) return;
         closeOverlay();
         onDone?.();
