@@ -104,15 +104,24 @@ struct ItemFate: Sendable {
         isVisible = operations.indices.contains {
             operations[$0].act != .remove && !gone.contains($0)
         }
+        // The operations that no other one among them overrules.
+        func latest(of some: [Int]) -> [Int] {
+            some.filter { one in
+                !some.contains {
+                    past[$0].contains(one)
+                        && !operations[$0].concurrent.contains(operations[one].dot)
+                }
+            }
+        }
         let namers = operations.indices.filter { operations[$0].act.setsName != nil }
         names =
             removals.isEmpty
-            ? Set(Self.latest(of: namers, past).compactMap { operations[$0].act.setsName }) : nil
+            ? Set(latest(of: namers).compactMap { operations[$0].act.setsName }) : nil
         let checkers = operations.indices.filter {
             if case .check = operations[$0].act { true } else { false }
         }
         checks = Set(
-            Self.latest(of: checkers, past).map {
+            latest(of: checkers).map {
                 if case .check(let isChecked) = operations[$0].act { isChecked } else { false }
             })
         acquired = operations.reduce(0) {
@@ -136,11 +145,6 @@ struct ItemFate: Sendable {
             return all
         }
         return operations.indices.map(past)
-    }
-
-    /// The operations that no other one among them has seen.
-    private static func latest(of some: [Int], _ past: [Set<Int>]) -> [Int] {
-        some.filter { one in !some.contains { past[$0].contains(one) } }
     }
 
     func violation(_ key: EntryKey, in document: Document, holder: String) -> Violation? {

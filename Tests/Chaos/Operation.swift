@@ -25,6 +25,9 @@ package struct Operation: Sendable {
     package let act: Act
     /// The operations that the device had received or made before this one.
     package let seen: Context
+    /// Those of `seen` that it does not overrule: it was done again on top of them, with the time
+    /// that it had before its author knew of them.
+    package var concurrent = Context()
     package let madeAt: Int
     package var acknowledgedAt: Int?
     /// The delta as the device made it. Nil once it is part of `ListHistory.reference`.

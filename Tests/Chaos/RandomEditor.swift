@@ -3,16 +3,17 @@ internal import ReplicaCore
 internal import TestSupport
 
 /// Edits a list at random, and keeps it at a few dozen items.
-struct RandomEditor {
+package struct RandomEditor {
     private static let few = 15
     private static let many = 50
 
     private var random: SeededRandom
     private var count = 0
 
-    init(seed: UInt64) { random = SeededRandom(seed: seed) }
+    package init(seed: UInt64) { random = SeededRandom(seed: seed) }
 
-    mutating func edit(_ list: Int, of replica: inout Replica, now: UInt64, at moment: Int) {
+    package mutating func edit(_ list: Int, of replica: inout Replica, now: UInt64, at moment: Int)
+    {
         let document = replica.store.lists[list].document
         let items = document.entries.keys.filter { $0.collection == .items }
         count += 1

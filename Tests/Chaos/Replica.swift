@@ -67,9 +67,14 @@ package struct Replica: Sendable {
                 }
                 guard let again else { continue }
                 let seen = write.standing.context.subtracting(Context(redone[again...].map(\.dot)))
-                let made = Operation(
+                var made = Operation(
                     dot: redone[again].dot, key: redone[again].key, act: operation.act, seen: seen,
                     madeAt: operation.madeAt, delta: redone[again].delta)
+                let old = write.removed.first { $0.sequence == sequence }
+                if old?.stampTime == redone[again].stampTime {
+                    let known = operation.seen.union(seen.dots(of: made.dot.replica))
+                    made.concurrent = operation.concurrent.union(seen.subtracting(known))
+                }
                 waiting[list].append((sequence, made))
             }
         }

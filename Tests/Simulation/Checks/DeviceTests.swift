@@ -22,6 +22,15 @@ struct DeviceTests {
     }
 
     @Test(
+        "Edits that are done again after a clock's jump leave the values that people meant",
+        arguments: [1, 2, 3, 185, 309] as [UInt64])
+    func skewed(seed: UInt64) throws {
+        // In the last two, an edit that keeps its time meets a later one of another device.
+        let violations = try SkewedHistory(seed: seed).violations
+        #expect(violations.isEmpty, "\(violations)")
+    }
+
+    @Test(
         "Clones keep their items, and a wrong clock returns no list without its head"
     )
     func rare() {
