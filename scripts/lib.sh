@@ -22,7 +22,7 @@ RUN_PACKAGES=(redis-server postgresql curl openssl)
 # What the tests need besides.
 TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell webkit2gtk-driver xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji faketime glewlwyd prometheus shellcheck caddy nginx pgbouncer)
 # What building the list app needs.
-WEB_PACKAGES=(wasi-libc lld binaryen nodejs esbuild node-typescript node-react node-react-dom node-hash.js node-chart.js node-qrcode-generator terser zopfli)
+WEB_PACKAGES=(wasi-libc binaryen nodejs esbuild node-typescript node-react node-react-dom node-hash.js node-chart.js node-qrcode-generator terser zopfli)
 
 say() { printf '\033[1m%s\033[0m %s\n' '──' "$*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
