@@ -48,7 +48,7 @@ WRITTEN = ["a", "", "a b ", "a #b", "it's", '"', "$W ${W}", "a\\", "\\$", "a\nb"
 @pytest.fixture
 def folder(tmp_path):
     shutil.copytree(TODAY.root / "compose" / "lib", tmp_path / "lib")
-    for file in ["passwords", "up", "compose.yaml"]:
+    for file in ["passwords", "up", "restore", "compose.yaml"]:
         shutil.copy(TODAY.root / "compose" / file, tmp_path)
     return tmp_path
 

@@ -12,7 +12,9 @@ from test_compose_env import call, execute, write
 from test_compose_env import folder as folder
 
 COMPOSE = TODAY.root / "compose"
-DEPLOYED = '[ "$1" != volume ] || printf "other\\nlarder_keys\\nlarder_redis\\n"'
+BY_DOCKER_COMPOSE = '[ "$1" != volume ] || printf "other\\nlarder_keys\\nlarder_redis\\n"'
+# Its volumes lack the label that the filter asks for.
+DEPLOYED = f'[ "$4" = --filter ] || {BY_DOCKER_COMPOSE}'
 
 
 @pytest.fixture
@@ -41,6 +43,7 @@ def machine(tmp_path):
         ({"docker": "", "podman": "", "podman_compose": ""}, "docker"),
         ({"docker": "exit 1", "podman": "", "podman_compose": ""}, "podman"),
         ({"docker": "", "podman": DEPLOYED, "podman_compose": ""}, "podman"),
+        ({"docker": "", "podman": BY_DOCKER_COMPOSE, "podman_compose": ""}, "docker"),
         ({"docker": "", "podman": DEPLOYED}, "docker"),
         ({"podman": ""}, "podman"),
     ],
@@ -57,6 +60,14 @@ def test_a_working_docker_comes_first_unless_podman_has_the_data(folder, machine
         ({"docker": '[ "$1" != compose ]'}, "docker-compose-plugin"),
         ({"podman": ""}, "pipx install podman-compose"),
         ({"podman": "", "podman_compose": "echo podman-compose version: 1.0.3"}, "this is 1.0"),
+        ({"docker": "echo io.podman.compose.project=larder"}, "CONTAINER_ENGINE=podman"),
+        (
+            {
+                "podman": "echo com.docker.compose.oneoff:False",
+                "podman_compose": "echo podman-compose version 1.6.0",
+            },
+            "CONTAINER_ENGINE=docker",
+        ),
     ],
 )
 def test_an_engine_that_cannot_work_is_named_with_its_remedy(folder, machine, programs, remedy):
@@ -101,6 +112,58 @@ def test_a_ready_image_names_all_three(folder):
     assert call(folder, "image", "larder-caddy") == "images.test:5000/a/larder-caddy:latest"
     write(folder, "LARDER_IMAGE=images.test/larder:1\n")
     assert "without a tag" in execute(folder, "./up").stderr
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("LARDER_GATEWAY_PUBLISH=8098", "error: LARDER_GATEWAY_PUBLISH must end with"),
+        ("LARDER_HTTPS_PUBLISH=443:8443", "error: LARDER_HTTPS_PUBLISH must end with"),
+        ("LARDER_BACKUP_FOLDER=mine", "error: LARDER_BACKUP_FOLDER must begin with"),
+        ("LARDER_REGISTRATON=closed", "warning: nothing reads LARDER_REGISTRATON"),
+        ("LARDER_GATEWAY_PUBLISH=8080\nLARDER_BRIDGE_PUBLISH=[::1]:90-92:8081", "error: podman or"),
+        ("LARDER_MINE=a.test\nLARDER_DOMAIN=${LARDER_MINE}", "error: podman or"),
+    ],
+)
+def test_a_mistaken_setting_is_named_before_anything_is_started(folder, machine, line, said):
+    write(folder, line)
+    assert execute(folder, "./up", **machine()).stderr.startswith(said)
+
+
+def test_no_documented_setting_counts_as_a_mistake(folder, machine):
+    example = (COMPOSE / ".env.example").read_text().replace("#LARDER_", "LARDER_")
+    table = (COMPOSE / "guide" / "configuration.md").read_text().split("\n## ")[1]
+    unset = "".join(f"{name}=\n" for name in re.findall(r"`(LARDER_\w+)`", table))
+    write(folder, unset + example + (COMPOSE / "home.env").read_text())
+    assert execute(folder, "./up", **machine()).stderr.startswith("error: podman or")
+
+
+def test_a_lost_env_is_noticed_although_the_servers_have_kept_their_passwords(folder, machine):
+    variables = machine(docker=f'{BY_DOCKER_COMPOSE}; [ "$1" != run ] || echo kept')
+    (folder / ".env.applied").write_text("1234 5678\n")
+    assert "A lost .env" in execute(folder, "./up", **variables).stderr
+
+
+def test_a_restore_on_a_terminal_asks_before_it_replaces_data(folder, machine):
+    write(folder, "LARDER_POSTGRES_PASSWORD=a\n")
+    docker = f'echo "$@" >>calls; {BY_DOCKER_COMPOSE}; [ "$1" != image ] || echo 2'
+    variables = os.environ | machine(docker=docker)
+    keyboard, terminal = os.openpty()
+    for answer, goes_on in (b"\n", False), (b"y\n", True):
+        os.write(keyboard, answer)
+        subprocess.run(["./restore", "."], cwd=folder, env=variables, stdin=terminal, check=False)
+        assert ("backup restore" in (folder / "calls").read_text()) == goes_on
+    os.close(keyboard)
+    os.close(terminal)
+
+
+def test_no_package_overwrites_a_program_of_a_toolchain_in_usr():
+    # Node may have been installed without a package.
+    script = '. "$0"; ls "$(toolchain)/bin"; echo; dpkg -L "${WEB_PACKAGES[@]/nodejs/esbuild}"'
+    said = subprocess.check_output(["bash", "-c", script, TODAY.root / "scripts" / "lib.sh"])
+    programs, files = (part.split() for part in said.decode().split("\n\n", 1))
+    assert "wasm-ld" in programs
+    assert not {f"/usr/bin/{program}" for program in programs} & set(files)
 
 
 def test_the_files_use_nothing_that_an_older_compose_or_builder_lacks():

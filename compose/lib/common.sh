@@ -43,6 +43,13 @@ with_secrets() { # COMMAND...
 # Prints a password that a server has drawn because .env had none, or nothing.
 kept_password() { with_secrets find /var/lib/larder/secrets -name "$1" -exec cat {} +; } # VARIABLE
 
+has_data() { has_volume "${PROJECT}_redis" || has_volume "${PROJECT}_postgres-z1"; }
+
+refuse_lost_env() {
+  [ -n "$(setting LARDER_POSTGRES_PASSWORD)" ] || ! has_data ||
+    die "there is data, but .env lacks its passwords: bring back the .env with which it was made, or see \"A lost .env\" in compose/guide/troubleshooting.md"
+}
+
 # Prints which Redis runs here: single, sentinel, cluster, or nothing.
 redis_mode() { [ -n "$(setting LARDER_REDIS_URL)" ] || setting LARDER_REDIS_MODE single; }
 

@@ -3,7 +3,10 @@
 
 is_installed() { command -v "$1" >/dev/null; } # PROGRAM
 
-# Docker if it works, unless Podman has a deployment: under another engine that would seem empty.
+has_keys() { [[ "$(podman volume ls -q "$@" 2>/dev/null)"$'\n' == *_keys$'\n'* ]]; } # [FILTER...]
+
+# Docker if it works, unless podman-compose has a deployment: under another engine that would seem
+# empty. Docker Compose, which can use Podman too, gives its volumes a label.
 choose_engine() {
   if ! is_installed podman; then
     echo docker
@@ -11,7 +14,7 @@ choose_engine() {
     echo podman
   elif ! is_installed podman-compose; then
     echo docker
-  elif [[ "$(podman volume ls -q 2>/dev/null)"$'\n' == *_keys$'\n'* ]]; then
+  elif has_keys && ! has_keys --filter label=com.docker.compose.volume; then
     echo podman
   elif { docker compose version && docker ps; } >/dev/null 2>&1; then
     echo docker

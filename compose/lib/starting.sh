@@ -3,6 +3,8 @@
 
 # shellcheck source=compose/lib/applied.sh
 . lib/applied.sh
+# shellcheck source=compose/lib/checks.sh
+. lib/checks.sh
 
 # The label larder.form of the images that compose.yaml can run. Those of 0.3.0 have none.
 IMAGE_FORM=2
@@ -12,16 +14,12 @@ WAIT_SECONDS="$(setting LARDER_WAIT_SECONDS 120)"
 
 # Refuses what cannot work, then gets missing images and passwords.
 prepare() {
-  local name needed=(larder) missing=() own='(//|@|,|host=)(localhost|127\.[0-9.]+|\[::1\])([:/,?&]|$)'
-  for name in LARDER_REDIS_URL LARDER_POSTGRES_URLS; do
-    [[ ! "$(setting "$name")" =~ $own ]] ||
-      die "$name in .env names ${BASH_REMATCH[2]}, which in a container is that container: use this machine's address in your network"
-  done
-  [[ "$(redis_mode)" =~ ^(single|sentinel|cluster|)$ ]] ||
-    die "LARDER_REDIS_MODE is single, sentinel or cluster, not $(redis_mode)"
-  name="$(setting LARDER_IMAGE)"
-  [[ "${name##*/}" != *[:@]* ]] || die "LARDER_IMAGE is a name without a tag; put that into LARDER_VERSION and LARDER_SERVERS_VERSION"
+  local name needed=(larder) missing=()
+  check_settings
   need_compose
+  refuse_other_compose
+  # The scripts have started this deployment, so they have written passwords.
+  [ ! -s $APPLIED ] || refuse_lost_env
   # Podman's own is often the journal, which limits itself, and which fail2ban reads.
   if [[ "$ENGINE" != docker && -z "$(setting LARDER_LOG_DRIVER)" ]]; then
     [ "$("$ENGINE" info --format '{{.Host.LogDriver}}')" != journald ] || export LARDER_LOG_DRIVER=journald
@@ -69,7 +67,7 @@ probe() { # SERVICE CONTAINER
     backup) check=true ;; # it waits for the others by itself
     *) check='curl -sS --fail-with-body -m 2 http://127.0.0.1:9090/readyz' ;;
   esac
-  "$ENGINE" exec "$2" sh -c "$check" 2>&1
+  "$ENGINE" exec "$2" sh -c "$check" 2>&1 | tr -d '\0'
 }
 
 restarts() { "$ENGINE" inspect -f '{{.RestartCount}}' "$1"; } # CONTAINER

@@ -1,0 +1,44 @@
+# Refuses settings and machines with which a start cannot work, or would do harm. To be sourced by
+# starting.sh.
+# shellcheck shell=bash
+
+check_settings() {
+  local name port own='(//|@|,|host=)(localhost|127\.[0-9.]+|\[::1\])([:/,?&]|$)'
+  for name in LARDER_REDIS_URL LARDER_POSTGRES_URLS; do
+    [[ ! "$(setting "$name")" =~ $own ]] ||
+      die "$name in .env names ${BASH_REMATCH[2]}, which in a container is that container: use this machine's address in your network"
+  done
+  [[ "$(redis_mode)" =~ ^(single|sentinel|cluster|)$ ]] ||
+    die "LARDER_REDIS_MODE is single, sentinel or cluster, not $(redis_mode)"
+  name="$(setting LARDER_IMAGE)"
+  [[ "${name##*/}" != *[:@]* ]] || die "LARDER_IMAGE is a name without a tag; put that into LARDER_VERSION and LARDER_SERVERS_VERSION"
+  for name in GATEWAY=8080 BRIDGE=8081 HTTP=80 HTTPS=443; do
+    port="${name#*=}" name="LARDER_${name%=*}_PUBLISH"
+    [[ "$(setting "$name" "$port")" =~ (^|:)$port(/tcp)?$ ]] ||
+      die "$name must end with the port inside the container, as in 9000:$port"
+  done
+  [[ "$(setting LARDER_BACKUP_FOLDER .)" == [./~]* ]] || die "LARDER_BACKUP_FOLDER must begin with / or ./"
+  warn_of_unknown
+}
+
+warn_of_unknown() {
+  local name
+  read_env
+  for name in "${ENV_NAMES[@]}"; do
+    [[ "$name" != LARDER_* ]] || grep -qw -- "$name" ./*.y*ml lib/*.sh passwords || grep -q "\${\?$name" .env ||
+      echo "warning: nothing reads $name in .env; guide/configuration.md lists the settings" >&2
+  done
+}
+
+# Neither Compose knows the other's containers, and would start a second Postgres on the same files.
+refuse_other_compose() {
+  local labels
+  labels="$("$ENGINE" ps -a --format '{{.Labels}}' --filter "label=com.docker.compose.project=$PROJECT")"
+  if [ "$ENGINE" = docker ]; then
+    [[ "$labels" != *io.podman.compose.project* ]] ||
+      die "podman-compose has made the containers of $PROJECT: set CONTAINER_ENGINE=podman. To change over, run compose/down with that first"
+  else
+    [[ "$labels" != *com.docker.compose.oneoff* ]] ||
+      die "Docker Compose has made the containers of $PROJECT: set CONTAINER_ENGINE=docker. To change over, run compose/down with that first"
+  fi
+}
