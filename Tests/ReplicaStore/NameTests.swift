@@ -28,6 +28,19 @@ struct NameTests {
         }
     }
 
+    @Test(
+        "An exact name is unknown however many begin with it, and ambiguous only if several have it",
+        arguments: [("tea", "There is no item"), ("tea bags", "could be any of 2")])
+    func exact(text: String, message: String) {
+        let candidates = ["tea bags", "tea bags", "teapot"].enumerated().map {
+            NameChoice.Candidate(id: Identifier(high: 0, low: UInt64($0)), name: $1)
+        }
+        let error = #expect(throws: (any Error).self) {
+            try NameChoice.choose(text, "item", from: candidates, exactly: true)
+        }
+        #expect(error.map { "\($0)".contains(message) } == true)
+    }
+
     @Test("A list in use comes before its template, and that before one in the trash")
     func namesakes() async throws {
         let device = try await Device(ModelServer())

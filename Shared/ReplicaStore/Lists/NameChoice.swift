@@ -74,8 +74,14 @@ package enum NameChoice {
             let best = ranks.min()
             found = zip(found, ranks).filter { $1 == best }.map(\.0)
         }
-        if found.count > 1 { throw try ambiguous(text, what, found, place) }
         let unknown = "There is no \(what) “\(text)” here."
+        if found.count > 1 {
+            guard exactly, character(after: text, in: found[0].name) != nil else {
+                throw try ambiguous(text, what, found, place)
+            }
+            throw DeviceError.refused(
+                "unknown_\(what)", "\(unknown) \(found.count) names begin like that.")
+        }
         guard let one = found.first else { throw DeviceError.refused("unknown_\(what)", unknown) }
         if let next = character(after: text, in: one.name),
             exactly || purpose.isDestructive && continuesWord(next)
