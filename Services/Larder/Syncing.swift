@@ -1,3 +1,4 @@
+import Bus
 import ReplicaCore
 import ReplicaStore
 
@@ -17,7 +18,7 @@ extension SyncEngine.Report {
         }
         if !stayed.isEmpty, !CommandLine.arguments.contains("--json") {
             Terminal.err(
-                "Not moved, because a list is in the trash or refuses the change: \(stayed.joined(separator: ", ")). The other list may have a copy."
+                "Not moved, because a list is in the trash or refuses the change: \(stayed.listed). The other list may have a copy."
             )
         }
     }
