@@ -1,3 +1,4 @@
+internal import Foundation
 internal import GRDB
 package import ListCRDT
 
@@ -69,6 +70,9 @@ extension DeviceError {
             self = .refused(
                 "storage",
                 "The data folder holds something that this larder cannot read (\(error)).")
+        case let error as CocoaError:
+            let place = error.filePath.map { "\($0): " } ?? ""
+            self = .refused("unexpected", place + error.localizedDescription)
         default: self = .refused("unexpected", "\(error)")
         }
     }
