@@ -144,17 +144,21 @@ def test_a_lost_env_is_noticed_although_the_servers_have_kept_their_passwords(fo
     assert "A lost .env" in execute(folder, "./up", **variables).stderr
 
 
-def test_a_restore_on_a_terminal_asks_before_it_replaces_data(folder, machine):
+@pytest.mark.parametrize(
+    ("answer", "is_seen", "goes_on"),
+    [(b"\n", True, False), (b"y\n", True, True), (b"\n", False, True)],
+)
+def test_a_restore_asks_first_if_somebody_can_see_it(folder, machine, answer, is_seen, goes_on):
     write(folder, "LARDER_POSTGRES_PASSWORD=a\n")
     docker = f'echo "$@" >>calls; {BY_DOCKER_COMPOSE}; [ "$1" != image ] || echo 2'
     variables = os.environ | machine(docker=docker)
     keyboard, terminal = os.openpty()
-    for answer, goes_on in (b"\n", False), (b"y\n", True):
-        os.write(keyboard, answer)
-        subprocess.run(["./restore", "."], cwd=folder, env=variables, stdin=terminal, check=False)
-        assert ("backup restore" in (folder / "calls").read_text()) == goes_on
+    os.write(keyboard, answer)
+    errors = terminal if is_seen else subprocess.DEVNULL
+    subprocess.call(["./restore", "."], cwd=folder, env=variables, stdin=terminal, stderr=errors)
     os.close(keyboard)
     os.close(terminal)
+    assert ("backup restore" in (folder / "calls").read_text()) == goes_on
 
 
 def test_no_package_overwrites_a_program_of_a_toolchain_in_usr():
