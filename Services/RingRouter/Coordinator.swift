@@ -24,6 +24,8 @@ final class Coordinator {
         /// Send an alarm after this time, and none of those that were asked for before.
         case wait(milliseconds: UInt64)
         case awaiting([ShardID])
+        /// These shards have not answered, although quorums have.
+        case silent([ShardID])
         case decided(PlacementTable)
         /// Shards have the table, and nothing else is to be done.
         case rest
@@ -57,6 +59,7 @@ final class Coordinator {
     private var unanswered: Set<ShardID> = []
     private var answers: [ShardID: ShardStanding] = [:]
     private var absent: Set<ShardID> = []
+    private var lost: Set<ShardID> = []
     /// When the next alarm is wanted. The core keeps it, so that earlier alarms can be told apart.
     var wakesAt: UInt64 = 0
 
@@ -69,8 +72,8 @@ final class Coordinator {
     }
 
     /// The first event is an alarm.
-    func handle(_ event: Event, absent: Set<ShardID>) -> [Effect] {
-        self.absent = absent
+    func handle(_ event: Event, absent: Set<ShardID>, lost: Set<ShardID>) -> [Effect] {
+        (self.absent, self.lost) = (absent, lost)
         switch (phase, event) {
         case (.failed, .alarm): return requested.map(propose) ?? fence(.fencing)
         case (.filling(let rules), .joined(let report)):
@@ -115,7 +118,7 @@ final class Coordinator {
         guard let change = table.change, !change.isPaused else { return nil }
         return StageRules(
             table: table, change: change, configuration: configuration, fenced: answers,
-            absent: absent)
+            absent: absent, lost: lost)
     }
 
     /// Goes on from the answers that have come.
@@ -123,7 +126,8 @@ final class Coordinator {
         switch phase {
         case .fencing:
             guard let rules = rules() else { return answers.isEmpty ? fail(awaiting: []) : [.rest] }
-            return work(rules)
+            let silent = table.shards.map(\.id).filter { answers[$0] == nil }
+            return [.silent(silent.isEmpty || rules.isBarrierPassed ? silent : [])] + work(rules)
         case .checking(let before):
             let changed = Set(before.fill.values.joined()).filter {
                 answers[$0]?.owner != before.fenced[$0]?.owner

@@ -12,6 +12,10 @@ extension RouterCore {
         var ballot = Ballot()
         /// The epoch of a table that this router has decided, until a shard has it.
         var unannounced: UInt64?
+        /// Since when each shard has missed every barrier.
+        var silentSince: [ShardID: UInt64] = [:]
+        /// After this time a change goes on without a silent shard, where it can.
+        var patienceMilliseconds: UInt64 = 0
     }
 
     /// Whether a router has to coordinate: for a change that may go on, or for this request.
@@ -37,6 +41,7 @@ extension RouterCore {
     /// Sees to it that there is a coordinator for the present table and request, if one is needed.
     mutating func coordinate(_ now: UInt64, _ effects: inout [Effect]) {
         guard let placement, lead.isLeading, needsCoordinator(for: lead.request) else {
+            lead.silentSince = [:]
             return dismissCoordinator()
         }
         let requested = lead.request?.applied(to: placement)
@@ -74,7 +79,8 @@ extension RouterCore {
         _ event: Coordinator.Event, _ now: UInt64, _ effects: inout [Effect]
     ) {
         guard let id = coordinatorID, let coordinator else { return }
-        for effect in coordinator.handle(event, absent: absent) {
+        let lost = lead.silentSince.filter { now - min(now, $1) >= lead.patienceMilliseconds }
+        for effect in coordinator.handle(event, absent: absent, lost: Set(lost.keys)) {
             switch effect {
             case .ask(let orders):
                 forgetQuestions(of: id)
@@ -87,6 +93,9 @@ extension RouterCore {
                 coordinator.wakesAt = now + milliseconds
                 alarms.insert(Alarm(at: coordinator.wakesAt, operation: id, reason: .change))
             case .awaiting(let shards): effects.append(.awaiting(shards))
+            case .silent(let shards):
+                let former = lead.silentSince
+                lead.silentSince = shards.reduce(into: [:]) { $0[$1] = former[$1] ?? now }
             case .decided(let table):
                 effects.append(.decided(table))
                 lead.unannounced = table.epoch

@@ -100,14 +100,17 @@ package struct RouterCore: ~Copyable {
 
     /// - Parameter firstID: the first id for questions to shards. Drawn at random at each start, so
     ///   that responses to an earlier run under the same name are not mistaken for new ones.
+    /// - Parameter patienceMilliseconds: how long a change waits for a shard that it can do without.
     /// - Parameter successor: the table that follows once the work of a stage is done.
     package init(
         configuration: QuorumConfiguration, firstID: UInt64 = 1,
+        patienceMilliseconds: UInt64 = RingChange.patienceMilliseconds,
         successor: @escaping @Sendable (PlacementTable) -> PlacementTable = { $0.advanced() }
     ) {
         self.configuration = configuration
         self.successor = successor
         lead.ballot = Ballot(coordinator: firstID)
+        lead.patienceMilliseconds = patienceMilliseconds
         nextID = firstID
     }
 

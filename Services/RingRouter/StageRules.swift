@@ -10,32 +10,53 @@ struct StageRules {
     let fenced: [ShardID: ShardStanding]
     /// Shards that have had no owner for a while.
     let absent: Set<ShardID>
+    /// Shards that have been silent for so long, while the others answered, that they may be dead.
+    let lost: Set<ShardID>
+
+    private typealias Homes = (old: [ShardID], new: [ShardID])
+
+    /// Whether every replica set of the group has a quorum.
+    var isBarrierPassed: Bool { change.moves.allSatisfy { barrier(homes(of: $0)).isEmpty } }
 
     /// The shards without which the stage cannot end. None if its barrier is passed.
     var awaited: [ShardID] {
-        let all = change.stage == .prepare ? table.targetShards.map(\.id).filter(table.isNew) : []
-        return Set(all.filter { fenced[$0] == nil } + change.moves.flatMap(awaited(for:))).sorted()
+        switch change.stage {
+        case .prepare: table.targetShards.map(\.id).filter { fenced[$0] == nil && table.isNew($0) }
+        case .cleanUp: cleaners.filter { fenced[$0] == nil }
+        case .writeBoth, .readNew, .useNew: Set(change.moves.flatMap(awaited(for:))).sorted()
+        }
     }
 
     private func awaited(for move: RingChange.Move) -> [ShardID] {
-        let (old, new) = homes(of: move)
-        let barrier = [old, new].flatMap { home in
-            let open = home.filter { fenced[$0] == nil }
-            return home.count - open.count < configuration.barrier ? open : []
-        }
+        let homes = homes(of: move)
+        if change.stage == .readNew { return barrier(homes) }
         let isUnfit = { (shard: ShardID) in !isFit(shard, in: move.partition) }
-        switch change.stage {
-        case .prepare, .readNew: return barrier
-        case .writeBoth:
-            let lacksSources = sources(of: move).count < configuration.reads
-            return barrier + (lacksSources ? old.filter(isUnfit) : []) + [move.to].filter(isUnfit)
-        case .useNew: return barrier + new.filter(isUnfit)
-        case .cleanUp:
-            return cleaners.contains(move.from) && fenced[move.from] == nil ? [move.from] : []
+        let new = living(among: homes.new, move)
+        guard change.stage == .writeBoth, new.contains(move.to) else {
+            return barrier(homes) + new.filter(isUnfit)
+        }
+        let unfit = homes.old.filter(isUnfit)
+        let lacksSources = homes.old.count - unfit.count < configuration.reads
+        return barrier(homes) + (lacksSources ? unfit : []) + [move.to].filter(isUnfit)
+    }
+
+    private func barrier(_ homes: Homes) -> [ShardID] {
+        func open(_ home: [ShardID]) -> [ShardID] {
+            home.count { fenced[$0] != nil } < configuration.barrier
+                ? home.filter { fenced[$0] == nil } : []
+        }
+        return open(homes.old) + open(homes.new)
+    }
+
+    /// The new home, without a shard that is lost. Moving a replica to such a shard would give up a
+    /// living copy, so only a cancelled change does that: the ring is then as it would have been.
+    private func living(among new: [ShardID], _ move: RingChange.Move) -> [ShardID] {
+        new.filter {
+            fenced[$0] != nil || !lost.contains($0) || $0 == move.to && !change.isCancelled
         }
     }
 
-    private func homes(of move: RingChange.Move) -> (old: [ShardID], new: [ShardID]) {
+    private func homes(of move: RingChange.Move) -> Homes {
         let staying = table.home(of: move.partition).filter { $0 != move.from && $0 != move.to }
         return (staying + [move.from], staying + [move.to])
     }
@@ -52,9 +73,13 @@ struct StageRules {
 
     /// The shards whose copies have to become equal, after the barrier.
     var fill: [Partition: [ShardID]] {
-        change.moves.reduce(into: [:]) { fill, move in
-            if change.stage == .writeBoth { fill[move.partition] = sources(of: move) + [move.to] }
-            if change.stage == .useNew { fill[move.partition] = homes(of: move).new }
+        guard change.stage == .writeBoth || change.stage == .useNew else { return [:] }
+        return change.moves.reduce(into: [:]) { fill, move in
+            let new = living(among: homes(of: move).new, move)
+            if change.stage == .writeBoth {
+                fill[move.partition] = sources(of: move) + new.filter { $0 == move.to }
+            }
+            if change.stage == .useNew { fill[move.partition] = new }
         }
     }
 
@@ -71,10 +96,13 @@ struct StageRules {
         }
     }
 
-    /// The shards that have to delete partitions. One that leaves the ring may be gone for good.
+    /// The shards that have to delete partitions. One that leaves the ring may be gone for good. One
+    /// that is lost and comes back deletes them then.
     var cleaners: [ShardID] {
         guard change.stage == .cleanUp else { return [] }
-        let gone = absent.isEmpty ? [] : absent.subtracting(table.targetShards.map(\.id))
-        return Set(change.moves.map(\.from)).subtracting(gone).sorted()
+        let gone: Set<ShardID> =
+            absent.isEmpty ? [] : absent.subtracting(table.targetShards.map(\.id))
+        let silent = lost.filter { fenced[$0] == nil }
+        return Set(change.moves.map(\.from)).subtracting(gone.union(silent)).sorted()
     }
 }

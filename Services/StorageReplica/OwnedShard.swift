@@ -124,10 +124,14 @@ final class OwnedShard: Sendable {
         let owner = try await ShardOwner.takeOver(
             pool, instance: around.sender.instance, knownBatch: report?.batch ?? 0,
             isFounded: around.keeper.table.map { !$0.isNew(shard.id) } ?? false)
-        if !owner.behind.isEmpty { try await ShardChanger.forgetVote(pool) }
         let memory = ShardMemory(owner)
+        let changer = ShardChanger(shard.id, pool: pool, memory: memory)
+        if !owner.behind.isEmpty { try await changer.doubtVote() }
         let copy = PlacementKeeper.Copy(shard, StoredPlacement(pool: pool), memory)
         try await around.keeper.load(copy)
+        if let newest = around.keeper.table {
+            try await changer.delete(owner.leftovers(of: shard.id, by: newest))
+        }
         around.servers.begin(shard, memory)
         defer { around.servers.end(shard) }
         try await serve(copy, owner, pool)

@@ -19,8 +19,33 @@ package final class ShardChanger {
 
     /// To be called before a shard is served that was found in an older state: its vote may be older
     /// too.
-    package static func forgetVote(_ pool: PostgresPool) async throws {
-        try await pool.withConnection { try await $0.execute(ChangeStatements.forgetVote) }
+    package func doubtVote() async throws {
+        try await makeVoteTable()
+        try await commit([(ChangeStatements.putVote, [.bytes(Vote(isDoubtful: true).encoded)])])
+    }
+
+    /// Deletes these partitions, before the shard is served.
+    package func delete(_ partitions: [Partition]) async throws {
+        var hasMore = !partitions.isEmpty
+        while hasMore { hasMore = try await !commit([Self.deleting(partitions)]).rows.isEmpty }
+    }
+
+    /// Only for a shard that is not served yet, whose memory has no rows. Returns the last result.
+    @discardableResult
+    private func commit(_ steps: [(Statement, [PostgresParameter])]) async throws -> PostgresResult
+    {
+        let results = try await pool.pipeline([memory.hold] + steps)
+        memory.committed(.fence, deleting: [], batch: try results[0].rows[0][0].int())
+        return results[steps.count]
+    }
+
+    private func makeVoteTable() async throws {
+        if hasVoteTable { return }
+        let schema = ShardSchema(shard).name
+        _ = try await pool.withConnection {
+            try await Migrator.apply(ShardMigrations.all, schema: schema, on: $0, deferredToo: true)
+        }
+        hasVoteTable = true
     }
 
     package func carryOut(_ payload: ChangePayload, now: UInt64) async throws(ShardFailure)
@@ -50,14 +75,7 @@ package final class ShardChanger {
 
     /// Only this owner writes the vote. If the schema is no longer its own, writing it fails.
     private func vote(after payload: ChangePayload) async throws -> Vote {
-        if !hasVoteTable {
-            let schema = ShardSchema(shard).name
-            _ = try await pool.withConnection {
-                try await Migrator.apply(
-                    ShardMigrations.all, schema: schema, on: $0, deferredToo: true)
-            }
-            hasVoteTable = true
-        }
+        try await makeVoteTable()
         // A batch whose outcome is unknown may still be committing a vote: its lock is waited for.
         let row = try await pool.pipeline([
             (ChangeStatements.lockOwner, [.int(memory.lastBatch)]), (ChangeStatements.vote, []),
@@ -80,8 +98,6 @@ private enum ChangeStatements {
         "put_vote",
         "INSERT INTO vote (body) VALUES ($1) ON CONFLICT (single) DO UPDATE SET body = EXCLUDED.body"
     )
-    static let forgetVote =
-        "DO $$ BEGIN IF to_regclass('vote') IS NOT NULL THEN DELETE FROM vote; END IF; END $$"
     static let takeReturns = Statement(
         "take_returns", "UPDATE owner SET restored = greatest(restored, $1::bigint)")
     /// Deletes at most $2 documents of the partitions $1, up to a weight of about $3, and returns

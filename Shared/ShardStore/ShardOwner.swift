@@ -43,6 +43,13 @@ package struct ShardOwner: Sendable {
         } catch { throw ShardFailure(error) }
     }
 
+    /// The partitions that may have moved away while the shard was gone. None if it was restored:
+    /// what it has of them may then be the last copy.
+    package func leftovers(of shard: ShardID, by table: PlacementTable) -> [Partition] {
+        let mayHaveAny = table.epoch > 1 && behind.isEmpty && restoredMilliseconds == 0
+        return mayHaveAny ? table.partitions(foreignTo: shard) : []
+    }
+
     /// Throws unless the tables are this owner's and have the batch that was asked for. Returns
     /// their last batch.
     ///

@@ -80,7 +80,7 @@ struct ShardChangerTests {
             #expect(try await count("migration", fixture) == 7, "0.2.0 can serve it until it votes")
             let first = ShardChanger(shard, pool: fixture.pool, memory: fixture.memory)
             let promised = try await first.carryOut(payload(.prepare, .promise(low)), now: 0)
-            #expect(promised.vote?.promised == low && promised.vote?.isDoubtful == true)
+            #expect(promised.vote?.promised == low && promised.vote?.isDoubtful == false)
             let accept = try payload(.prepare, .accept(proposal, owner: promised.owner))
             #expect(try ChangePayload(decoding: accept.encoded) == accept)
             #expect(try await first.carryOut(accept, now: 0).vote?.accepted == proposal)
@@ -95,7 +95,7 @@ struct ShardChangerTests {
             #expect(next.vote?.accepted == proposal && next.vote?.isDoubtful == false)
             #expect(try ChangeResult(decoding: ChangeResult.done(next).encoded) == .done(next))
 
-            try await ShardChanger.forgetVote(fixture.pool)
+            try await second.doubtVote()
             let forgetful = try await second.carryOut(payload(.prepare, .promise(low)), now: 0)
             #expect(forgetful.vote?.accepted == nil && forgetful.vote?.isDoubtful == true)
         }

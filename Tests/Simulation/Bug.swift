@@ -41,6 +41,13 @@ package enum Bug: String, CaseIterable, Sendable {
     case noHeirs = "no-heirs"
     /// A backup counts although the ring has changed meanwhile.
     case blindBackup = "blind-backup"
+    /// A change waits for a dead server for ever.
+    case endlessPatience = "endless-patience"
+    /// A shard that comes back keeps what has moved away meanwhile.
+    case noLeftovers = "no-leftovers"
+
+    /// Whether it shows only if a server dies.
+    var isOfDeaths: Bool { self == .endlessPatience || self == .noLeftovers }
 
     /// Whether it shows only if the ring changes.
     package var isOfChanges: Bool { Self.allCases.drop { $0 != .noWriteBoth }.contains(self) }

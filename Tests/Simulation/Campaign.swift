@@ -53,7 +53,7 @@ package struct Campaign: Sendable {
             let options =
                 conditions.holes.map { " --with \($0.rawValue)" }
                 + (conditions.operations > 0 ? [" --operations \(conditions.operations)"] : [])
-                + (conditions.changes ? [" --changes"] : [])
+                + (conditions.deaths ? [" --deaths"] : conditions.changes ? [" --changes"] : [])
                 + (conditions.bug.map { [" --broken \($0.rawValue)"] } ?? [])
             let replay =
                 failure.isDrawn

@@ -14,7 +14,7 @@ package struct RingLayout: Sendable {
 
     /// The newest table.
     private(set) var table: PlacementTable
-    /// Those of the first table, and three that changes may add.
+    /// Those of the first table, three that changes may add, and one to replace a dead server.
     let shards: [Shard]
     let servers: Set<ServerID>
     private(set) var targets: [PlacementTable]
@@ -25,7 +25,7 @@ package struct RingLayout: Sendable {
     package private(set) var homes: [[Int]] = []
 
     package init() throws {
-        let names = ["z1", "z2", "z3", "z1", "z2", "z3/b", "z1/b", "z4"]
+        let names = ["z1", "z2", "z3", "z1", "z2", "z3/b", "z1/b", "z4", "z5"]
         let shards = names.enumerated().compactMap { number, name in
             ShardID("s\(number + 1)").flatMap { id in
                 ServerID(name).map { Shard(id: id, server: $0) }
@@ -65,6 +65,25 @@ package struct RingLayout: Sendable {
             bytes.replaceSubrange(place..<(place + 3), with: [0, 1, 2])
         }
         return try PlacementTable(decoding: bytes)
+    }
+
+    /// The table in which the spare shard has the places of these, which are of one zone. The balancer
+    /// would take longer than a schedule.
+    func replacing(_ dead: [ShardID], in table: PlacementTable) throws -> PlacementTable {
+        let staying = table.shards.filter { !dead.contains($0.id) } + shards.suffix(1)
+        var writer = ByteWriter()
+        writer.byte(2)
+        writer.varint(table.epoch)
+        writer.raw([UInt8(table.replicas), UInt8(staying.count)])
+        for shard in staying {
+            let suffix = String(shard.server.name.dropFirst(shard.zone.name.count + 1))
+            for word in [shard.id.name, shard.zone.name, suffix] { writer.string(word) }
+        }
+        for id in Partition.all.flatMap(table.home) {
+            writer.byte(UInt8(staying.firstIndex { $0.id == id } ?? staying.count - 1))
+        }
+        writer.varint(0)
+        return try PlacementTable(decoding: writer.bytes)
     }
 
     func number(of shard: ShardID) -> Int { shards.firstIndex { $0.id == shard } ?? 0 }

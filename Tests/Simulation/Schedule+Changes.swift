@@ -26,6 +26,28 @@ extension Schedule {
     }
 }
 
+extension Schedule {
+    /// The same schedule, in which one server dies before or during the change: for good, or in one
+    /// of five for seconds. No shard loses its data besides, so every partition keeps a quorum.
+    func withDeath() -> Schedule {
+        var dice = SeededRandom(seed: seed ^ 0xDEAD_0000_0000_0000)
+        let kept = steps.filter {
+            switch $0.deed {
+            case .fault(.restoreAll, _), .fault(.restore, _), .fault(.empty, _): false
+            default: true
+            }
+        }
+        let change = steps.first { if case .fault(.change, _) = $0.deed { true } else { false } }
+        let time = max(0, Int(change?.atMilliseconds ?? 0) - 100 + dice.below(700))
+        let death = Step.Deed.fault(
+            .death(shard: dice.below(RingLayout.shardCount)),
+            milliseconds: dice.below(5) == 0 ? UInt64(2_500 + dice.below(3_000)) : 0)
+        return Schedule(
+            seed: seed, kept.map { ($0.atMilliseconds, $0.deed) } + [(UInt64(time), death)],
+            healsAtMilliseconds: healsAtMilliseconds, workers: workerCount)
+    }
+}
+
 extension SeededRandom {
     fileprivate mutating func change(at time: Int, isLarge: Bool) -> [(Int, Step.Deed)] {
         // The last target moves every partition three times.

@@ -57,6 +57,8 @@ package struct Step: Hashable, Sendable {
         case rivals
         /// The shard's server does not answer, so nobody owns it.
         case down(shard: Int)
+        /// The server of this shard dies with all its shards: for good, if that takes no time.
+        case death(shard: Int)
         /// An operator backs up one shard after the other.
         case backUpRing
     }
@@ -115,6 +117,10 @@ package struct Schedule: Hashable, Sendable {
 
     var changesRing: Bool {
         steps.contains { if case .fault(.change, _) = $0.deed { true } else { false } }
+    }
+
+    var hasDeath: Bool {
+        steps.contains { if case .fault(.death, _) = $0.deed { true } else { false } }
     }
 
     func has(_ fault: Step.Fault) -> Bool {

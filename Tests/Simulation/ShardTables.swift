@@ -46,7 +46,7 @@ struct ShardTables {
         owner = ShardOwner(
             number: number, batch: number, behind: isOlder ? Set(Partition.all) : owner.behind,
             restoredMilliseconds: isOlder ? now : owner.restoredMilliseconds)
-        if !owner.behind.isEmpty { vote = Vote() }
+        if !owner.behind.isEmpty { vote = Vote(isDoubtful: true) }
         return owner
     }
 
@@ -92,7 +92,10 @@ struct ShardTables {
         owner = ShardOwner(
             number: owner.number, batch: owner.batch + 1, behind: owner.behind,
             restoredMilliseconds: restored)
-        let leaving = payload.leaving(shard)
+        return delete(payload.leaving(shard))
+    }
+
+    mutating func delete(_ leaving: [Partition]) -> [(DocumentID, Context)] {
         let gone = documents.filter { leaving.contains(Partition(of: $0.key)) }
         for id in gone.keys { (documents[id], entries[id], log[id]) = (nil, nil, nil) }
         return gone.map { ($0, $1.context) }

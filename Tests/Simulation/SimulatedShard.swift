@@ -22,6 +22,8 @@ final class SimulatedShard {
     var committed: [DocumentID: Context] = [:]
     /// Likewise the newest placement table.
     private(set) var newestTable: PlacementTable?
+    /// The newest epoch that its owner knew when it took the shard over.
+    var takenOverIn: UInt64 = 0
     /// Whether its tables were ever restored or emptied, and whether an owner ever thought so.
     var wasReplaced = false
     var wasBehind = false

@@ -53,7 +53,7 @@ extension Simulator {
         if let change = changes.published?.change { post(request(change.firstEpoch)) }
     }
 
-    private func post(_ request: ChangeRequest) {
+    func post(_ request: ChangeRequest) {
         (changes.request, changes.asked) = (request, request)
         plan(.look, in: 1)
     }

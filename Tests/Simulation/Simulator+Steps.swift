@@ -53,6 +53,7 @@ extension Simulator {
         case .down(let shard):
             shards[shard].restsUntil = now + milliseconds
             if let owner = shards[shard].owner { release(shard, by: owner.worker) }
+        case .death(let shard): die(ring.shards[shard].server, for: milliseconds)
         case .backUpRing: beginBackup(taking: milliseconds)
         }
     }
@@ -123,6 +124,8 @@ extension Step.Fault {
         case .slowOrders: return "\(time) the coordinator's orders are slow"
         case .rivals: return "\(time) both routers coordinate"
         case .down(let shard): return "\(time) the server of \(Node.shard(shard)) is down"
+        case .death(let shard):
+            return "\(milliseconds > 0 ? time : "for good") the server of \(Node.shard(shard)) dies"
         case .backUpRing: return "a backup begins"
         }
     }

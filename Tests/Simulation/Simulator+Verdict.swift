@@ -28,8 +28,9 @@ extension Simulator {
         guard violations.isEmpty else { return }
         let isSettled = devices.joined().allSatisfy(\.isSettled)
         guard hasEnded, isSettled else {
+            let stuck = ring.table.change.map { "the change stays in \($0.stage)" }
             return report(
-                .unsettled(untaken ?? "a device's operations are still not acknowledged"))
+                .unsettled(stuck ?? untaken ?? "a device's operations are still not acknowledged"))
         }
         // All that was lost is back, and everybody has to see it from now on.
         haveLostData = false

@@ -42,6 +42,7 @@ extension Simulator {
             shard.schema, knownBatch: shard.reportedBatch, isFounded: isFounded && !isNew, now: now,
             isBlind: bug == .keptMemory)
         if let stored = shard.schema.tables.placement { worker.note(stored) }
+        dropLeftovers(of: number, by: worker.table)
         if shard.schema.isBehind { shard.wasBehind = true }
         // What the last owner has not finished is still in the stream.
         shard.stream = (shard.owner?.batch ?? []) + shard.stream
@@ -87,7 +88,7 @@ extension Simulator {
         let duties = worker.core.look(
             at: .init(
                 table: worker.table, shards: worker.table.shards,
-                workers: seen.map { .init($0.name, servers: $0.isLeaving ? [] : ring.servers) },
+                workers: seen.map { .init($0.name, servers: $0.isLeaving ? [] : reached) },
                 holders: Dictionary(holders) { $1 }, unready: Set(unready)),
             isLeaving: worker.isLeaving, now: milliseconds * Self.haste)
         for (place, id) in ring.shards.map(\.id).enumerated() {
@@ -130,7 +131,10 @@ extension Simulator {
         let shard = shards[place]
         // Redis has lost its leases, and perhaps somebody believes in this one.
         let isDoubtful = leasesPausedUntil > now && !shard.lease.isGivenBack
-        guard shard.restsUntil <= now, !isDoubtful else { return }
+        guard shard.restsUntil <= now, !isDoubtful, reached.contains(ring.shards[place].server)
+        else {
+            return
+        }
         shard.lease = Lease(holder: worker)
         plan(.takeOver(shard: place, worker: number), in: Self.takeOverMilliseconds)
     }

@@ -38,6 +38,8 @@ final class Simulator {
         /// The same, regularly while the ring changes.
         case lookAgain
         case resumeChange
+        /// An operator looks what to do about a dead server.
+        case operate
         /// A backup reads its next shard.
         case dump
         /// A device sends again what waits, unless another push than this is under way.
@@ -97,6 +99,8 @@ final class Simulator {
     /// Whether all servers have lost data, and devices may still have to give it back. Until then
     /// nobody can demand to see it.
     var haveLostData = false
+    /// The server that has died, and when it answers again.
+    var death: (server: ServerID, until: UInt64)?
     /// When the faults ended.
     var healedAt: UInt64 = 0
     /// What each push contains, by its id.
@@ -149,8 +153,13 @@ final class Simulator {
         // Ids of questions decide which shard is asked first, so they differ from seed to seed.
         var dice = SeededRandom(seed: schedule.seed ^ (takeID() << 32))
         let configuration = bug?.configuration(ofRouter: number) ?? .standard
+        let patience =
+            schedule.hasDeath ? Self.silenceMilliseconds : RingChange.patienceMilliseconds
         let router = Router(
-            RouterCore(configuration: configuration, firstID: dice.next() >> 2) { [bug] in
+            RouterCore(
+                configuration: configuration, firstID: dice.next() >> 2,
+                patienceMilliseconds: bug == .endlessPatience ? .max : patience
+            ) { [bug] in
                 bug?.successor(of: $0) ?? $0.advanced()
             })
         _ = router.core.handle(.placement(changes.published ?? changes.decided[0]), now: now)
@@ -198,6 +207,7 @@ final class Simulator {
         case .look: look()
         case .lookAgain: lookAgain()
         case .resumeChange: steer(ChangeRequest.resume)
+        case .operate: operate()
         case .dump: dumpNext()
         case .push(let device, let list, let other):
             let current = devices[device][list].push

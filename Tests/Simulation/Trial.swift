@@ -9,10 +9,14 @@ package struct Conditions: Sendable {
     /// Whether the ring changes in every schedule. Otherwise it does in one of four, if there is
     /// no hole and no bug.
     package var changes: Bool
+    /// Whether the ring changes and a server dies in every schedule. Otherwise none does.
+    package var deaths: Bool
 
     package init(
-        with holes: [Hole] = [], bug: Bug? = nil, operations: Int = 0, changes: Bool = false
+        with holes: [Hole] = [], bug: Bug? = nil, operations: Int = 0, changes: Bool = false,
+        deaths: Bool = false
     ) {
+        self.deaths = deaths || bug?.isOfDeaths == true
         self.changes = changes || bug?.isOfChanges == true
         self.holes = holes
         self.bug = bug
@@ -21,6 +25,7 @@ package struct Conditions: Sendable {
 
     func schedule(seed: UInt64) -> Schedule {
         let schedule = Schedule(seed: seed, with: holes, operations: operations)
+        if deaths { return schedule.withChanges().withDeath() }
         let isDrawn = holes.isEmpty && bug == nil && seed / 2 % 4 == 1
         return changes || isDrawn ? schedule.withChanges() : schedule
     }

@@ -59,6 +59,7 @@ struct ChangeOptions: ParsableArguments {
         var progress = ChangeProgress(table, awaited: [])
         let wasCancelled = table.change?.isCancelled == true
         var isCancelled = wasCancelled
+        var stall = ChangeStall()
         while .now < deadline, progress.state != .ended {
             bar.show("moved", progress.moved, of: progress.moves, unit: "partition copies")
             try await Task.sleep(for: Self.pause)
@@ -67,6 +68,10 @@ struct ChangeOptions: ParsableArguments {
                 let seen = try? await ChangeProgress(latest, client), seen.epoch >= progress.epoch
             else { continue }
             progress = seen
+            if let words = stall.news(seen.awaited, in: latest), !report.json {
+                bar.end()
+                Terminal.err(TerminalText(words))
+            }
             isCancelled = isCancelled || latest.change?.isCancelled == true
         }
         bar.end()

@@ -23,7 +23,9 @@ struct ChangeProgress: Encodable {
         epoch = table.epoch
         stage = table.change.map { "\($0.stage)" }
         (moved, moves) = table.progress
-        self.awaited = state == .ended || state == .paused ? [] : awaited.map(\.name)
+        self.awaited =
+            state == .ended || state == .paused
+            ? [] : awaited.sorted { $0.isListed(before: $1) }.map(\.name)
     }
 
     init(_ table: PlacementTable, _ redis: RedisClient) async throws {

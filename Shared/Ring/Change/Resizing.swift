@@ -33,6 +33,31 @@ extension PlacementTable {
         return try rebalanced(to: staying)
     }
 
+    /// The same placement for a restore onto these servers. The shards of a server that is not among
+    /// them go to another of its zone. A zone without any goes to the one that has the fewest shards.
+    package func fitted(to servers: [ServerID]) -> PlacementTable {
+        var places: [ServerID: ServerID] = [:]
+        var zones: [Zone: Zone] = [:]
+        func load(_ isThere: (ServerID) -> Bool) -> Int {
+            shards.count { isThere(places[$0.server] ?? $0.server) }
+        }
+        for old in shards.map(\.server) where !servers.contains(old) && places[old] == nil {
+            let all = servers.map(\.zone)
+            let emptiest = all.min { one, other in
+                load { $0.zone == one } < load { $0.zone == other }
+            }
+            let zone = all.contains(old.zone) ? old.zone : zones[old.zone] ?? emptiest
+            zones[old.zone] = zone
+            places[old] = servers.filter { $0.zone == zone }.min { one, other in
+                load { $0 == one } < load { $0 == other }
+            }
+        }
+        let moved = shards.map { Shard(id: $0.id, server: places[$0.server] ?? $0.server) }
+        var table = PlacementTable(epoch: epoch, shards: moved, replicas: replicas, slots: slots)
+        (table.retiredNumber, table.change) = (retiredNumber, change)
+        return table
+    }
+
     private func rebalanced(to shards: [Shard]) throws(ResizingError) -> PlacementTable {
         guard change == nil else { throw .changing }
         do { return try Balancer.rebalanced(self, to: shards) } catch { throw .balancer(error) }

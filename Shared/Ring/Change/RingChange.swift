@@ -5,6 +5,8 @@
 package struct RingChange: Hashable, Sendable {
     /// Partitions that move at once. A cancelled change takes back no more than these unfinished.
     package static let groupSize = 32
+    /// How long a change waits for a shard that it can do without. Workers restart sooner.
+    package static let patienceMilliseconds: UInt64 = 15_000
 
     package enum Stage: UInt8, Sendable, CaseIterable {
         /// New shards make their schemas. Nothing moves yet.
@@ -166,6 +168,11 @@ extension PlacementTable {
     /// Whether the shard has never had anything. Its empty schema is then no sign of a restore.
     package func isNew(_ shard: ShardID) -> Bool {
         change?.stage == .prepare && partitions(of: shard).isEmpty
+    }
+
+    /// The partitions of which the shard is to keep nothing.
+    package func partitions(foreignTo shard: ShardID) -> [Partition] {
+        Partition.all.filter { !isHolder(shard, of: $0) && change?.move(of: $0) == nil }
     }
 
     /// How many replicas the change moves, and how many of them are read at their new place.

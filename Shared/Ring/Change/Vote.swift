@@ -30,10 +30,10 @@ package struct Vote: Hashable, Sendable {
     private var epoch: UInt64 = 0
     package private(set) var promised = Ballot()
     package private(set) var accepted: Proposal?
-    /// Whether the shard may have forgotten a vote. One that has none stored cannot know.
-    package private(set) var isDoubtful = true
+    /// Whether the shard may have forgotten a vote, because it was restored or emptied.
+    package private(set) var isDoubtful: Bool
 
-    package init() {}
+    package init(isDoubtful: Bool = false) { self.isDoubtful = isDoubtful }
 
     /// - Parameter epoch: of the newest table that the shard knows.
     package mutating func promise(_ ballot: Ballot, after epoch: UInt64) {
@@ -53,7 +53,7 @@ extension PlacementTable {
     /// The shards that decide the next table: in each zone the oldest one that has a partition.
     package var acceptors: [ShardID] {
         let used = shards.indices.filter { slots.contains(UInt8($0)) }.map { shards[$0] }
-        let oldestFirst = used.sorted { ($0.id.number ?? 0, $0.id) < ($1.id.number ?? 0, $1.id) }
+        let oldestFirst = used.sorted { $0.id.isListed(before: $1.id) }
         var zones: Set<Zone> = []
         return oldestFirst.filter { zones.insert($0.zone).inserted }.map(\.id)
     }

@@ -26,6 +26,9 @@ package struct PlacementTable: Hashable, Sendable {
         self.slots = slots
     }
 
+    /// The shards in the order for people.
+    package var listedShards: [Shard] { shards.sorted { $0.id.isListed(before: $1.id) } }
+
     /// The home of a partition, the preferred shard first. These shards vote in reads.
     package func home(of partition: Partition) -> [ShardID] {
         homeIndices(of: Int(partition.number)).map { shards[Int($0)].id }

@@ -21,6 +21,11 @@ package struct ShardID: Hashable, Comparable, Sendable, CustomStringConvertible 
         left.name.utf8.lexicographicallyPrecedes(right.name.utf8)
     }
 
+    /// The order for people, in which s2 comes before s10.
+    package func isListed(before other: ShardID) -> Bool {
+        (number ?? 0, self) < (other.number ?? 0, other)
+    }
+
     private static func isAllowed(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),

@@ -22,6 +22,20 @@ struct RingChangeTests {
 
     private func homes(_ table: PlacementTable) -> [[ShardID]] { Partition.all.map(table.home) }
 
+    @Test("A table is fitted to other servers with the same homes, each zone to a zone of its own")
+    func fitting() throws {
+        let grown = try founded.grown(by: 6, on: six)
+        #expect(grown.fitted(to: six + servers("z4")) == grown)
+        for others in [servers("z1", "z2", "z3"), servers("a", "b", "b/c", "z2")] {
+            let fitted = grown.fitted(to: others)
+            #expect(Set(fitted.shards.map(\.server)) == Set(others))
+            #expect(homes(fitted) == homes(grown) && fitted.epoch == grown.epoch)
+            let pairs = zip(grown.shards, fitted.shards).map { [$0.zone, $1.zone] }
+            #expect(Set(pairs).count == 3 && Set(fitted.shards.map(\.zone)).count == 3)
+        }
+        #expect(grown.listedShards.map(\.id.name) == (1...12).map { "s\($0)" })
+    }
+
     @Test(
         "3, 6, 4, 3 servers: one replica at a time, never two in a zone, no more moves than needed")
     func stages() throws {

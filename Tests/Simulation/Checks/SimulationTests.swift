@@ -22,6 +22,13 @@ struct SimulationTests {
         if let report = campaign.report() { Issue.record("\(report)") }
     }
 
+    @Test("With a dead server every change ends or is cancelled, and the server is drained")
+    func deaths() {
+        let conditions = Conditions(deaths: true)
+        let campaign = Campaign(SeededRandom.some(300).map(\.seed), on: ring, conditions)
+        if let report = campaign.report(conditions) { Issue.record("\(report)") }
+    }
+
     @Test("A change begins though Redis lost its request and its router died after the decision")
     func unannounced() {
         let campaign = Campaign([180_179 as UInt64], on: ring)

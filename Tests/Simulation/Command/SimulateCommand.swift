@@ -18,6 +18,7 @@ struct SimulateCommand: ParsableCommand {
         help: "The least number of edits and reads in a schedule; then with three faults or more.")
     var operations = 0
     @Flag(help: "Resizes the ring in every schedule, not in one of four.") var changes = false
+    @Flag(help: "Resizes the ring in every schedule, while a server dies.") var deaths = false
     @Option(help: "Adds a fault that the ring is known not to survive. May be repeated.")
     var with: [Hole] = []
     @Option(help: "Puts a mistake into the ring, to see it found.") var broken: Bug?
@@ -35,7 +36,7 @@ struct SimulateCommand: ParsableCommand {
             throw campaign.findings.isEmpty ? ExitCode.success : ExitCode.failure
         }
         let conditions = Conditions(
-            with: with, bug: broken, operations: operations, changes: changes)
+            with: with, bug: broken, operations: operations, changes: changes, deaths: deaths)
         let ring = try RingLayout()
         var campaign: Campaign?
         let time = ContinuousClock().measure { campaign = Campaign(seeds, on: ring, conditions) }
