@@ -233,6 +233,13 @@ struct BullFeatureTests {
             _ = try await queue.add(NewJob(name: "x", data: "{}"))
             try await bull.call(#"["resume"]"#)
             #expect(try await queue.take(9).jobs.map(\.id) == ["3", "4", "5"])
+            // Also if none of our scripts runs between its add and its resume.
+            _ = try await queue.add(NewJob(name: "x", data: "{}"))
+            try await queue.queue.pause()
+            _ = try await queue.add(NewJob(name: "x", data: "{}"))
+            try await bull.call(#"["add","greet",{},{}]"#, #"["resume"]"#)
+            #expect(try await queue.take(9).jobs.map(\.id) == ["6", "7", "8"])
+            #expect(try await queue.take(9).jobs.isEmpty)
 
             try await queue.queue.report(progress: "50", of: "1")
             for line in ["begun", "half done"] { try await queue.queue.log(line, of: "1") }

@@ -26,7 +26,7 @@ extension Scripts {
         local ids, ready, anyDelayed = {}, {}, false
         local function push()
             if #ready == 0 then return end
-            many("LPUSH", target, ready)
+            place("LPUSH", ready)
             ready = {}
             mark()
         end

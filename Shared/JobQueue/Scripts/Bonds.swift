@@ -24,6 +24,7 @@ extension Lua {
             else
                 local isMoved = rests and call("EXISTS", queue .. "paused") == 1
                 call("RPUSH", queue .. (isMoved and "paused" or "wait"), id)
+                if rests and call("HEXISTS", queue .. "meta", "held") == 1 then call("RPUSH", queue .. "held", id) end
             end
             if not rests then call("ZADD", queue .. "marker", 0, "0") end
             tell("waiting", "prev", "waiting-children")

@@ -84,9 +84,11 @@ enum Lua {
 
     /// The list in which jobs wait. That is `wait`, also while the queue is paused, since clients of
     /// BullMQ v6 look nowhere else. But a client of v5 resumes by renaming `paused` over `wait`. So
-    /// once such a client has made that list, all jobs go there.
+    /// once such a client has made that list, all jobs go there. It may also add and resume between
+    /// two of our scripts. So `held` has a copy of `wait` during a pause, and the first script after
+    /// it puts back the jobs that are nowhere any more.
     static let waiting = #"""
-        local rules = call("HMGET", metaHash, "paused", "concurrency", "max", "duration")
+        local rules = call("HMGET", metaHash, "paused", "concurrency", "max", "duration", "held")
         local isPaused = rules[1] ~= false
         local target = waitList
         if isPaused and call("EXISTS", pausedList) == 1 then
@@ -99,11 +101,39 @@ enum Lua {
             end
         end
 
+        local function copyWaiting()
+            call("HSET", metaHash, "held", 1)
+            many("RPUSH", base .. "held", call("LRANGE", waitList, 0, -1))
+        end
+        if rules[5] and not isPaused then
+            local placed, dropped = {}, {}
+            for _, list in ipairs({ waitList, pausedList, activeList }) do
+                for _, id in ipairs(call("LRANGE", list, 0, -1)) do placed[id] = true end
+            end
+            local sets = { prioritizedSet, delayedSet, completedSet, failedSet, base .. "waiting-children" }
+            for _, id in ipairs(call("LRANGE", base .. "held", 0, -1)) do
+                local isLost = not placed[id] and call("EXISTS", base .. id) == 1
+                for _, set in ipairs(sets) do isLost = isLost and not call("ZSCORE", set, id) end
+                if isLost then dropped[#dropped + 1], placed[id] = id, true end
+            end
+            call("DEL", base .. "held")
+            call("HDEL", metaHash, "held")
+            many("RPUSH", waitList, dropped)
+            if #dropped > 0 then call("ZADD", markerSet, 0, "0") end
+        elseif isPaused and not rules[5] then
+            copyWaiting()
+        end
+
+        local function place(push, ids)
+            many(push, target, ids)
+            if isPaused and target == waitList then many(push, base .. "held", ids) end
+        end
+
         -- "LPUSH" puts a job behind the others, "RPUSH" before them; one with a priority among those of its priority.
         local function enqueue(push, id, priority)
             priority = tonumber(priority) or 0
             if priority == 0 then
-                call(push, target, id)
+                place(push, { id })
             else
                 local turn = push == "LPUSH" and call("INCR", priorityCounter) % 0x100000000 or 0
                 call("ZADD", prioritizedSet, plain(priority * 0x100000000 + turn), id)

@@ -103,6 +103,7 @@ extension Scripts {
     static let pause = script(
         "pause", Lua.keys, Lua.evenIfFull, Lua.events, Lua.waiting, Lua.delaying,
         #"""
+        if ARGV[4] == "1" and not isPaused then copyWaiting() end
         isPaused = ARGV[4] == "1"
         if isPaused then
             call("HSET", metaHash, "paused", 1)

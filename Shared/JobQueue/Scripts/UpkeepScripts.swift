@@ -48,7 +48,7 @@ extension Scripts {
                 if call("HINCRBY", key, "stc", 1) > tonumber(ARGV[5]) and not isScheduled then
                     call("HSET", key, "defa", "job stalled more than allowable limit")
                 end
-                call("RPUSH", target, id)
+                place("RPUSH", { id })
                 emit("waiting", id, "prev", "active")
                 emit("stalled", id)
                 recovered[#recovered + 1] = id
