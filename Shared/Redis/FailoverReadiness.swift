@@ -4,6 +4,8 @@ package struct FailoverReadiness: Sendable, Equatable {
     package var replicas: [RedisEndpoint: Int]
     /// Sentinels of the address that do not answer.
     package var silent: [RedisEndpoint]
+    /// Replicas that the sentinels know, and that do not follow the primary.
+    package var broken: [String] = []
     /// Why no replica would be promoted.
     package var obstacle: String?
 
@@ -37,9 +39,11 @@ extension RedisClient {
             // One sentinel that can lead a failover is enough.
             guard readiness.obstacle != nil else { continue }
             readiness.obstacle = replies.lazy.compactMap(\.failure).first?.description
-            replicas = (replies.first?.array ?? []).map(\.fields).count {
-                $0["flags"] == "slave" && $0["master-link-status"] == "ok"
-            }
+            let known = (replies.first?.array ?? []).map(\.fields)
+            readiness.broken = known.filter {
+                $0["flags"] != "slave" || $0["master-link-status"] != "ok"
+            }.map { $0["name"] ?? "?" }.sorted()
+            replicas = known.count - readiness.broken.count
         }
         for primary in map.primaries { readiness.replicas[primary] = replicas }
         return readiness

@@ -10,7 +10,10 @@ struct FailoverCheckTests {
 
     @Test("It is content only if every primary would be replaced, and names what is missing")
     func judges() {
+        var oneDead = FailoverReadiness(replicas: [a: 1])
+        oneDead.broken = ["c:3"]
         let cases: [(FailoverReadiness, Check.State, String)] = [
+            (oneDead, .warning, "The Redis at c:3 does not follow"),
             (.init(replicas: [a: 1, b: 2]), .ok, "a:1 (1) and b:2 (2)"),
             (.init(replicas: [a: 1, b: 0]), .warning, "follows the Redis at b:2."),
             (.init(replicas: [a: 2], silent: [b]), .warning, "No sentinel answers at b:2."),

@@ -18,6 +18,11 @@ extension Check {
                 "failover", "No working replica follows the Redis at \(alone.listed).",
                 "Start one. Until then, nothing syncs while that server is down.")
         }
+        guard readiness.broken.isEmpty else {
+            return .warning(
+                "failover", "The Redis at \(readiness.broken.listed) does not follow the primary.",
+                "Start it. If it is gone for good, send each sentinel: SENTINEL RESET *")
+        }
         guard readiness.silent.isEmpty else {
             return .warning(
                 "failover",
