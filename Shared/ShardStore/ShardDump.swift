@@ -16,6 +16,15 @@ extension ShardSchema {
         "COMMENT ON SCHEMA \(try SchemaName(name).quoted) IS '\(Self.backupNote)\(milliseconds)'"
     }
 
+    /// A query of the marks of the folders that have got this shard's backups, separated by spaces.
+    package static let backupFolders = Statement(
+        "backup_folders", "SELECT coalesce(obj_description('owner'::regclass, 'pg_class'), '')")
+
+    package func noteBackupFolders(_ marks: [UInt64]) throws(PostgresError) -> String {
+        let text = marks.map(String.init).joined(separator: " ")
+        return "COMMENT ON TABLE \(try SchemaName(name).quoted).owner IS '\(text)'"
+    }
+
     /// The script with which psql prints the dump of a schema whose last migration is this one.
     package func dump(at migration: String) throws(PostgresError) -> String {
         """

@@ -47,7 +47,20 @@ struct BackupMakeCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Afterwards remove all but so many of the newest backups.", valueName: "number"))
     var keep: Int?
+    @Flag(help: "Go on although the folder has lost the backups that were made to it.")
+    var newFolder = false
+    @Option(
+        variable: "LARDER_BACKUP_NAME",
+        help: "In a container: the folder's path on the machine, by which the servers know it.",
+        valueName: "path")
+    var knownAs = ""
     @OptionGroup var servers: BackupOptions
+
+    private var known: KnownFolders {
+        KnownFolders(
+            name: knownAs.isEmpty ? URL(filePath: folder).standardizedFileURL.path : knownAs,
+            servers.postgres.postgresUrls)
+    }
 
     private struct Report: Encodable {
         var made: String?
@@ -68,7 +81,17 @@ struct BackupMakeCommand: AsyncParsableCommand {
         guard FileManager.default.fileExists(atPath: folder) else {
             throw DeviceError.refused("no_folder", "There is no folder \(folder). Make it first.")
         }
-        guard let lock = try FileLock(path: backups.url.appending(path: ".lock").path) else {
+        let lockPath = backups.url.appending(path: ".lock").path
+        if !newFolder, !FileManager.default.fileExists(atPath: lockPath),
+            try backups.backups().isEmpty,
+            await known.isKnown(to: try await servers.postgres.storedPlacement().shards)
+        {
+            throw DeviceError.refused(
+                "vanished",
+                "No backup was made: the earlier ones in \(knownAs.isEmpty ? folder : knownAs) are gone. Mount its disk. If it is a new or emptied one, back up once with --new-folder."
+            )
+        }
+        guard let lock = try FileLock(path: lockPath) else {
             throw DeviceError.tryAgain("busy", "Another backup to this folder is being made.")
         }
         defer { _ = lock }
@@ -155,8 +178,9 @@ struct BackupMakeCommand: AsyncParsableCommand {
     /// Lets `larder doctor` know. The backup is good even if that fails.
     private func note(_ shards: [Shard], at time: Date) async {
         let milliseconds = UInt64(time.timeIntervalSince1970 * 1_000)
-        let silent = await OpenShard.ask(shards, servers.postgres.postgresUrls) {
+        let silent = await OpenShard.ask(shards, servers.postgres.postgresUrls) { [known] in
             try await $0.connection.execute(ShardSchema($0.shard.id).noteBackup(at: milliseconds))
+            try await known.note(at: $0)
         }.silent
         if silent.count == shards.count, let first = silent.first {
             Terminal.err("larder: The servers will not know of this backup. \(first.reason)")

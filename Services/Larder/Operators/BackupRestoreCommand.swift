@@ -37,7 +37,8 @@ struct BackupRestoreCommand: AsyncParsableCommand {
     func run() async throws {
         let folder = URL(filePath: backup)
         let manifest = try BackupManifest.read(folder)
-        let table = try manifest.table()
+        let saved = try manifest.table()
+        let table = saved.fitted(to: servers.postgres.postgresUrls.servers)
         try await checkRing(table)
         let dumps = manifest.dumps.compactMap { dump in
             table.shards.first { $0.id.name == dump.shard }.map {
@@ -64,10 +65,26 @@ struct BackupRestoreCommand: AsyncParsableCommand {
                     "\(first.shard) was not restored; run the command again. \(first.reason)")
             }
         }
+        let done: TerminalText =
+            "restored \(dumps.count) shards; what was changed since comes back from people's devices"
         try servers.report.write(
             Report(restored: dumps.map(\.shard.id.name)),
-            "restored \(dumps.count) shards; what was changed since comes back from people's devices"
-        )
+            (Self.moves(from: saved, to: table) + [done]).joined(separator: "\n"))
+    }
+
+    private static func moves(from saved: PlacementTable, to table: PlacementTable)
+        -> [TerminalText]
+    {
+        let moves = zip(saved.shards, table.shards).filter { $0 != $1 }.map {
+            "the shards of \($0.server) are now on \($1.server)"
+        }
+        let zones = Dictionary(uniqueKeysWithValues: table.shards.map { ($0.id, $0.zone) })
+        let isShared = Partition.all.contains {
+            Set(table.home(of: $0).map { zones[$0] }).count < table.replicas
+        }
+        let warning =
+            "some lists have two copies in one zone, and are out of reach while it is down"
+        return (Set(moves).sorted() + (isShared ? [warning] : [])).map { TerminalText($0) }
     }
 
     /// Throws if programs are running, or if Redis or a shard knows another ring than the backup's:
