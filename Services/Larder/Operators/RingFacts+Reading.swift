@@ -6,7 +6,7 @@ import Ring
 extension RingFacts {
     static func read(_ table: PlacementTable, _ redis: RedisClient) async throws -> RingFacts {
         var facts = RingFacts(table, now: wallClockMilliseconds())
-        let shards = table.shards.map(\.id)
+        let shards = table.listedShards.map(\.id)
         let holders = try await RingView(redis: redis).holders(of: shards)
         let reports = try await ShardReport.read(shards, redis)
         let waiting = try await backlogs(of: [Keys.ring] + shards.map(Keys.shard), redis)

@@ -43,7 +43,7 @@ package struct RingFacts: Sendable {
     package init(_ table: PlacementTable, now: UInt64) {
         self.table = table
         self.now = now
-        shards = table.shards.map(ServedShard.init)
+        shards = table.listedShards.map(ServedShard.init)
     }
 
     func instances(of role: String) -> [Instance] { instances.filter { $0.role == role } }

@@ -24,7 +24,7 @@ struct ServerReport: Encodable {
         _ zones: ZoneList, _ table: PlacementTable?,
         open: @escaping @Sendable (ServerID) throws -> OpenServer
     ) async -> [ServerReport] {
-        let all = table?.shards ?? []
+        let all = table?.listedShards ?? []
         return await withTaskGroup(of: ServerReport.self) { group in
             for server in Set(zones.servers + all.map(\.server)) {
                 group.addTask {

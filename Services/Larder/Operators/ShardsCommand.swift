@@ -36,7 +36,8 @@ struct ShardsListCommand: AsyncParsableCommand {
 
     func run() async throws {
         let table = try await redis.withRedis { try await redis.placement($0) }
-        let (rows, silent) = await OpenShard.ask(table.shards, postgres.postgresUrls) { open in
+        let (rows, silent) = await OpenShard.ask(table.listedShards, postgres.postgresUrls) {
+            open in
             guard let counts = try await open.connection.query(ShardStatements.counts).rows.first
             else {
                 throw DeviceError.refused("no_counts", "The server counted nothing.")

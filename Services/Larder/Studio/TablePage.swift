@@ -12,10 +12,16 @@ struct TablePage: Encodable {
     private static let searchedMax = 1_000
 
     /// A row, and what to ask for to get those after it.
-    private typealias Row = (cells: [String], cursor: String)
+    private struct Row {
+        let cells: [String]
+        var cursor = ""
+        var fields: [EntryWords.Pair] = []
+    }
 
     let columns: [String]
     let rows: [[String]]
+    /// For each row of the table `entry`, the fields in its last cell.
+    let fields: [[EntryWords.Pair]]
     /// Nil at the end of the table.
     let next: String?
 
@@ -30,10 +36,11 @@ struct TablePage: Encodable {
         default:
             let cells: [[String]]
             (columns, cells) = try await Self.whole(table, shard)
-            read = cells.map { ($0, "") }
+            read = cells.map { Row(cells: $0) }
         }
         let found = read.filter { $0.cells.joined(separator: " ").passes(text) }
         rows = found.prefix(Self.rowsMax).map(\.cells)
+        fields = found.prefix(Self.rowsMax).map(\.fields)
         next =
             found.count > Self.rowsMax
             ? found[Self.rowsMax - 1].cursor : read.count == limit ? read.last?.cursor : nil
@@ -62,7 +69,7 @@ struct TablePage: Encodable {
                     row.id.hex, row.kindWord, row.title ?? "", "\(row.partition)",
                     row.seen.map { "\($0.dotCount)" } ?? "damaged", "\(row.weight)",
                 ]
-                return (cells, row.id.hex)
+                return Row(cells: cells, cursor: row.id.hex)
             }
         )
     }
@@ -79,11 +86,14 @@ struct TablePage: Encodable {
         return (
             ["document", "collection", "id", "state"],
             rows.map { row in
+                let words = EntryWords(state: row.state, kind: row.kind)
                 let cells = [
                     row.document.hex, ChangeWords.name(of: row.key.collection), row.key.id.hex,
-                    EntryWords(state: row.state, kind: row.kind).text,
+                    words.text,
                 ]
-                return (cells, "\(cells[0]).\(row.key.collection.rawValue).\(cells[2])")
+                return Row(
+                    cells: cells, cursor: "\(cells[0]).\(row.key.collection.rawValue).\(cells[2])",
+                    fields: words.fields)
             }
         )
     }
@@ -105,7 +115,8 @@ struct TablePage: Encodable {
                     row.document.hex, EntryWords.words(row.dot), row.author.hex,
                     EntryWords.date(row.atMilliseconds), row.words,
                 ]
-                return (cells, "\(cells[0]).\(row.dot.replica.hex).\(row.dot.counter)")
+                return Row(
+                    cells: cells, cursor: "\(cells[0]).\(row.dot.replica.hex).\(row.dot.counter)")
             }
         )
     }
@@ -135,7 +146,7 @@ struct TablePage: Encodable {
             return (columns, row.map { [$0] } ?? [])
         case "placement":
             let row = try await shard.placement().map { table in
-                ["\(table.epoch)", table.shards.map { "\($0.id) on \($0.server)" }.listed]
+                ["\(table.epoch)", table.listedShards.map { "\($0.id) on \($0.server)" }.listed]
             }
             return (["epoch", "shards"], row.map { [$0] } ?? [])
         case "vote":

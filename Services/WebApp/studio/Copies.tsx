@@ -1,7 +1,7 @@
 // The copies of one document side by side, its log, and the button that repairs.
 import { Button, Notice, toast } from "../src/ui/kit";
 import { useAnswer, useCommand } from "./api";
-import { Answered, Badge, counted, date, Pages, Panel, Silent, Table } from "./parts";
+import { Answered, Badge, counted, date, FieldList, Pages, Panel, Silent, Table } from "./parts";
 import { surveyWords } from "./Ring";
 import type { Params } from "./route";
 import type { SilentShard, Survey } from "./types";
@@ -97,11 +97,5 @@ function Head({ copy: { shard, zone, isPresent, operations } }: { copy: Copy }) 
 function Fields({ entry, all }: { entry: Entry | null; all: (Entry | null)[] }) {
     if (!entry) return <Badge kind="fault">missing</Badge>;
     const isShared = (name: string, value: string) => all.every((other) => !other || other.fields.some((field) => field.name === name && field.value === value));
-    return (
-        <ul className="fields">
-            {entry.fields.map(({ name, value }) => (
-                <li key={name}><span className="soft">{name}</span> {isShared(name, value) ? <bdi>{value}</bdi> : <mark><bdi>{value}</bdi></mark>}</li>
-            ))}
-        </ul>
-    );
+    return <FieldList fields={entry.fields} isMarked={({ name, value }) => !isShared(name, value)} />;
 }

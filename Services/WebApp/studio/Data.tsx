@@ -1,8 +1,10 @@
 // Finds lists, compares all copies, and shows the tables of a shard.
 import { useState } from "react";
+import { compareNames } from "../src/i18n/i18n";
 import { Button, Notice, Select } from "../src/ui/kit";
 import { useAnswer, useCommand } from "./api";
-import { Answered, counted, DocumentLink, Filters, number, Pages, Panel, Silent, size, Table } from "./parts";
+import { Answered, counted, DocumentLink, FieldList, Filters, number, Pages, Panel, Silent, size, Table } from "./parts";
+import type { Pair } from "./parts";
 import { go, link } from "./route";
 import type { Params } from "./route";
 import type { Server, SilentShard } from "./types";
@@ -57,11 +59,12 @@ function Comparison() {
 }
 
 function Tables({ servers, params }: { servers: Server[]; params: Params }) {
-    const shards = servers.flatMap(({ server, shards }) => shards.map((value) => ({ value, label: `${value} on ${server}` })));
+    const shards = servers.flatMap(({ server, shards }) => shards.map((value) => ({ value, label: `${value} on ${server}` })))
+        .sort((one, other) => compareNames(one.value, other.value));
     const shard = params.shard ?? servers.find(({ trouble, shards }) => !trouble && shards.length > 0)?.shards[0] ?? shards[0]?.value;
     const table = params.table ?? "document";
     const schema = useAnswer<{ name: string; rows?: number; bytes: number }[]>("schema", { shard });
-    const page = useAnswer<{ columns: string[]; rows: string[][]; next?: string }>("rows", { ...params, search: undefined, shard, table });
+    const page = useAnswer<{ columns: string[]; rows: string[][]; fields: Pair[][]; next?: string }>("rows", { ...params, search: undefined, shard, table });
     const change = (values: Params) => {
         go("data", { ...params, after: undefined, ...values });
         page.reload();
@@ -79,9 +82,11 @@ function Tables({ servers, params }: { servers: Server[]; params: Params }) {
                 ))}
             </nav>
             <Answered answer={page}>
-                {({ columns, rows, next }) => <>
+                {({ columns, rows, fields, next }) => <>
                     <Table label={`Rows of ${table}`} heads={columns} empty={next ? "No row matches so far. The next page looks further." : "No rows."}
-                        rows={rows.map((cells, row) => ({ key: String(row), cells: cells.map((cell, place) => <Cell key={place} column={columns[place]} text={cell} />) }))} />
+                        rows={rows.map((cells, row) => ({
+                            key: String(row), cells: cells.map((cell, place) => <Cell key={place} column={columns[place]} text={cell} fields={fields[row]} />),
+                        }))} />
                     <Pages view="data" params={params} name="after" next={next} />
                 </>}
             </Answered>
@@ -89,7 +94,8 @@ function Tables({ servers, params }: { servers: Server[]; params: Params }) {
     );
 }
 
-function Cell({ column, text }: { column: string; text: string }) {
+function Cell({ column, text, fields }: { column: string; text: string; fields: Pair[] }) {
+    if (column === "state") return <FieldList fields={fields} />;
     if (column === "document") return <DocumentLink id={text} whole />;
     return ["id", "dot", "author", "at"].includes(column) ? <code>{text}</code> : <bdi>{text}</bdi>;
 }

@@ -69,11 +69,15 @@ function Drawn({ picture, servers }: { picture: RingPicture; servers: Server[] }
     );
 }
 
+const stages: Record<string, string> = {
+    prepare: "preparing new shards", writeBoth: "copying", readNew: "switching reads", useNew: "comparing copies", cleanUp: "deleting old copies",
+};
+
 function Change({ change: { state, stage, moved, moves, awaited } }: { change: NonNullable<Status["change"]> }) {
     return (
         <Notice icon="sync" kind="warning">
             <p>
-                A change of the ring is {state}{stage && ` (${stage})`}: {moved} of {moves} partition copies have moved.
+                A change of the ring is {state}{stage && ` (${stages[stage] ?? stage})`}: {moved} of {moves} partition copies have moved.
                 {awaited.length > 0 && ` It waits for ${awaited.join(", ")}.`}
             </p>
             <Progress value={moved} max={moves} label="Moved" />

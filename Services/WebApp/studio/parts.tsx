@@ -41,6 +41,18 @@ export function Badge({ kind = "plain", children }: { kind?: "plain" | "ok" | "w
     return <span className={`badge badge-${kind}`}>{children}</span>;
 }
 
+export interface Pair { name: string; value: string }
+
+export function FieldList({ fields, isMarked }: { fields: Pair[]; isMarked?: (field: Pair) => boolean }) {
+    return (
+        <ul className="fields">
+            {fields.map((field) => (
+                <li key={field.name}><span className="soft">{field.name}</span> {isMarked?.(field) ? <mark><bdi>{field.value}</bdi></mark> : <bdi>{field.value}</bdi>}</li>
+            ))}
+        </ul>
+    );
+}
+
 export interface Row { key: string; cells: ReactNode[]; isMarked?: boolean }
 
 export function Table({ label, heads, rows, empty }: { label: string; heads: ReactNode[]; rows: Row[]; empty: string }) {
