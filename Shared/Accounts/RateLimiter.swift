@@ -58,6 +58,9 @@ package struct RateRule: Hashable, Sendable {
     /// Subscriptions to notifications that one person sends. The app sends one at each start.
     package static let subscriptionsPerPerson = RateRule(
         name: "subscription", burst: 200, interval: .seconds(30))
+    /// Test notifications of one person.
+    package static let notificationTests = RateRule(
+        name: "notification-test", burst: 20, interval: .seconds(30))
     /// How often one person says that they are going shopping.
     package static let shoppingPerPerson = RateRule(
         name: "shopping", burst: 30, interval: .seconds(60))

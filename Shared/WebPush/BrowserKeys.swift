@@ -48,13 +48,6 @@ package struct BrowserKeys: Sendable {
         let header: [UInt8] = salt + Self.recordSize + [UInt8(point.count)] + point
         return header + Array(record.ciphertext) + Array(record.tag)
     }
-
-    /// The `Topic` for messages with this tag. The push service reads it, so it is a keyed hash.
-    package func topic(of tag: String) -> String {
-        let code = HMAC<SHA256>.authenticationCode(
-            for: Array("larder.topic.\(tag)".utf8), using: SymmetricKey(data: secret))
-        return Base64URL.text(code.prefix(24))
-    }
 }
 
 extension SymmetricKey {

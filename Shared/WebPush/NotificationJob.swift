@@ -13,6 +13,8 @@ package enum NotificationJob: Equatable, Sendable {
     /// Tidies a person's subscriptions, renews their lists, and makes their daily reminders.
     case visit(user: UserID)
     case send(Message)
+    /// Sends a session a test, once. Its result is a `TestResult`.
+    case test(user: UserID, session: Identifier)
 
     package static let queue = "notifications"
     package static let schedule = JobSchedule(
@@ -27,7 +29,7 @@ package enum NotificationJob: Equatable, Sendable {
         removeOnComplete: .newest(100), removeOnFail: .newest(100), stackTraceLimit: 3)
 
     private struct Subject: Codable {
-        var list, user: String?
+        var list, user, session: String?
         var deed: Deed?
     }
 
@@ -57,6 +59,9 @@ package enum NotificationJob: Equatable, Sendable {
                 id: "send-\(message.session)-\(message.tag)",
                 milliseconds: message.occasion == .due ? 24 * Self.hour : Self.hour)
             return try job("send", message, once: once)
+        case .test(let user, let session):
+            options.attempts = 1
+            return try job("test", Subject(user: user.hex, session: session.hex), once: nil)
         }
     }
 
@@ -71,6 +76,11 @@ package enum NotificationJob: Equatable, Sendable {
         case ("shopping", let list?, _, let deed?): self = .shopping(list: list, deed)
         case ("round", _, _, _): self = .round
         case ("visit", _, let user?, _): self = .visit(user: user)
+        case ("test", _, let user?, _):
+            guard let session = subject?.session.flatMap({ Identifier(hex: $0) }) else {
+                return nil
+            }
+            self = .test(user: user, session: session)
         case ("send", _, _, _):
             guard let message = try? JSONDecoder().decode(Message.self, from: data) else {
                 return nil
@@ -78,6 +88,17 @@ package enum NotificationJob: Equatable, Sendable {
             self = .send(message)
         default: return nil
         }
+    }
+}
+
+/// What became of a test notification.
+package struct TestResult: Codable, Sendable {
+    package var accepted: Bool
+    /// What the push service has answered, or why it was not reached. In English.
+    package var answer: String
+
+    package init(accepted: Bool, answer: String) {
+        (self.accepted, self.answer) = (accepted, answer)
     }
 }
 

@@ -35,7 +35,8 @@ package struct PushOrigin: Hashable, OptionValue, CustomStringConvertible {
 package struct PushHosts: Sendable {
     package static let endpointBytesMax = 2_048
 
-    private static let google = "fcm.googleapis.com"
+    /// Chrome uses the first, and other builds of Chromium the second.
+    private static let google = ["fcm.googleapis.com", "jmt17.google.com"]
     private static let domains = [
         ".push.apple.com", ".push.services.mozilla.com", ".notify.windows.com",
     ]
@@ -50,7 +51,7 @@ package struct PushHosts: Sendable {
         guard endpoint.utf8.count <= Self.endpointBytesMax, let origin = PushOrigin(of: endpoint)
         else { return nil }
         let isVendors =
-            origin.host == Self.google || Self.domains.contains(where: origin.host.hasSuffix)
+            Self.google.contains(origin.host) || Self.domains.contains(where: origin.host.hasSuffix)
         return isVendors && endpoint.hasPrefix("https:") || added.contains(origin) ? origin : nil
     }
 }

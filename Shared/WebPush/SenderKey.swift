@@ -29,6 +29,21 @@ package struct SenderKey: Sendable {
     /// What browsers take as `applicationServerKey`.
     package var publicText: String { Base64URL.text(key.publicKey.x963Representation) }
 
+    /// Whom push services are told to contact, if the operator has named nobody. Apple refuses a name
+    /// that is not public, and a token without one.
+    package static func contact(for appURL: String) -> String {
+        let labels = URL(string: appURL)?.host()?.lowercased().split(separator: ".") ?? []
+        let isPublic =
+            labels.count > 1 && labels.last?.first?.isLetter == true
+            && !privateDomains.contains(labels.last ?? "")
+        return "https://" + (isPublic ? labels.joined(separator: ".") : "example.org")
+    }
+
+    private static let privateDomains: Set<Substring> = [
+        "arpa", "corp", "example", "home", "internal", "invalid", "lan", "local", "localdomain",
+        "localhost", "test",
+    ]
+
     /// The value of the header `Authorization`.
     ///
     /// - Parameter contact: a `mailto:` or `https:` address of whoever runs the server.

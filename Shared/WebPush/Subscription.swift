@@ -17,6 +17,8 @@ package struct Subscription: Codable, Equatable, Sendable {
     package var appURL: String
     /// By the text of a list's id.
     package var lists: [String: [Occasion]]
+    /// Set once the push service has ended it. It is kept, so that its browser learns of that.
+    package var isGone: Bool?
 
     package init(
         endpoint: String, p256dh: String, auth: String, senderKey: String, language: String,
@@ -28,12 +30,12 @@ package struct Subscription: Codable, Equatable, Sendable {
     }
 
     package func wants(_ occasion: Occasion, of list: DocumentID) -> Bool {
-        lists[list.hex]?.contains(occasion) == true
+        isGone != true && lists[list.hex]?.contains(occasion) == true
     }
 
     /// The lists of which it wants any of these, sorted.
     package func lists(wanting occasions: Occasion...) -> [DocumentID] {
-        lists.filter { $0.value.contains(where: occasions.contains) }.keys
+        lists.filter { isGone != true && $0.value.contains(where: occasions.contains) }.keys
             .compactMap { DocumentID(hex: $0) }.sorted()
     }
 }

@@ -49,15 +49,25 @@ package struct SubscriptionStore: Sendable {
         }
     }
 
-    /// - Parameter endpoint: if given, a subscription that has another one by now stays.
-    package func remove(of session: Identifier, _ user: UserID, endpoint: String? = nil)
-        async throws
+    /// Nil if the session has none, or has ended.
+    package func subscription(of session: Identifier, _ user: UserID) async throws -> Subscription?
     {
+        try await all(of: user).first { $0.session == session }?.to
+    }
+
+    /// Notes that the push service has ended the subscription, unless it has another endpoint by now.
+    package func noteGone(_ endpoint: String, of session: Identifier, _ user: UserID) async throws {
+        guard var gone = try await subscription(of: session, user), gone.endpoint == endpoint else {
+            return
+        }
+        gone.isGone = true
+        try await keep(gone, of: session, user)
+    }
+
+    package func remove(of session: Identifier, _ user: UserID) async throws {
         let (home, key) = (DocumentID.subscriptionsDocument(of: user), EntryKey(.items, session))
         let document = try await read(home, [key])
-        guard let entry = document.entries[key],
-            endpoint == nil || Self.decode(entry.shown)?.endpoint == endpoint
-        else { return }
+        guard document.entries[key] != nil else { return }
         try await replace([(key, [])], document, home)
     }
 

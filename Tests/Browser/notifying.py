@@ -19,22 +19,28 @@ end
 return count + redis.call('ZCARD', KEYS[1] .. 'prioritized')"""
 
 
-def subscribing_at(inbox: Inbox) -> str:
-    """A script that replaces the browser's `subscribe`, which would call its vendor."""
+def subscribing_at(*inboxes: Inbox) -> str:
+    """A script that replaces the browser's `subscribe`, which would call its vendor. After each
+    `unsubscribe` it takes the next inbox."""
     return """(() => {
+        const present = () => SUBSCRIPTIONS[localStorage.unsubscribed ?? 0] ?? SUBSCRIPTIONS.at(-1);
         const found = () => localStorage.subscribedWith === undefined ? null : {
             options: {
                 applicationServerKey: Uint8Array.from(JSON.parse(localStorage.subscribedWith)),
             },
-            toJSON: () => (SUBSCRIPTION),
-            unsubscribe: async () => delete localStorage.subscribedWith,
+            endpoint: present().endpoint,
+            toJSON: present,
+            unsubscribe: async () => {
+                localStorage.unsubscribed = Number(localStorage.unsubscribed ?? 0) + 1;
+                return delete localStorage.subscribedWith;
+            },
         };
         PushManager.prototype.getSubscription = async () => found();
         PushManager.prototype.subscribe = async ({ applicationServerKey }) => {
             localStorage.subscribedWith = JSON.stringify([...applicationServerKey]);
             return found();
         };
-    })()""".replace("SUBSCRIPTION", json.dumps(inbox.subscription))
+    })()""".replace("SUBSCRIPTIONS", json.dumps([inbox.subscription for inbox in inboxes]))
 
 
 def show(page: Page, origin: str, text: str) -> list[list[str]]:

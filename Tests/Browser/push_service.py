@@ -74,7 +74,8 @@ class Inbox:
             and told["sub"].startswith("https://")
         )
         assert headers["Content-Encoding"] == "aes128gcm" and int(headers["TTL"]) > 0
-        assert re.fullmatch(r"[\w-]{1,32}", headers["Topic"])
+        assert "Topic" not in headers, "Google keeps only four topics for an offline device"
+        assert headers["Urgency"] == "high" and told["sub"] != "https://127.0.0.1"
         record_size = int.from_bytes(body[16:20], "big")
         assert len(body) <= 4096 and len(body) - 86 <= record_size, (
             "one record, which every service must accept"

@@ -84,12 +84,12 @@ def family(person: Person, other: Person) -> str:
 def test_ten_items_make_one_notification_which_the_service_worker_shows(
     stack, jobs, open_device, whole_browser, person, other, family
 ):
-    inbox = stack.push.inbox()
+    inbox, second = stack.push.inbox(), stack.push.inbox()
     phone = open_device(
         other,
         f"/list/{family}",
         browser=whole_browser,
-        init=subscribing_at(inbox),
+        init=subscribing_at(inbox, second),
         permissions=["notifications"],
     )
     page = phone.page
@@ -112,7 +112,7 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(
     body = f"{person.username} added: {', '.join(names)}"
     assert show(page, stack.url, text) == [["Groceries", body, f"{stack.url}/list/{family}"]]
 
-    # The server has lost the subscription; the app sends it again when it starts.
+    # The push service has ended the subscription; the app makes another when it starts.
     inbox.statuses.append(410)
     person.add(family, "lost")
     jobs.join(family, deeds=1)
@@ -122,7 +122,8 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(
     eventually(lambda: 204 in page.evaluate(statuses, sent), "it is sent again", within=30)
     person.add(family, "found")
     jobs.join(family, deeds=1)
-    assert bodies(inbox, other)[1:] == [f"{person.username} added: {n}" for n in ("lost", "found")]
+    assert bodies(inbox, other)[1:] == [f"{person.username} added: lost"]
+    assert bodies(second, other) == [f"{person.username} added: found"]
 
     # Going shopping is in the list's menu.
     theirs = subscribe(stack, person, family, language="de")
@@ -156,6 +157,51 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(
         (None, []),
         "nothing is left",
     )
+
+
+def test_a_test_shows_the_answer_and_the_service_worker_renews_an_endpoint(
+    stack, open_device, whole_browser, person, family
+):
+    inbox, renewed = stack.push.inbox(403), stack.push.inbox()
+    phone = open_device(
+        person,
+        f"/list/{family}",
+        browser=whole_browser,
+        init=subscribing_at(inbox),
+        permissions=["notifications"],
+    )
+    page = phone.page
+    phone.wait_installed()
+    phone.choose("Notifications")
+    page.get_by_role("button", name="Turn on").click()
+    expect(page.locator(".toast")).to_be_visible()
+    phone.choose("Notifications")
+    for answer in "answered 403 no, says", f"Sent: {stack.push.origin} answered 201":
+        page.get_by_role("button", name="Send a test notification").click()
+        expect(page.get_by_role("dialog")).to_contain_text(answer, timeout=20_000)
+    assert bodies(inbox, person) == ["Notifications reach this device."] * 2
+
+    [worker] = page.context.service_workers
+    worker.evaluate(
+        """async (subscription) => {
+            PushManager.prototype.subscribe = async () => ({ toJSON: () => subscription });
+            const event = new Event("pushsubscriptionchange");
+            await new Promise((resolve) => {
+                event.waitUntil = resolve;
+                self.dispatchEvent(event);
+            });
+        }""",
+        renewed.subscription,
+    )
+    other = another_session(person)
+    forged = {**renewed.subscription, "renewal": "A" * 86}
+    with pytest.raises(Refused, match="no subscription"):
+        other.call("POST", "/notifications/renewal", forged)
+    guest = Person.register(stack.url, "guest")
+    guest.join(person.invite(family))
+    guest.call("POST", f"/lists/{family}/shopping")
+    eventually(lambda: renewed.requests, "the new endpoint is told", within=30)
+    assert len(inbox.requests) == 2
 
 
 def test_none_for_the_author_a_removed_member_an_ended_session_or_who_has_not_asked(
@@ -260,7 +306,7 @@ def test_404_and_410_end_a_subscription_429_and_5xx_are_retried_and_redirects_no
 ):
     inboxes = {
         statuses: subscribe(stack, another_session(other), family, *statuses, occasions=["added"])
-        for statuses in ((404,), (410,), (429,), (500, 503), (403,), (307,))
+        for statuses in ((404,), (410,), (429,), (406, 503), (403,), (307,))
     }
     leaver = another_session(other)
     left = subscribe(stack, leaver, family, 503, occasions=["shopping"])
@@ -276,7 +322,7 @@ def test_404_and_410_end_a_subscription_429_and_5xx_are_retried_and_redirects_no
     person.add(family, "milk")
     jobs.join(family, deeds=1)
     equals(counts, [1, 1, 2, 3, 1, 1], "each is accepted or given up")
-    assert bodies(inboxes[500, 503], other) == [f"{person.username} added: milk"] * 3
+    assert bodies(inboxes[406, 503], other) == [f"{person.username} added: milk"] * 3
     person.add(family, "eggs")
     jobs.join(family, deeds=1)
     assert counts() == [1, 1, 3, 4, 2, 2] and len(left.requests) == 1

@@ -61,12 +61,25 @@ struct WebPushTests {
     @Test(
         "The vendors' services are allowed",
         arguments: [
-            "https://fcm.googleapis.com", "https://web.push.apple.com",
+            "https://fcm.googleapis.com", "https://jmt17.google.com", "https://web.push.apple.com",
             "https://updates.push.services.mozilla.com", "https://wns2-par02p.notify.windows.com",
         ])
     func allowed(origin: String) {
         #expect(PushHosts().origin(of: origin + "/w/?token=a%2Bb:c")?.description == origin)
         #expect(PushHosts().origin(of: origin + ":443/a")?.description == origin)
+    }
+
+    @Test("Push services are told the app's host only if it is a public name")
+    func contact() {
+        #expect(
+            SenderKey.contact(for: "https://lists.example.org:8443/a/")
+                == "https://lists.example.org")
+        for host in [
+            "raspberrypi.local", "localhost", "nas", "10.0.0.5", "[fd00::1]", "a.home.arpa",
+            "NAS.LAN.",
+        ] {
+            #expect(SenderKey.contact(for: "https://\(host)/") == "https://example.org", "\(host)")
+        }
     }
 
     @Test(

@@ -12,8 +12,20 @@ internal import WebPush
 struct NotificationRoutes: Sendable {
     private static let path = "/v1/notifications"
 
+    /// Longer than a sync-batcher waits for a push service.
+    private static let testPatience = Duration.seconds(12)
+    private static let testPause = Duration.milliseconds(100)
+    private static let unsubscribed = APIError(.notFound, "This session has no subscription.")
+
     private struct Settings: Encodable {
-        var publicKey: String
+        var publicKey, renewal: String
+        /// This session's endpoint, if its push service has ended it.
+        var gone: String?
+    }
+
+    private struct Renewal: Decodable {
+        var renewal, endpoint: String
+        var keys: SubscriptionBody.BrowserSecrets
     }
 
     let accounts: AccountHandler
@@ -23,12 +35,23 @@ struct NotificationRoutes: Sendable {
     let hosts: PushHosts
     let address: PublicAddress
     let addJob: ShelfKeeper.Add
+    let findJob: @Sendable (String) async throws -> Job?
 
     var routes: [Route] {
         [
-            .signedIn(.get, Self.path) { _, _ in
-                .json(Settings(publicKey: try SenderKey(signingKey).publicText))
+            .signedIn(.get, Self.path) { _, caller in
+                let own = try await subscriptions.subscription(of: caller.family, caller.user)
+                return .json(
+                    Settings(
+                        publicKey: try SenderKey(signingKey).publicText,
+                        renewal: RenewalToken(signingKey).text(for: caller.family, of: caller.user),
+                        gone: own?.isGone == true ? own?.endpoint : nil))
             },
+            .open(.post, Self.path + "/renewal") { call in
+                try await renew(call.json(Renewal.self))
+                return .noContent
+            },
+            .signedIn(.post, Self.path + "/test") { _, caller in .json(try await test(caller)) },
             .signedIn(.put, Self.path + "/subscription") { call, caller in
                 let subscription = try await call.json(SubscriptionBody.self).checked(
                     hosts, key: SenderKey(signingKey), address: address.of(call))
@@ -52,6 +75,43 @@ struct NotificationRoutes: Sendable {
                 return .noContent
             },
         ]
+    }
+
+    private func renew(_ body: Renewal) async throws {
+        try SubscriptionBody.check(body.endpoint, body.keys, hosts)
+        guard let (session, user) = RenewalToken(signingKey).read(body.renewal) else {
+            throw Self.unsubscribed
+        }
+        try await accounts.admit(.subscriptionsPerPerson, user.hex)
+        guard var renewed = try await subscriptions.subscription(of: session, user) else {
+            throw Self.unsubscribed
+        }
+        (renewed.endpoint, renewed.isGone) = (body.endpoint, nil)
+        (renewed.p256dh, renewed.auth) = (body.keys.p256dh, body.keys.auth)
+        try await subscriptions.keep(renewed, of: session, user)
+        try await watched.renew(for: renewed, now: accounts.now())
+    }
+
+    private func test(_ caller: Caller) async throws -> TestResult {
+        guard try await subscriptions.subscription(of: caller.family, caller.user) != nil else {
+            throw Self.unsubscribed
+        }
+        try await accounts.admit(.notificationTests, caller.user.hex)
+        let id = "test-\(Identifier.random().hex)"
+        let job = try NotificationJob.test(user: caller.user, session: caller.family).new()
+        try await addJob(NewJob(name: job.name, data: job.data, options: job.options, id: id))
+        let deadline = ContinuousClock.now + Self.testPatience
+        while .now < deadline {
+            try await Task.sleep(for: Self.testPause)
+            guard let done = try await findJob(id), done.finishedMilliseconds != nil else {
+                continue
+            }
+            return try done.returnValue.map {
+                try JSONDecoder().decode(TestResult.self, from: Data($0.utf8))
+            } ?? TestResult(accepted: false, answer: done.failedReason ?? "the job has failed")
+        }
+        return TestResult(
+            accepted: false, answer: "no sync-batcher has sent it yet, or their queue is paused")
     }
 }
 

@@ -23,12 +23,7 @@ struct SubscriptionBody: Decodable {
 
     /// - Parameter address: where the request came.
     func checked(_ hosts: PushHosts, key: SenderKey, address: String) throws -> Subscription {
-        try Self.require(
-            hosts.origin(of: endpoint) != nil, "endpoint",
-            "the address of a push service that this server allows (LARDER_PUSH_HOSTS)")
-        try Self.require(
-            BrowserKeys(p256dh: keys.p256dh, auth: keys.auth) != nil, "keys",
-            "a P-256 public key and a secret of 16 bytes, both in base64url")
+        try Self.check(endpoint, keys, hosts)
         let (language, zone) = (language ?? "en", timeZone ?? "UTC")
         for (name, word) in [("language", language), ("timeZone", zone)] {
             try Self.require(
@@ -44,6 +39,15 @@ struct SubscriptionBody: Decodable {
         return Subscription(
             endpoint: endpoint, p256dh: keys.p256dh, auth: keys.auth, senderKey: key.secretText,
             language: language, timeZone: zone, appURL: app, lists: try wishes())
+    }
+
+    static func check(_ endpoint: String, _ keys: BrowserSecrets, _ hosts: PushHosts) throws {
+        try require(
+            hosts.origin(of: endpoint) != nil, "endpoint",
+            "the address of a push service that this server allows (LARDER_PUSH_HOSTS)")
+        try require(
+            BrowserKeys(p256dh: keys.p256dh, auth: keys.auth) != nil, "keys",
+            "a P-256 public key and a secret of 16 bytes, both in base64url")
     }
 
     private func wishes() throws -> [String: [Occasion]] {

@@ -13,6 +13,8 @@ struct Courier: Sendable {
         case accepted, needless, gone, postponed, refused
     }
 
+    private static let testSeconds: UInt64 = 300
+
     let documents: RingDocuments
     let subscriptions: SubscriptionStore
     let client: PushClient
@@ -24,8 +26,7 @@ struct Courier: Sendable {
         else { return .failed(reason: "the job's ids are not 32 hexadecimal digits") }
         let now = BusClock.now
         guard now < message.untilMilliseconds,
-            let to = try await subscriptions.all(of: user).first(where: { $0.session == session })?
-                .to,
+            let to = try await subscriptions.subscription(of: session, user),
             to.wants(message.occasion, of: list)
         else { return count(.needless) }
         let keys = message.deeds.compactMap { $0.item.flatMap { EntryID(hex: $0) } }
@@ -41,12 +42,11 @@ struct Courier: Sendable {
             return count(.needless)
         }
         let answer = try await client.post(
-            notice, to: to, seconds: (message.untilMilliseconds - now) / 1_000,
-            isUrgent: message.occasion == .shopping)
+            notice, to: to, seconds: (message.untilMilliseconds - now) / 1_000)
         switch answer {
         case .accepted: return count(.accepted)
         case .gone:
-            try await subscriptions.remove(of: session, user, endpoint: to.endpoint)
+            try await subscriptions.noteGone(to.endpoint, of: session, user)
             return count(.gone)
         case .later(let reason, let milliseconds):
             return count(.postponed, .retry(reason: reason, afterMilliseconds: milliseconds))
@@ -54,6 +54,16 @@ struct Courier: Sendable {
             logger.warning("A notification was refused", metadata: ["reason": "\(reason)"])
             return count(.refused, .failed(reason: reason))
         }
+    }
+
+    /// Completes with the push service's answer, whatever that is.
+    func test(_ session: Identifier, of user: UserID) async throws -> JobOutcome {
+        guard let to = try await subscriptions.subscription(of: session, user) else {
+            return .failed(reason: "the session has no subscription")
+        }
+        let answer = try await client.post(Notice(testing: to), to: to, seconds: Self.testSeconds)
+        if case .gone = answer { try await subscriptions.noteGone(to.endpoint, of: session, user) }
+        return .completed(result: try answer.result.sortedJSON())
     }
 
     private func count(_ outcome: Outcome, _ failure: JobOutcome? = nil) -> JobOutcome {

@@ -47,7 +47,14 @@ package struct Notice: Encodable, Sendable {
         notification = Content(
             title: Self.name(list.name), body: Self.cut(body, to: Self.bodyMax),
             navigate: "\(to.appURL)list/\(message.list)", lang: words.language.rawValue,
-            dir: words.language == .ar ? "rtl" : "ltr", tag: message.tag)
+            dir: words.direction, tag: message.tag)
+    }
+
+    init(testing to: Subscription) {
+        let words = NoticeWords(language: to.language)
+        notification = Content(
+            title: "Larder", body: words.test, navigate: to.appURL, lang: words.language.rawValue,
+            dir: words.direction, tag: "test")
     }
 
     /// The first wish of each row.

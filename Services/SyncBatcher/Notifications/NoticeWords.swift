@@ -11,6 +11,17 @@ struct NoticeWords {
         language = Language(rawValue: tag.prefix { $0 != "-" }.lowercased()) ?? .en
     }
 
+    var direction: String { language == .ar ? "rtl" : "ltr" }
+
+    var test: String {
+        switch language {
+        case .en: "Notifications reach this device."
+        case .de: "Benachrichtigungen erreichen dieses Gerät."
+        case .pt: "As notificações chegam a este dispositivo."
+        case .ar: "تصل الإشعارات إلى هذا الجهاز."
+        }
+    }
+
     func sentence(_ occasion: Occasion, by authors: [String], items: [String]) -> String {
         let (who, what) = (joined(authors), joined(items))
         return switch (occasion, language) {

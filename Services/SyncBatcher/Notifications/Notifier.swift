@@ -36,6 +36,7 @@ struct Notifier: Sendable {
                 try await add(subscriptions.subscribers().map { .visit(user: $0) })
             case .visit(let user): try await visit(user)
             case .send(let message): return try await courier.send(message)
+            case .test(let user, let session): return try await courier.test(session, of: user)
             }
             return .completed
         } catch { return .retry(reason: "\(error)") }

@@ -11,11 +11,19 @@ import WebPush
 /// Posts encrypted messages to push services (RFC 8030).
 final class PushClient: Service {
     enum Answer {
-        case accepted
+        case accepted(reason: String)
         /// The subscription does not exist any more.
-        case gone
+        case gone(reason: String)
         case later(reason: String, milliseconds: UInt64?)
         case refused(reason: String)
+
+        var result: TestResult {
+            switch self {
+            case .accepted(let reason): TestResult(accepted: true, answer: reason)
+            case .gone(let reason), .later(let reason, _), .refused(let reason):
+                TestResult(accepted: false, answer: reason)
+            }
+        }
     }
 
     private static let patience = TimeAmount.seconds(10)
@@ -49,7 +57,7 @@ final class PushClient: Service {
     }
 
     /// - Parameter seconds: how long the service may keep it for a device that is offline.
-    func post(_ notice: Notice, to subscription: Subscription, seconds: UInt64, isUrgent: Bool)
+    func post(_ notice: Notice, to subscription: Subscription, seconds: UInt64)
         async throws -> Answer
     {
         guard let origin = hosts.origin(of: subscription.endpoint) else {
@@ -64,8 +72,7 @@ final class PushClient: Service {
         request.headers = [
             "Authorization": try authorization(by: sender, at: origin, subscription),
             "Content-Encoding": "aes128gcm", "Content-Type": "application/octet-stream",
-            "TTL": "\(seconds)", "Urgency": isUrgent ? "high" : "normal",
-            "Topic": keys.topic(of: notice.notification.tag),
+            "TTL": "\(seconds)", "Urgency": "high",
         ]
         request.body = .bytes(ByteBuffer(bytes: try keys.encrypt(Array(notice.sortedJSON().utf8))))
         let response: HTTPClientResponse
@@ -74,9 +81,10 @@ final class PushClient: Service {
         }
         let status = "\(origin) answered \(response.status.code)"
         switch response.status.code {
-        case 200..<300: return .accepted
-        case 404, 410: return .gone
-        case 408, 429, 500...: return .later(reason: status, milliseconds: Self.wait(response))
+        case 200..<300: return .accepted(reason: status)
+        case 404, 410: return .gone(reason: status)
+        // Microsoft throttles with 406.
+        case 406, 408, 429, 500...: return .later(reason: status, milliseconds: Self.wait(response))
         default: return .refused(reason: "\(status) \(await Self.reason(response, subscription))")
         }
     }
@@ -84,8 +92,7 @@ final class PushClient: Service {
     private func authorization(by key: SenderKey, at origin: PushOrigin, _ to: Subscription) throws
         -> String
     {
-        let app = URL(string: to.appURL)?.host() ?? "localhost"
-        let contact = contact.isEmpty ? "https://\(app)" : contact
+        let contact = contact.isEmpty ? SenderKey.contact(for: to.appURL) : contact
         let (name, now) = ([key.publicText, origin.description, contact], BusClock.now / 1_000)
         return try tokens.withLock { tokens in
             if let known = tokens[name],

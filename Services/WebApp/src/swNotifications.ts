@@ -7,6 +7,7 @@ interface Tab { url: string; focus(): Promise<unknown> }
 interface Worker {
     addEventListener(type: "push", listener: (event: Waiting & { data: { json(): unknown } | null }) => void): void;
     addEventListener(type: "notificationclick", listener: (event: Waiting & { notification: Notification }) => void): void;
+    addEventListener(type: "pushsubscriptionchange", listener: (event: Waiting) => void): void;
     clients: { matchAll(options: { type: "window" }): Promise<Tab[]>; openWindow(url: string): Promise<unknown> };
     registration: ServiceWorkerRegistration;
 }
@@ -22,6 +23,16 @@ export function handleNotifications(): void {
         event.notification.close();
         event.waitUntil(open(event.notification.data));
     });
+    worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(renew()));
+}
+
+/** Tells the server the browser's new endpoint, with what the page has kept for that. */
+async function renew(): Promise<void> {
+    const address = addressOf("/v1/notifications/renewal");
+    const kept: { publicKey: string } | undefined = await (await caches.match(address))?.json();
+    if (!kept) return;
+    const subscription = await worker.registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: kept.publicKey });
+    await fetch(address, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ ...kept, ...subscription.toJSON() }) });
 }
 
 /** Browsers end subscriptions whose messages show nothing, so even one that cannot be read does. */

@@ -12,7 +12,7 @@ import { closeOverlay } from "../overlay";
 import { errorText } from "../run";
 import { choicesOf, keepChoices } from "./choices";
 import type { Occasion } from "./choices";
-import { canNotify, sendChoices } from "./subscription";
+import { canNotify, sendChoices, sendTest } from "./subscription";
 
 const occasions: readonly Occasion[] = ["added", "shopping", "assigned", "due"];
 
@@ -22,6 +22,20 @@ export function NotificationsDialog({ model, list }: { model: Model; list: ID })
     const [wanted, setWanted] = useState(before ?? occasions);
     const [busy, setBusy] = useState(false);
     const [problem, setProblem] = useState(canNotify() && Notification.permission === "denied" ? t("notify.blocked") : null);
+    const [answer, setAnswer] = useState("");
+    const fail = (error: unknown): void => {
+        const isOfPushService = !(error instanceof ModelError) || error.code === "invalid_field";
+        setProblem(isOfPushService ? t("notify.failed", { message: (error as Error).message }) : errorText(error));
+    };
+    const test = async (): Promise<void> => {
+        setBusy(true);
+        setProblem(null);
+        setAnswer("");
+        await sendTest(model).then(({ accepted, answer: message }) => (
+            accepted ? setAnswer(t("notify.tested", { message })) : setProblem(t("notify.failed", { message }))
+        ), fail);
+        setBusy(false);
+    };
     const save = async (chosen: readonly Occasion[]): Promise<void> => {
         const isOn = chosen.length > 0;
         // Safari asks only while a press is handled, so this comes before anything that waits.
@@ -33,8 +47,7 @@ export function NotificationsDialog({ model, list }: { model: Model; list: ID })
             await sendChoices(model, Notification.permission === "granted" ? choices : []);
         } catch (error) {
             setBusy(false);
-            const isOfPushService = !(error instanceof ModelError) || error.code === "invalid_field";
-            return setProblem(isOfPushService ? t("notify.failed", { message: (error as Error).message }) : errorText(error));
+            return fail(error);
         }
         keepChoices(user, choices);
         closeOverlay();
@@ -58,6 +71,8 @@ export function NotificationsDialog({ model, list }: { model: Model; list: ID })
                             onChange={(isWanted) => setWanted(occasions.filter((one) => one === occasion ? isWanted : wanted.includes(one)))} />
                     ))}
                 </fieldset>
+                {before && <div className="row"><Button icon="bell" label={t("notify.test")} disabled={busy} onClick={() => void test()} /></div>}
+                {before && <p role="status">{answer}</p>}
             </div>
         </Dialog>
     );
