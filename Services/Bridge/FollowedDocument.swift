@@ -13,7 +13,7 @@ struct FollowedDocument {
     /// A document is read this often although nothing suggests a change. Some losses leave no sign.
     static let quietMax = Duration.seconds(300)
     /// How long a subscription may take to reach the sync-batchers.
-    private static let subscribing = Duration.seconds(1)
+    static let subscribing = Duration.seconds(1)
 
     var sessions: [ObjectIdentifier: LiveSession] = [:]
     /// As the shards have last told it.

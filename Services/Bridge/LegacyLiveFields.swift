@@ -8,14 +8,12 @@ enum LegacyLiveFields {
         .expiresMilliseconds, .invitedBy,
     ]
 
-    static func aliases(_ fields: Fields) -> [(name: String, value: Value)] {
-        let latest = fields.latestStamp
+    static func aliases(_ news: EntryNews) -> [(name: String, value: Value)] {
         var aliases: [(name: String, value: Value)] = []
-        for slot in fields.registers
-        where slot.content.stamp == latest && numbered.contains(slot.field) {
+        for slot in news.registers where numbered.contains(slot.field) {
             aliases.append(("field-\(slot.field.rawValue)", slot.content.value))
         }
-        for slot in fields.toldCounters {
+        for slot in news.fields.toldCounters {
             aliases.append(("remaining", .int(slot.content.remaining)))
         }
         return aliases

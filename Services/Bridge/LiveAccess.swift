@@ -11,6 +11,8 @@ package struct LiveAccess: Sendable {
     /// lacks. The device sees from the context that it is behind, and syncs.
     package static let weightMax = 1 << 20
     static let patienceMilliseconds: UInt64 = 2_000
+    /// For a whole list, which may be heavy.
+    private static let wholeMilliseconds: UInt64 = 6_000
 
     enum Finding: Sendable {
         /// The person may follow it. `delta` is what their device lacks, judging by the context it
@@ -20,16 +22,17 @@ package struct LiveAccess: Sendable {
         case unreachable
     }
 
-    private let read: Read
+    let read: Read
 
     /// - Parameter read: reads from the document's shards.
     package init(read: @escaping Read) { self.read = read }
 
     package init(requestClient: RequestClient) {
         self.init { document, question in
-            await requestClient.read(
-                document, question, trace: 0,
-                deadlineMilliseconds: BusClock.now + Self.patienceMilliseconds)
+            let patience =
+                question.what == .whole ? Self.wholeMilliseconds : Self.patienceMilliseconds
+            return await requestClient.read(
+                document, question, trace: 0, deadlineMilliseconds: BusClock.now + patience)
         }
     }
 

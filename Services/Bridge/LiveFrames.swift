@@ -1,3 +1,4 @@
+import Bus
 import Foundation
 import ListCRDT
 import Ring
@@ -8,6 +9,8 @@ struct LiveRequest: Decodable {
         var list: String
         /// The context of what the device has, in base64.
         var context: String?
+        /// Whether it wants the list's items in JSON.
+        var items: Bool?
     }
 
     var token: String?
@@ -51,7 +54,7 @@ enum LiveFrames {
     static func ready(user: UserID, username: String, expiresMilliseconds: UInt64) -> String {
         json([
             "ready": [
-                "user": user.hex, "username": username, "expiresAt": iso(expiresMilliseconds),
+                "user": user.hex, "username": username, "expiresAt": timeText(expiresMilliseconds),
             ]
         ])
     }
@@ -65,7 +68,7 @@ enum LiveFrames {
 
     /// The content of the answer to a renewed token.
     static func renewed(expiresMilliseconds: UInt64) -> String {
-        json(["expiresAt": iso(expiresMilliseconds)])
+        json(["expiresAt": timeText(expiresMilliseconds)])
     }
 
     static func unfollowed(_ lists: [Unfollowed]) -> String { json(["unfollowed": lists]) }
@@ -84,11 +87,13 @@ enum LiveFrames {
     static func change(_ change: LiveChange) -> String {
         json([
             "change": Change(
-                list: change.document.hex, by: change.username, at: iso(change.atMilliseconds),
+                list: change.document.hex, by: change.username, at: timeText(change.atMilliseconds),
                 trace: hexDigits(change.trace),
                 what: what(change.delta), delta: base64(change.delta.encoded()))
         ])
     }
+
+    static func items(_ items: ItemsMessage) -> String { json(["items": items]) }
 
     static func base64(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 
@@ -125,28 +130,23 @@ enum LiveFrames {
         delta.entries.flatMap { key, change -> [What] in
             guard !key.collection.isBookkeeping else { return [] }
             let item = key == .head ? "list" : key.id.hex
-            guard let fields = change.versions.last?.fields else {
+            guard let news = EntryNews(change) else {
                 return [What(item: item, field: "removed", value: LiveValue(.bool(true)))]
             }
-            let aliases = LegacyLiveFields.aliases(fields).map {
+            let aliases = LegacyLiveFields.aliases(news).map {
                 What(item: item, field: $0.name, value: LiveValue($0.value))
             }
             let current: [What] =
-                fields.news.map {
+                news.registers.map {
                     What(
                         item: item, field: $0.field.word,
                         value: LiveValue($0.field.readable($0.content.value)))
                 }
-                + fields.toldCounters.flatMap(\.content.amounts).map {
+                + news.fields.toldCounters.flatMap(\.content.amounts).map {
                     What(item: item, field: $0.word, value: LiveValue(.int($0.value)))
                 }
             return current + aliases
         }
-    }
-
-    private static func iso(_ milliseconds: UInt64) -> String {
-        Date(timeIntervalSince1970: Double(min(milliseconds, 253_402_300_799_000)) / 1000)
-            .formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true))
     }
 
     private static func json(_ content: some Encodable) -> String {

@@ -36,6 +36,7 @@ package final class LiveHub: Service {
     }
 
     let access: LiveAccess
+    let items: ItemReader
     let presence: PresenceExchange
     package let connected = ConnectedSessions()
     /// Whether tokens can be checked by the clock that all services share.
@@ -63,6 +64,7 @@ package final class LiveHub: Service {
         self.isClockSet = isClockSet
         self.subscriber = subscriber
         self.access = access
+        items = ItemReader(read: access.read)
         self.presence = presence
         self.logger = logger
     }
@@ -246,6 +248,6 @@ package final class LiveHub: Service {
         }
         guard let context = follows.withLock({ $0.documents[document]?.context }) else { return }
         let text = LiveFrames.digest(document, context)
-        for session in followers(of: document) { session.tellDigest(of: document, text) }
+        for session in followers(of: document) { session.tellDigest(of: document, context, text) }
     }
 }

@@ -110,7 +110,8 @@ extension LiveSession {
 
     /// What became of one list that the device asked to follow.
     private enum Outcome: Sendable {
-        case granted(DocumentID, LiveFrames.Followed)
+        /// - Parameter copy: the version of the device's items in JSON, if it wants these.
+        case granted(DocumentID, LiveFrames.Followed, copy: Context?)
         case failed(LiveFrames.Failure)
     }
 
@@ -124,11 +125,11 @@ extension LiveSession {
             func take(_ outcome: Outcome) {
                 guard case .answer = answer else { return tell([outcome], answer) }
                 var outcome = outcome
-                if case .granted(let document, var followed) = outcome {
+                if case .granted(let document, var followed, let copy) = outcome {
                     bytes += followed.delta?.utf8.count ?? 0
                     // The device sees from the context that it is behind.
                     if bytes > LiveAccess.weightMax { followed.delta = nil }
-                    outcome = .granted(document, followed)
+                    outcome = .granted(document, followed, copy: copy)
                 }
                 outcomes.append(outcome)
             }
@@ -143,7 +144,9 @@ extension LiveSession {
     }
 
     private func follow(_ request: LiveRequest.Follow, _ claims: AccessClaims) async -> Outcome {
-        guard let document = DocumentID(hex: request.list) else {
+        guard let document = DocumentID(hex: request.list),
+            request.items != true || !document.isShelf
+        else {
             return .failed(
                 .init(code: "malformed", message: "This is no list's id.", list: request.list))
         }
@@ -171,10 +174,15 @@ extension LiveSession {
         let context = request.context.flatMap { Data(base64Encoded: $0) }.flatMap {
             try? Context(decoding: [UInt8]($0))
         }
-        return outcome(document, await hub.access.find(document, user: claims.user, since: context))
+        let copy = request.items == true ? context ?? Context() : nil
+        let finding = await hub.access.find(
+            document, user: claims.user, since: copy == nil ? context : nil)
+        return outcome(document, finding, copy: copy)
     }
 
-    private func outcome(_ document: DocumentID, _ finding: LiveAccess.Finding) -> Outcome {
+    private func outcome(_ document: DocumentID, _ finding: LiveAccess.Finding, copy: Context?)
+        -> Outcome
+    {
         switch finding {
         case .granted(let role, let context, let delta):
             hub.note(context, of: document)
@@ -183,7 +191,7 @@ extension LiveSession {
                 .init(
                     list: document.hex, role: "\(role)",
                     context: LiveFrames.base64(context.encoded()),
-                    delta: delta.map { LiveFrames.base64($0.encoded()) }))
+                    delta: delta.map { LiveFrames.base64($0.encoded()) }), copy: copy)
         case .forbidden:
             drop(document)
             return .failed(
@@ -202,10 +210,12 @@ extension LiveSession {
     /// changes.
     private func tell(_ outcomes: [Outcome], _ answer: LiveAnswer) {
         var found: [DocumentID: LiveFrames.Followed] = [:]
+        var copies: [DocumentID: Context] = [:]
         var failures: [LiveFrames.Failure] = []
         for outcome in outcomes {
             switch outcome {
-            case .granted(let document, let followed): found[document] = followed
+            case .granted(let document, let followed, let copy):
+                (found[document], copies[document]) = (followed, copy)
             case .failed(let failure): failures.append(failure)
             }
         }
@@ -218,6 +228,8 @@ extension LiveSession {
             for failure in failures { pending.add(LiveFrames.error(failure)) }
         }
         for document in followed {
+            feed.drop(document)
+            if let copy = copies[document] { feed.begin(document, at: copy, for: self) }
             let people = hub.presence.people(of: document)
             if !people.isEmpty { tellPresence(of: document, LiveFrames.presence(document, people)) }
         }
@@ -234,6 +246,7 @@ extension LiveSession {
             state.followed.remove(document)
             state.pending.drop(document)
         }
+        feed.drop(document)
         tellWhatIsOpen()
         hub.unfollow(document, self)
     }

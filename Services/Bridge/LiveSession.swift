@@ -50,6 +50,7 @@ package final class LiveSession: Sendable {
     let verifier: AccessTokenVerifier
     let onWelcome: @Sendable () -> Void
     let state: Mutex<State>
+    let feed = ItemFeed()
     private let signal = AsyncSignal()
 
     /// - Parameter onWelcome: called when the device has shown a valid token.
@@ -87,6 +88,7 @@ package final class LiveSession: Sendable {
             checkRoom(&state)
         }
         signal.raise()
+        feed.look(at: change.document, for: self)
     }
 
     func tellPresence(of document: DocumentID, _ text: String) {
@@ -98,8 +100,9 @@ package final class LiveSession: Sendable {
         signal.raise()
     }
 
-    func tellDigest(of document: DocumentID, _ text: String) {
+    func tellDigest(of document: DocumentID, _ context: Context, _ text: String) {
         if state.withLock({ $0.follows(document) }) { say(text) }
+        feed.look(at: document, unless: context, for: self)
     }
 
     /// Says which documents are followed, and sends their changes from now on, those that were held
@@ -153,6 +156,7 @@ package final class LiveSession: Sendable {
             await group.next()
             group.cancelAll()
         }
+        feed.end()
         let (followed, session) = state.withLock { state in
             state.pending = LivePending()
             state.bytesInFlight = 0

@@ -40,15 +40,14 @@ package enum ChangeWords {
     private static func describe(_ key: EntryKey, _ change: EntryDelta, _ withLegacy: Bool)
         -> String
     {
-        guard let fields = change.versions.last?.fields else {
-            return "\(subject(key, nil)): removed"
-        }
+        guard let told = EntryNews(change) else { return "\(subject(key, nil)): removed" }
+        let fields = told.fields
         let news =
-            fields.news.map {
+            told.registers.map {
                 words($0.field, $0.field.readable($0.content.value))
             }
             + fields.toldCounters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }
-        let phrases = news + (withLegacy ? LegacyChangeWords.phrases(fields) : [])
+        let phrases = news + (withLegacy ? LegacyChangeWords.phrases(told) : [])
         return "\(subject(key, fields)): \(phrases.joined(separator: ", "))"
     }
 

@@ -77,6 +77,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let invitationRole = Field(rawValue: 34)
     package static let expiresMilliseconds = Field(rawValue: 35)
     package static let invitedBy = Field(rawValue: 36)
+    /// All that is left of a member who was removed, see `Fields.isDeparture`.
+    package static let departed = Field(rawValue: 42)
 
     package static let username = Field(rawValue: 48)
     package static let passwordVerifier = Field(rawValue: 49)
@@ -107,6 +109,10 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let lists = Field(rawValue: 73)
     /// Set on a session's subscription to notifications: a `Subscription` of WebPush, as JSON.
     package static let subscription = Field(rawValue: 80)
+    /// Set on a list in the ledger of an account: how much the account has stored there.
+    package static let storedBytes = Field(rawValue: 81)
+    /// Set on a job that has to outlast Redis: its data.
+    package static let jobData = Field(rawValue: 82)
 
     package let rawValue: UInt16
 
@@ -161,7 +167,7 @@ extension Field {
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
-            || Field.tickedTarget ... .amendedBefore ~= self
+            || Field.tickedTarget ... .departed ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its
@@ -176,12 +182,9 @@ extension Field {
 }
 
 extension Fields {
-    /// What the last operation may have set, for people and programs.
-    package var news: [Slot<Register>] {
-        let latest = latestStamp
-        let isAll = register(.adopted)?.stamp == latest
-        return registers.filter { (isAll || $0.content.stamp == latest) && !$0.field.isBookkeeping }
-    }
+    /// Whether this version says that a member was removed. It hides all concurrent versions, so
+    /// that no edit of the entry brings the member back.
+    package var isDeparture: Bool { registers.count == 1 && registers[0].field == .departed }
 
     package var toldCounters: [Slot<Counter>] { counters.filter { !$0.field.isBookkeeping } }
 }

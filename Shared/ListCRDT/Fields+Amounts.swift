@@ -8,7 +8,13 @@ extension Fields {
 
     init(joining versions: [Fields]) {
         self.init()
-        for version in versions { merge(version) }
+        for version in versions {
+            if version.isDeparture {
+                self = version
+                return
+            }
+            merge(version)
+        }
         if counter(.amendments) != nil, versions.count <= Self.versionsMax { reconcile(versions) }
     }
 

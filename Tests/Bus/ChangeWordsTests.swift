@@ -22,8 +22,30 @@ struct ChangeWordsTests {
 
     @Test("A change in words names what it touches")
     func words() {
-        #expect(ChangeWords.describe(Self.delta()) == "milk: checked")
+        #expect(ChangeWords.describe(Self.delta()) == "milk: name milk, checked")
         #expect(ChangeWords.touches(Self.delta()) == "items")
+    }
+
+    @Test("Of edits that are sent together each is told, and nothing from before them")
+    func joined() {
+        let key = EntryKey(.items, EntryID(dot: Dot(Self.replica, 1)))
+        let edits: [FieldChange] = [
+            .set(.name, .string("milk")), .set(.category, .string("Dairy")),
+            .set(.checked, .bool(true)), .set(.note, .string("whole")),
+        ]
+        let words = ["name milk", "category Dairy", "checked", "note whole"]
+        var document = Document(kind: .list)
+        let deltas = zip(edits, 1...4 as ClosedRange<UInt64>).map {
+            document.edit(
+                key, [$0], dot: Dot(Self.replica, $1),
+                stamp: Stamp(time: $1 << 16, replica: Self.replica))
+        }
+        for first in deltas.indices {
+            var sent = Delta(kind: .list)
+            for delta in deltas[first...] { sent.merge(delta) }
+            let told = ChangeWords.describe(sent).dropFirst("milk: ".count).split(separator: ", ")
+            #expect(told.map(String.init).sorted() == words[first...].sorted())
+        }
     }
 
     @Test("A shop is called a shop")

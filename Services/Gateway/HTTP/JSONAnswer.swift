@@ -31,12 +31,6 @@ package struct Nullable<Value: Encodable & Sendable>: Encodable, Sendable {
 
 extension Nullable: Equatable where Value: Equatable {}
 
-/// The time in ISO 8601: `2026-01-31T12:00:00.123Z`
-func timeText(_ milliseconds: UInt64) -> String {
-    Date(timeIntervalSince1970: Double(milliseconds) / 1_000).formatted(
-        Date.ISO8601FormatStyle(includingFractionalSeconds: true))
-}
-
 extension Context {
     /// The context in base64: the form that a document's version has in JSON.
     var base64: String { Data(encoded()).base64EncodedString() }

@@ -1,3 +1,4 @@
+internal import Bus
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT

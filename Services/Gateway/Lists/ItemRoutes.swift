@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Bus
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
@@ -88,7 +89,7 @@ struct ItemRoutes: Sendable {
             request == nil
             ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
         if let sum = ItemRow(seen: ids.compactMap(reading.document.item).map(Wish.init))?.counted {
-            (result.quantity, result.unit) = (ItemAnswer.Quantity(sum), sum.unit)
+            (result.item.quantity, result.item.unit) = (ItemJSON.Quantity(sum), sum.unit)
         }
         return result
     }

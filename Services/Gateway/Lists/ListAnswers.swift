@@ -1,3 +1,4 @@
+internal import Bus
 internal import ItemRules
 internal import ListCRDT
 
@@ -12,7 +13,7 @@ struct ListAnswer: Encodable, Sendable {
     let trashed: Bool
     /// The document's context in base64.
     let version: String
-    let items: [ItemAnswer]
+    let items: [ItemJSON]
     let rows: [RowAnswer]
     let shops: [Shop]
 
@@ -23,7 +24,7 @@ struct ListAnswer: Encodable, Sendable {
         self.role = role.name
         trashed = view.trashed
         version = reading.context.base64
-        items = view.items.map { ItemAnswer($0) }
+        items = view.items.map { ItemJSON($0) }
         rows = ItemRow.all(view.items.map(Wish.init), today: today).map(RowAnswer.init)
         shops = view.allShops.map { Shop(id: $0.id.hex, name: $0.name) }
     }
@@ -53,49 +54,26 @@ struct ListSummaryAnswer: Encodable, Sendable {
     }
 }
 
+/// The answer to an edit of an item.
 struct ItemAnswer: Encodable, Sendable {
-    struct Quantity: Encodable, Sendable {
-        let target, acquired, remaining: Int64
-    }
+    private enum Key: CodingKey { case rows }
 
-    let id, name: String
-    let checked: Bool
-    var quantity: Quantity?
-    /// The unit of the quantity, such as “kg”.
-    @Nullable var unit: String?
-    @Nullable var note: String?
-    @Nullable var category: String?
-    @Nullable var assignee: String?
-    @Nullable var due: String?
-    @Nullable var `repeat`: String?
-    let shops: [String]
-    /// Only present in the answer to one's own edit. The document records that a gateway made an
-    /// edit, but not for whom.
-    @Nullable var lastEditor: String?
-    let updatedAt: String
+    var item: ItemJSON
     /// Only in the answer to a `text`: the rows of the things that it names.
     var rows: [RowAnswer]?
 
     init(_ item: ItemView, lastEditor: String? = nil) {
-        id = item.id.hex
-        name = item.name
-        checked = item.checked
-        quantity = item.quantity.map {
-            Quantity(target: $0.target, acquired: $0.acquired, remaining: $0.remaining)
-        }
-        _unit = Nullable(wrappedValue: item.unit)
-        _note = Nullable(wrappedValue: item.note)
-        _category = Nullable(wrappedValue: item.category)
-        _assignee = Nullable(wrappedValue: item.assignee?.hex)
-        _due = Nullable(wrappedValue: item.due?.text)
-        _repeat = Nullable(wrappedValue: item.repetition?.text)
-        shops = item.shops?.ids.map(\.hex) ?? []
-        _lastEditor = Nullable(wrappedValue: lastEditor)
-        updatedAt = timeText(item.updated.milliseconds)
+        self.item = ItemJSON(item, lastEditor: lastEditor)
+    }
+
+    func encode(to encoder: any Encoder) throws {
+        try item.encode(to: encoder)
+        var fields = encoder.container(keyedBy: Key.self)
+        try fields.encodeIfPresent(rows, forKey: .rows)
     }
 }
 
-extension ItemAnswer.Quantity {
+extension ItemJSON.Quantity {
     init(_ sum: Counted) {
         self.init(target: sum.target, acquired: sum.acquired, remaining: sum.remaining)
     }
