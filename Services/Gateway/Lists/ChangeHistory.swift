@@ -1,3 +1,4 @@
+internal import Bus
 internal import ListCRDT
 internal import Ring
 
@@ -87,11 +88,11 @@ struct ChangeHistory {
         let replaced = replaced(by: operation)
         let before = replaced.known
         let isForgotten = replaced.any && before.isEmpty
-        guard let after = operation.delta.versions.first(where: { $0.dot == operation.dot })?.fields
-        else {
+        let after = operation.delta.versions.first { $0.dot == operation.dot }?.fields
+        guard let after, !after.isDeparture else {
             // The operation left nothing and replaced nothing: its author overwrote it before
             // anyone saw it.
-            guard replaced.any else { return [] }
+            guard replaced.any || after != nil, !before.isDeparture else { return [] }
             let name = before[.name]?.text
             var removal = change(operation, before, "removed", name.map { .text($0) }, nil)
             removal.fromKnown = !isForgotten

@@ -123,14 +123,24 @@ struct MemberRoutes: Sendable {
             guard role.canManage || user == caller.user else {
                 throw APIError(.forbidden, "Only an owner of the list may remove others.")
             }
-            guard edit.document.entries[key] != nil else { throw Self.nobody }
+            guard edit.document.entries[key]?.shown.isDeparture == false else { throw Self.nobody }
             let old = edit.document.role(of: user)
             if old == .owner { try Self.requireAnotherOwner(beside: user, edit.document) }
             wasMember = old != nil
             edit.remove(key)
+            if wasMember { Self.noteDeparture(of: key, &edit) }
             if wasMember, role.canManage { Self.endInvitations(&edit) }
         }
         if wasMember { try await keepShelf(of: user, list, reading, by: caller) }
+    }
+
+    /// Makes the removal win over edits that have not seen it. The oldest such notes make room.
+    private static func noteDeparture(of member: EntryKey, _ edit: inout DocumentEdit) {
+        let departures = edit.document.entries.filter {
+            $0.key.collection == .members && $0.value.shown.isDeparture
+        }.sorted { $0.value.shown.latestStamp ?? .zero > $1.value.shown.latestStamp ?? .zero }
+        for (key, _) in departures.dropFirst(GatewayLimits.departuresMax - 1) { edit.remove(key) }
+        edit.change(member, [.set(.departed, .null)])
     }
 
     static func endInvitations(_ edit: inout DocumentEdit) {

@@ -91,6 +91,8 @@ package enum GatewayLimits {
     /// Edits of one entry through the JSON API that may wait for one another.
     package static let editsWaitingMax = 64
 
+    /// Former members whose removal a list remembers.
+    package static let departuresMax = 200
     /// How long an invitation is valid unless its creator says otherwise.
     package static let invitationMilliseconds: UInt64 = 7 * 24 * 3_600 * 1_000
     /// The validity that an invitation's creator may choose, in seconds.

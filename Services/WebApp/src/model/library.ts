@@ -197,6 +197,11 @@ export class Library {
         return [...this.documents.get(list)?.in(collection) ?? []].sort(([, left], [, right]) => left.updated - right.updated).map(([id]) => id);
     }
 
+    /** Without invitations and those who were removed. */
+    members(list: string): string[] {
+        return this.oldestFirst(list, collections.members).filter((user) => integer(this.view(list, collections.members, user), fields.role));
+    }
+
     position(list: string, item: string): Uint8Array {
         return bytes(this.view(list, collections.items, item), fields.position);
     }

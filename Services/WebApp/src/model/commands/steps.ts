@@ -49,7 +49,7 @@ export class Steps {
     }
 
     way(from: ID, to: ID): Way {
-        const side = (id: ID): Side => ({ id, shops: this.library.shops(id), members: this.library.oldestFirst(id, collections.members) });
+        const side = (id: ID): Side => ({ id, shops: this.library.shops(id), members: this.library.members(id) });
         return { from: side(from), to: side(to) };
     }
 

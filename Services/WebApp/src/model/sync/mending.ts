@@ -62,6 +62,7 @@ async function sideOf(writer: ReplicaWriter, id: string): Promise<Side> {
     const entries = await writer.transaction.all<EntryRow>("entry", id);
     const of = (wanted: number): EntryRow[] => entries.filter(({ collection, view }) => collection === wanted && view);
     return {
-        id, shops: of(collections.shops).map(({ id, view }) => ({ id, name: text(view, fields.name) })), members: of(collections.members).map(({ id }) => id),
+        id, shops: of(collections.shops).map(({ id, view }) => ({ id, name: text(view, fields.name) })),
+        members: of(collections.members).filter(({ view }) => text(view, fields.memberName)).map(({ id }) => id),
     };
 }
