@@ -123,6 +123,26 @@ extension Identifier {
         hashing(Array("larder.tokens.".utf8) + user.bytes, ending: accountEnding)
     }
 
+    /// The document that counts what a person has stored in each list. Its id is made of
+    /// `larder.storage.` and the 16 bytes of the user id, and ends like an account's.
+    package static func storageDocument(of user: UserID) -> DocumentID {
+        hashing(Array("larder.storage.".utf8) + user.bytes, ending: accountEnding)
+    }
+
+    /// The jobs that have to outlast Redis. Its id is made of `larder.duties` and ends like an
+    /// account's, as do those of the next two.
+    package static let duties = hashing(Array("larder.duties".utf8), ending: accountEnding)
+
+    /// Whose devices have changes that the servers lost. Its id is made of `larder.rollback`.
+    package static let rollbackReports = hashing(
+        Array("larder.rollback".utf8), ending: accountEnding)
+
+    /// The document that says since when the list is in the trash. Its id is made of `larder.trash.`
+    /// and the last hexadecimal digit of the list's id.
+    package static func trashDates(of list: DocumentID) -> DocumentID {
+        hashing(Array("larder.trash.\(list.hex.suffix(1))".utf8), ending: accountEnding)
+    }
+
     package static func newUser() -> UserID { secureRandom() }
 
     /// Whoever runs the servers, in access tokens that they have signed with the servers' own key.

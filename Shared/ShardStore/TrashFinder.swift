@@ -1,10 +1,12 @@
 package import ListCRDT
 package import Postgres
 
-/// Finds the lists that a shard has in the trash, a page at a time.
+/// Finds the lists that a shard has in the trash, or that may have no members, a page at a time.
 package struct TrashFinder: Sendable {
     /// Lists whose heads are read at once. A head may have 64 KiB.
     package static let listsMax = 200
+    /// If none of so many entries among the members is a person, the gateway has to look.
+    private static let membersMax = 20
 
     private static let heads = Statement(
         "heads",
@@ -12,8 +14,9 @@ package struct TrashFinder: Sendable {
         SELECT d.id, e.collection, e.id, e.state
         FROM (SELECT id FROM document WHERE id > $1 AND kind = \(DocumentKind.list.rawValue) ORDER BY id LIMIT $2) AS d
         LEFT JOIN LATERAL (SELECT * FROM entry
-            WHERE document = d.id AND collection = \(DocumentCollection.head.rawValue) ORDER BY id LIMIT 1) AS e ON true
-        ORDER BY d.id
+            WHERE document = d.id AND collection = \(DocumentCollection.head.rawValue)
+            UNION ALL (SELECT * FROM entry
+            WHERE document = d.id AND collection = \(DocumentCollection.members.rawValue) LIMIT \(membersMax))) AS e ON true
         """)
 
     private let pool: PostgresPool
@@ -28,17 +31,21 @@ package struct TrashFinder: Sendable {
             let rows = try await pool.query(
                 Self.heads, .bytes(list.bytes), .int(Int64(Self.listsMax))
             ).rows
-            var (lists, last) = ([DocumentID](), list)
+            var found: [DocumentID: [EntryKey: Entry]] = [:]
             for row in rows {
-                last = try ShardRows.identifier(row, 0)
+                let id = try ShardRows.identifier(row, 0)
+                found[id] = found[id] ?? [:]
                 // A copy that cannot be decoded must not hide the lists behind it.
-                guard !row[3].isNull, let (key, head) = try? ShardRows.entry(row, from: 1) else {
-                    continue
+                if !row[3].isNull, let (key, entry) = try? ShardRows.entry(row, from: 1) {
+                    found[id]?[key] = entry
                 }
-                let document = Document(kind: .list, context: Context(), entries: [key: head])
-                if document.trashed != nil { lists.append(last) }
             }
-            return (lists, rows.count < Self.listsMax ? nil : last)
+            let lists = found.filter { _, entries in
+                let document = Document(kind: .list, context: Context(), entries: entries)
+                return document.trashed != nil
+                    || document.entries[.head] != nil && document.list.members.isEmpty
+            }
+            return (lists.keys.sorted(), found.count < Self.listsMax ? nil : found.keys.max())
         } catch { throw ShardFailure(error) }
     }
 }

@@ -129,7 +129,9 @@ extension Integration {
             return 200 * rounds
         }
 
-        @Test("Upkeep is scheduled, and finds trash that nobody has synced")
+        @Test(
+            "Upkeep is scheduled, and finds trash that nobody has synced, and a list that all have left"
+        )
         func upkeep() async throws {
             var layout = Stack.Layout()
             (layout.shards, layout.workers) = (3, 1)
@@ -139,13 +141,17 @@ extension Integration {
                 var device = RawDevice(list: try #require(DocumentID(hex: old)), of: ana.id)
                 device.edit(.head, [.set(.trashed, .bool(true))], now: currentMilliseconds())
                 #expect(try await push(device, by: ana, stack) == .ok)
+                let left = try await ana.newList("Left")
+                let leaving = try await ana.send("DELETE", "/v1/lists/\(left)/members/\(ana.user)")
+                #expect(leaving.status == 204)
 
                 #expect(try await stack.runUpkeep("trash") != #"{"lists":0}"#)
                 let planned = try await stack.askRedis("ZRANGE", "bull:trash:delayed", "0", "-1")
-                #expect(planned.contains(old) && !planned.contains(kept))
+                #expect(planned.contains(old) && planned.contains(left) && !planned.contains(kept))
                 #expect(try await stack.runUpkeep("sessions") == #"{"sessions":0}"#)
+                #expect(try await stack.runUpkeep("duties") == #"{"jobs":0}"#)
                 let schedules = try await stack.larder("jobs").output
-                for name in ["history", "trash", "sessions"] {
+                for name in ["history", "trash", "sessions", "duties"] {
                     #expect(
                         schedules.contains(try Regex("\(name) +upkeep .* every")), "\(schedules)")
                 }

@@ -12,12 +12,12 @@ internal import Ring
 /// what the document says by then, and may run more than once.
 package struct AccountKeeper: Sendable {
     package static let jobName = "account"
-    /// Later than the access tokens of ended sessions are refused everywhere, and than most writes
-    /// that were under way.
-    private static let delayMilliseconds: UInt64 = 5_000
+    /// It begins later than the access tokens of ended sessions are refused everywhere, and than most
+    /// writes that were under way.
     private static let options = JobOptions(
         attempts: 100, backoff: Backoff(.exponential, milliseconds: 500, jitter: 0.5),
-        delayMilliseconds: delayMilliseconds, removeOnComplete: .none, removeOnFail: .newest(1_000))
+        delayMilliseconds: Duties.delayMilliseconds, removeOnComplete: .none,
+        removeOnFail: .newest(1_000))
     /// For lists of restored servers, see `leave`.
     private static let dayMilliseconds: UInt64 = 24 * 3_600 * 1_000
     private static let removalsMax = 500
@@ -126,23 +126,31 @@ package struct AccountKeeper: Sendable {
             trace: TraceID(rawValue: person.trace).hex, former: former?.text,
             identity: identity?.hex)
         let data = String(decoding: try JSONEncoder().encode(job), as: UTF8.self)
-        try await add(NewJob(name: Self.jobName, data: data, options: Self.options))
+        let new = NewJob(name: Self.jobName, data: data, options: Self.options)
+        try await shelves.duties.keep(new)
+        try await add(new)
     }
 
     // MARK: Jobs
 
     /// Carries out a job from the queue.
-    package func work(_ job: Job) async -> JobOutcome {
-        guard let job = try? JSONDecoder().decode(AccountJob.self, from: Data(job.data.utf8)),
+    package func work(_ queued: Job) async -> JobOutcome {
+        guard let job = try? JSONDecoder().decode(AccountJob.self, from: Data(queued.data.utf8)),
             let user = UserID(hex: job.user)
         else { return .failed(reason: "the job's data is not {user, username, trace, …}") }
         let trace = TraceID(hex: job.trace)?.rawValue ?? 0
         let person = Caller(user: user, username: job.username, trace: trace)
         do {
-            if let former = job.former {
-                return try await followName(person, former: try Username(former))
-            }
-            return try await leaveLists(person, job.identity.flatMap { DocumentID(hex: $0) })
+            let outcome =
+                if let former = job.former {
+                    try await followName(person, former: try Username(former))
+                } else {
+                    try await leaveLists(
+                        person, job.identity.flatMap { DocumentID(hex: $0) },
+                        askedAt: queued.timestampMilliseconds)
+                }
+            if outcome == .completed { try await shelves.duties.end(queued) }
+            return outcome
         } catch { return .retry(reason: APIError(error).code.rawValue) }
     }
 
@@ -177,11 +185,15 @@ package struct AccountKeeper: Sendable {
         }
     }
 
-    private func leaveLists(_ person: Caller, _ identity: DocumentID?) async throws -> JobOutcome {
+    private func leaveLists(_ person: Caller, _ identity: DocumentID?, askedAt: UInt64)
+        async throws -> JobOutcome
+    {
         let account = try await library.read(
             .accountDocument(try Username(person.username)), .account, .access, trace: person.trace)
         guard account.exists, account.document.entries[.head] == nil else {
-            return .retry(reason: "the account is still there")
+            // Then the request has failed, and its sender was told.
+            let isOver = askedAt > 0 && library.now() > askedAt + Self.dayMilliseconds
+            return isOver ? .completed : .retry(reason: "the account is still there")
         }
         try await forget(person, identity)
         var mustWait = false
@@ -194,6 +206,7 @@ package struct AccountKeeper: Sendable {
         try await clear(.shelfDocument(person.user), .shelf, by: person)
         try await clear(.returnedAccount(of: person.user), .account, by: person)
         try await clear(.requestsDocument(of: person.user), .account, by: person)
+        try await clear(.storageDocument(of: person.user), .account, by: person)
         return .completed
     }
 
@@ -219,11 +232,8 @@ package struct AccountKeeper: Sendable {
             .document.list.members
         guard members.contains(where: { $0.user == person.user }) else { return true }
         if members.count == 1 {
-            switch await library.ring.takesReturns(of: list, .list, from: person) {
-            case true?: return false
-            case false?: try await trash.deleteAtOnce(list, of: person)
-            case nil: throw APIError.notConfirmed
-            }
+            if try await trash.takesReturns(of: list, person) { return false }
+            try await trash.deleteAtOnce(list, of: person)
             return true
         }
         let key = EntryKey(.members, person.user)

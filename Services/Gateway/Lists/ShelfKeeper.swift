@@ -32,30 +32,34 @@ package struct ShelfKeeper: Sendable {
     private let library: Library
     private let add: Add
     private let logger: Logger
+    let duties: Duties
 
     package init(library: Library, logger: Logger, add: @escaping Add) {
         self.library = library
         self.logger = logger
         self.add = add
+        duties = Duties(library: library)
     }
 
     /// Makes `user`'s shelf agree with the list, at once if possible and otherwise by a job. Throws
     /// if the job could not be queued.
     func keep(_ user: UserID, _ list: DocumentID, username: String, by caller: Caller) async throws
     {
-        try await promise(user, list, username: username, by: caller)
+        let job = try Self.job(user, list, username: username, by: caller)
+        try await add(job)
         do { try await settle(Self.owner(user, username, caller.trace), list) } catch {
             logger.debug("a shelf will be kept later", metadata: ["error": "\(error)"])
+            try await duties.keep(job)
         }
     }
 
-    private func promise(_ user: UserID, _ list: DocumentID, username: String, by caller: Caller)
-        async throws
+    private static func job(_ user: UserID, _ list: DocumentID, username: String, by caller: Caller)
+        throws -> NewJob
     {
         let trace = TraceID(rawValue: caller.trace).hex
         let shelfJob = ShelfJob(user: user.hex, list: list.hex, username: username, trace: trace)
         let data = String(decoding: try JSONEncoder().encode(shelfJob), as: UTF8.self)
-        try await add(NewJob(name: Self.jobName, data: data, options: Self.options))
+        return NewJob(name: jobName, data: data, options: options)
     }
 
     /// Carries out a job from the queue.

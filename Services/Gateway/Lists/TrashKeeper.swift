@@ -1,10 +1,11 @@
+internal import Accounts
 internal import Foundation
 package import JobQueue
 package import ListCRDT
 internal import Ring
 internal import Synchronization
 
-/// Deletes lists for good that have been in the trash for 30 days.
+/// Deletes lists for good that have been in the trash for 30 days, or whose last member has left.
 ///
 /// Whoever reads such a list notes it here, as `Upkeep` does daily, and a job waits for that time. So
 /// the days count from when the servers first saw the list in the trash. A device may have put it
@@ -25,18 +26,39 @@ package final class TrashKeeper: Sendable {
     /// Finished jobs are not kept, because a list may be noted again under the same id.
     private static let options = JobOptions(
         attempts: 1_000, backoff: Backoff(.exponential, milliseconds: 60_000, jitter: 0.5),
-        delayMilliseconds: keptMilliseconds, removeOnComplete: .none, removeOnFail: .none)
+        removeOnComplete: .none, removeOnFail: .none)
+    /// Of the author, if the list has no owner.
+    private static let name = "upkeep"
 
     private struct Deletion: Codable, Hashable {
         /// The list, and the stamp with which it was put into the trash.
         var list: String, trashed: UInt64
         /// An owner of the list, who counts as the author.
         var user, username: String
+
+        /// Nil if the list is not in the trash.
+        init?(_ id: DocumentID, _ document: Document) {
+            guard let stamp = document.trashed else { return nil }
+            let owner = document.list.members.first { $0.role == .owner }
+            (list, trashed) = (id.hex, stamp.time)
+            (user, username) = ((owner?.user ?? .operators).hex, owner?.name ?? TrashKeeper.name)
+        }
+
+        /// - Parameter mark: tells the job from others for the same deletion.
+        func job(after milliseconds: UInt64, mark: String = "") throws -> NewJob {
+            var options = TrashKeeper.options
+            options.delayMilliseconds = milliseconds
+            return NewJob(
+                name: "delete",
+                data: String(decoding: try JSONEncoder().encode(self), as: UTF8.self),
+                options: options, id: "\(list)-\(trashed)\(mark)")
+        }
     }
 
     private let library: Library
     private let shelves: ShelfKeeper
     private let add: ShelfKeeper.Add
+    private let dates: TrashDates
     /// What was noted today. It is noted again tomorrow, in case Redis has lost the job.
     private let noted = Mutex<(day: UInt64, deletions: Set<Deletion>)>((0, []))
 
@@ -44,6 +66,7 @@ package final class TrashKeeper: Sendable {
         self.library = library
         self.shelves = shelves
         self.add = add
+        dates = TrashDates(library: library)
     }
 
     /// Plans the deletion of a list if it is in the trash.
@@ -54,30 +77,42 @@ package final class TrashKeeper: Sendable {
         try? await plan(list, document)
     }
 
-    /// The same for a list that nobody has read.
-    func look(at list: DocumentID) async throws {
-        try await plan(list, library.read(list, .list, .access, trace: 0).document)
+    /// The daily look at a list. It needs nothing that Redis has.
+    package func look(at list: DocumentID) async throws {
+        let document = try await library.read(list, .list, .access, trace: 0).document
+        if document.isAbandoned(now: library.now()) {
+            let upkeep = Caller(user: .operators, username: Self.name, trace: 0)
+            if try await !takesReturns(of: list, upkeep) {
+                try await deleteAtOnce(list, of: upkeep)
+            }
+            return
+        }
+        guard let deletion = Deletion(list, document) else { return }
+        let since = try await dates.firstSeen(list, trashed: deletion.trashed)
+        if document.closed != nil || library.now() >= since + Self.keptMilliseconds {
+            try await add(deletion.job(after: 0, mark: "-due"))
+        } else {
+            try await plan(list, document)
+        }
+    }
+
+    /// Whether devices may have yet to return who has the list, or that it has left the trash.
+    func takesReturns(of list: DocumentID, _ caller: Caller) async throws -> Bool {
+        guard let isTaken = await library.ring.takesReturns(of: list, .list, from: caller) else {
+            throw APIError.notConfirmed
+        }
+        return isTaken
     }
 
     private func plan(_ list: DocumentID, _ document: Document) async throws {
-        guard let trashed = document.trashed,
-            let owner = document.list.members.first(where: { $0.role == .owner })
-        else { return }
-        let deletion = Deletion(
-            list: list.hex, trashed: trashed.time, user: owner.user.hex, username: owner.name)
+        guard let deletion = Deletion(list, document) else { return }
         let today = library.now() / Self.dayMilliseconds
         let isNew = noted.withLock { noted in
             if noted.day != today || noted.deletions.count >= Self.notedMax { noted = (today, []) }
             return noted.deletions.insert(deletion).inserted
         }
         guard isNew else { return }
-        do {
-            let data = String(decoding: try JSONEncoder().encode(deletion), as: UTF8.self)
-            try await add(
-                NewJob(
-                    name: "delete", data: data, options: Self.options,
-                    id: "\(list.hex)-\(trashed.time)"))
-        } catch {
+        do { try await add(deletion.job(after: Self.keptMilliseconds)) } catch {
             noted.withLock { _ = $0.deletions.remove(deletion) }
             throw error
         }
@@ -105,13 +140,8 @@ package final class TrashKeeper: Sendable {
             guard let trashed = edit.document.trashed else { return }
             edit.change(.head, [.set(.closed, .int(Int64(bitPattern: trashed.time)))])
         }
-        guard let trashed = closed.document.trashed else { throw APIError.notConfirmed }
-        let deletion = Deletion(
-            list: list.hex, trashed: trashed.time, user: owner.user.hex, username: owner.username)
-        var options = Self.options
-        options.delayMilliseconds = Self.closedMilliseconds
-        let data = String(decoding: try JSONEncoder().encode(deletion), as: UTF8.self)
-        try await add(NewJob(name: "delete", data: data, options: options))
+        guard let deletion = Deletion(list, closed.document) else { throw APIError.notConfirmed }
+        try await add(deletion.job(after: Self.closedMilliseconds, mark: "-due"))
         try await keepShelves(list, closed.document, by: owner)
     }
 
@@ -125,12 +155,7 @@ package final class TrashKeeper: Sendable {
             return .completed
         }
         if document.closed == nil {
-            // Devices may have yet to return that the list was taken out of the trash.
-            switch await library.ring.takesReturns(of: list, .list, from: owner) {
-            case true?: return .completed
-            case false?: break
-            case nil: throw APIError.notConfirmed
-            }
+            if try await takesReturns(of: list, owner) { return .completed }
             let closed = try await library.edit(list, at: .head, reading: .access, by: owner) {
                 guard $0.document.trashed?.time == trashed else { return }
                 $0.change(.head, [.set(.closed, .int(Int64(bitPattern: trashed)))])
@@ -168,6 +193,15 @@ package final class TrashKeeper: Sendable {
             for key in keys { edit.remove(key) }
         }
         return !keys.isEmpty
+    }
+}
+
+extension Document {
+    /// Whether nobody has the list, and nobody can join it.
+    fileprivate func isAbandoned(now: UInt64) -> Bool {
+        let view = list
+        return entries[.head] != nil && view.members.isEmpty
+            && !view.invitations.contains { now < $0.expiresMilliseconds ?? 0 }
     }
 }
 
