@@ -63,6 +63,7 @@ x-operator-environment: &operator-environment
   LARDER_REDIS_OPERATOR_PASSWORD: ${LARDER_REDIS_OPERATOR_PASSWORD:-}
   LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
   LARDER_SERVER: http://gateway:8080
+  LARDER_BACKUP_NAME: ${LARDER_BACKUP_FOLDER:-./backups}
 
 # The folder with the backups is one of this machine and may belong to anybody, so this runs as root.
 x-with-backups: &with-backups
@@ -307,6 +308,7 @@ services:
       LARDER_SIGNING_KEY: /var/lib/larder/keys/signing-key.pem
       LARDER_TRUSTED_PROXIES: ${LARDER_TRUSTED_PROXIES:-}
       LARDER_USER_REQUESTS: ${LARDER_USER_REQUESTS:-200}
+      LARDER_ACCOUNT_MEGABYTES: ${LARDER_ACCOUNT_MEGABYTES:-1024}
       LARDER_SMALL_SYNC: ${LARDER_SMALL_SYNC:-64}
       LARDER_REGISTRATION: ${LARDER_REGISTRATION:-invitation}
       LARDER_HISTORY_DAYS: ${LARDER_HISTORY_DAYS:-90}

@@ -33,6 +33,14 @@ extension ReplicaStore {
         let report = try await SyncEngine(self)
             .run(scope, isPull: isPull, patience: patience, limit: limit, progress: progress)
         report.tell()
+        // Earlier servers and personal tokens get no answer. The refusal itself is told all the same.
+        if report.refused > 0, !CommandLine.arguments.contains("--json"),
+            let use = try? await storageUse(), use.isFull
+        {
+            Terminal.err(
+                "Your account is full (\((use.quotaBytes ?? 0) >> 20) MiB). Remove items to make room. larder status has what was refused."
+            )
+        }
         return report
     }
 }

@@ -31,6 +31,7 @@ struct GatewayHarness: Sendable {
         app: WebApp? = nil, registration: Registration = .open, key: SigningKey = .generate(),
         provider: IdentityProvider? = nil, proxies: [IPNetwork] = [], requestsPerSecond: Int = 0,
         writtenBytesPerDay: Int = GatewayLimits.writtenBytesPerDay,
+        accountBytes: Int = 1 << 30, ring: MemoryDocumentStore = MemoryDocumentStore(),
         now: @escaping @Sendable () -> UInt64 = wallClockMilliseconds,
         hasher: PasswordHasher = PasswordHasher(cost: ScryptCost(log2N: 4, r: 8, p: 1)),
         log: @escaping @Sendable (String) -> Void = { _ in },
@@ -44,7 +45,7 @@ struct GatewayHarness: Sendable {
         }
         let client = RedisClient(
             try RedisConfiguration(url: redis.url), name: "gateway-test", logger: logger)
-        let (ring, shelfJobs) = (MemoryDocumentStore(), ShelfJobs())
+        let shelfJobs = ShelfJobs()
         var parts = GatewayAPI.Parts(
             ring: ring, redis: client, key: key,
             addShelfJob: { job in shelfJobs.jobs.withLock { $0.append(job) } },
@@ -54,6 +55,8 @@ struct GatewayHarness: Sendable {
         parts.app = app
         (parts.proxies, parts.requestsPerSecond) = (TrustedProxies(proxies), requestsPerSecond)
         parts.writtenBytesPerDay = writtenBytesPerDay
+        parts.accountBytes = accountBytes
+        parts.takeReturns = { ring.takesReturns(true) }
         parts.hasher = hasher
         parts.registration = registration
         parts.provider = provider

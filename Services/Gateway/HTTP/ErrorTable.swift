@@ -69,6 +69,12 @@ extension APIError {
         .limitExceeded,
         "This list is full: it holds as much text as a list can (\(ListLimits.weight >> 20) MiB). Remove items, or shorten notes."
     )
+    static func storageFull(_ bytesMax: Int) -> APIError {
+        APIError(
+            .limitExceeded,
+            "Your account is full: it has stored \(bytesMax >> 20) MiB. Remove items or shorten notes to make room. Ticking still works."
+        )
+    }
     static let tooManyMembers = APIError(
         .limitExceeded,
         "A list has at most \(ListLimits.members) members and invitations. Remove some that are no longer needed."

@@ -5,6 +5,8 @@ struct DocumentEdit {
     let id: DocumentID
     private(set) var reading: DocumentReading
     private(set) var delta: Delta
+    /// All dots that it has taken.
+    private(set) var minted = Context()
     let life: ReplicaLife
     let now: UInt64
     private var observed = Stamp.zero
@@ -52,6 +54,9 @@ struct DocumentEdit {
         let known = reading.context.highest(of: life.replica)
         let (dot, stamp) = life.mint(
             on: id, after: max(observed, seen ?? .zero), known: known, now: now)
-        delta.merge(body(&reading.document, dot, stamp))
+        let made = body(&reading.document, dot, stamp)
+        if made.isEmpty, life.takeBack(dot.counter...dot.counter, on: id) { return }
+        minted.insert(dot)
+        delta.merge(made)
     }
 }

@@ -40,6 +40,16 @@ package final class ReplicaLife: Sendable {
         }
     }
 
+    /// Lets dots be used again that nobody has seen. Returns false, and does nothing, if a later one
+    /// was minted meanwhile.
+    func takeBack(_ dots: ClosedRange<UInt64>, on document: DocumentID) -> Bool {
+        state.withLock { state in
+            guard state.counters[document] == dots.upperBound else { return false }
+            state.counters[document] = dots.lowerBound - 1
+            return true
+        }
+    }
+
     fileprivate var documentCount: Int { state.withLock { $0.counters.count } }
 }
 
@@ -63,6 +73,8 @@ package final class GatewayReplica: Sendable {
             return life
         }
     }
+
+    func isCurrent(_ other: ReplicaLife) -> Bool { life.withLock { $0 === other } }
 
     /// Ends an incarnation, unless it has been replaced already.
     package func end(_ ended: ReplicaLife) {

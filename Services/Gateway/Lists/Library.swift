@@ -9,6 +9,8 @@ package struct Library: Sendable {
     let room = DocumentLimiter()
     private let recent = RecentDocuments()
     let rates: RequestRates
+    /// Nil if accounts may store any amount.
+    var storage: StorageQuota?
     let now: @Sendable () -> UInt64
 
     package init(
@@ -68,11 +70,41 @@ package struct Library: Sendable {
         try await entryLocks.withLocks(
             ([key] + others).map { KeyedLock.Key(document: id, entry: $0) }
         ) {
+            let left = kind == .list ? await storage?.room(of: caller.user) : nil
             let reading = try await read(id, kind, what, trace: caller.trace)
             var edit = DocumentEdit(id, reading, life: replica.current(), now: now())
-            try change(&edit)
-            return try await submit(edit, of: reading, by: caller, beforeWriting)
+            do {
+                try change(&edit)
+                if let storage, left?.fits(edit.delta, in: reading) == false {
+                    throw APIError.storageFull(storage.bytesMax)
+                }
+                return try await submit(edit, of: reading, by: caller, beforeWriting)
+            } catch {
+                await leaveNoGap(edit, by: caller)
+                throw error
+            }
         }
+    }
+
+    /// A refused edit's dots are used again. If later ones are in use, the document is told that these
+    /// have done nothing. Every gap would lengthen its context for good, and so each sync.
+    ///
+    /// An edit that may still be written has ended its incarnation.
+    private func leaveNoGap(_ edit: DocumentEdit, by caller: Caller) async {
+        guard replica.isCurrent(edit.life) else { return }
+        var unused = Context()
+        for (replica, dots) in edit.minted.ranges.reversed()
+        where !edit.life.takeBack(dots, on: edit.id) {
+            unused.insert(replica, dots)
+        }
+        guard !unused.isEmpty, edit.reading.exists else { return }
+        let nothing = Delta(kind: edit.delta.kind, entries: [], loose: unused)
+        // If this fails, the gap stays, which costs some bytes.
+        _ = await ring.write(
+            Submission(
+                author: caller.user, username: caller.username, replica: edit.life.replica,
+                trace: caller.trace,
+                writes: [.init(document: edit.id, delta: nothing, isLogged: false)]))
     }
 
     /// - Parameter reading: the document before the edit.
@@ -108,6 +140,7 @@ package struct Library: Sendable {
         if isCounted {
             recent.merge(edit.delta, into: edit.id)
             rates.wrote(edit.delta, by: caller.user, now: now())
+            storage?.wrote(edit.delta, to: edit.id, by: caller.user)
         }
         return DocumentReading(
             document: edit.reading.document, context: edit.reading.context.union(context))
@@ -139,5 +172,7 @@ extension ReadPayload.What {
 
 extension Document {
     /// Number of members and invitations.
-    fileprivate var memberCount: Int { entries.keys.count { $0.collection == .members } }
+    fileprivate var memberCount: Int {
+        entries.count { $0.key.collection == .members && !$0.value.shown.isDeparture }
+    }
 }

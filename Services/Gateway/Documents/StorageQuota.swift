@@ -1,0 +1,178 @@
+internal import Accounts
+internal import ListCRDT
+internal import Ring
+internal import Synchronization
+
+/// Limits what one account stores in all lists together.
+///
+/// A list counts with what the account has written to it, but with no more than it weighs now. The
+/// account's ledger on the ring has these numbers. Gateways add to it in steps, and weigh the lists
+/// only at the limit.
+final class StorageQuota: Sendable {
+    enum Room: Sendable {
+        case plenty
+        /// The limit is reached. A quarter more is kept for ticks and other small changes.
+        case spare
+        case usedUp
+    }
+
+    private struct Account {
+        var bytes: [DocumentID: Int] = [:]
+        var total = 0
+        /// What the ledger lacks, and by how much that has raised `total`.
+        var unsaved: [DocumentID: Int] = [:]
+        var unsavedTotal = 0
+        var isSaving = false
+        var restsUntil = ContinuousClock.now
+
+        mutating func add(_ more: Int, to list: DocumentID) {
+            let before = bytes[list].map(StorageQuota.counted) ?? 0
+            bytes[list, default: 0] += more
+            unsaved[list, default: 0] += more
+            let growth = StorageQuota.counted(bytes[list] ?? 0) - before
+            (total, unsavedTotal) = (total + growth, unsavedTotal + growth)
+        }
+    }
+
+    /// So that a ledger stays small, however little each list holds.
+    private static let listBytesMin = 64 << 10
+    /// A ledger is written after this part of the quota. A restart forgets no more.
+    private static let steps = 256
+    private static let entriesAtOnceMax = 500
+    /// Beyond this many lists, weighing them is followed by a rest for each.
+    private static let listsWithoutRest = 32
+    private static let rest = Duration.milliseconds(20)
+
+    let bytesMax: Int
+    private let library: Library
+    private let documents: UnloggedStore
+    private let turns = KeyedLock()
+    private let accounts = Mutex<[UserID: Account]>([:])
+
+    init(bytesMax: Int, library: Library) {
+        (self.bytesMax, self.library) = (bytesMax, library)
+        documents = UnloggedStore(library: library)
+    }
+
+    private static func counted(_ bytes: Int) -> Int { max(bytes, listBytesMin) }
+
+    /// Whether that is known without a read.
+    func hasPlenty(_ user: UserID) -> Bool {
+        accounts.withLock { $0[user]?.total ?? .max < bytesMax }
+    }
+
+    func room(of user: UserID) async -> Room {
+        if hasPlenty(user) { return .plenty }
+        let used = await usage(of: user, isExact: false)
+        return used < bytesMax ? .plenty : used < bytesMax + bytesMax / 4 ? .spare : .usedUp
+    }
+
+    /// - Parameter isExact: whether to weigh the lists also below the limit.
+    func usage(of user: UserID, isExact: Bool) async -> Int {
+        // With too many waiting, the last count has to do.
+        try? await turns.withLock(.init(document: user, entry: .head)) {
+            let isResting = accounts.withLock { $0[user].map { $0.restsUntil > .now } ?? false }
+            if !isResting, isExact || !hasPlenty(user) { await count(user, isExact: isExact) }
+        }
+        return accounts.withLock { $0[user]?.total ?? 0 }
+    }
+
+    func wrote(_ delta: Delta, to list: DocumentID, by user: UserID) {
+        let weight = delta.weight
+        guard delta.kind == .list, weight > 0 else { return }
+        let isDue = accounts.withLock { accounts in
+            accounts[user]?.add(weight, to: list)
+            guard accounts[user]?.isSaving == false,
+                accounts[user]?.unsavedTotal ?? 0 >= bytesMax / Self.steps
+            else { return false }
+            accounts[user]?.isSaving = true
+            return true
+        }
+        guard isDue else { return }
+        Task {
+            try? await turns.withLock(.init(document: user, entry: .head)) {
+                await count(user, isExact: false)
+            }
+            accounts.withLock { $0[user]?.isSaving = false }
+        }
+    }
+
+    /// Brings the ledger and the memory up to date. While the ledger cannot be read, memory decides.
+    private func count(_ user: UserID, isExact: Bool) async {
+        let id = DocumentID.storageDocument(of: user)
+        let unsaved = accounts.withLock { accounts in
+            if accounts[user] == nil, accounts.count >= GatewayLimits.ratedPeopleMax {
+                accounts = [:]
+            }
+            return accounts[user]?.unsaved ?? [:]
+        }
+        guard let ledger = await documents.read(id, entries: nil) else {
+            return accounts.withLock { if $0[user] == nil { $0[user] = Account() } }
+        }
+        let stored = ledger.entries.reduce(into: [DocumentID: Int]()) { stored, entry in
+            let told = entry.value.versions.compactMap { $0.fields[.storedBytes]?.integer }
+            stored[entry.key.id] = Int(told.max() ?? 0)
+        }
+        var account = Account(bytes: stored.merging(unsaved, uniquingKeysWith: +))
+        if isExact || account.bytes.values.map(Self.counted).reduce(0, +) >= bytesMax {
+            let count = account.bytes.count
+            account.bytes = await weighed(account.bytes)
+            if count > Self.listsWithoutRest { account.restsUntil = .now + Self.rest * count }
+        }
+        account.total = account.bytes.values.map(Self.counted).reduce(0, +)
+        let isSaved = await save(account.bytes, over: stored, ledger, id)
+        accounts.withLock { accounts in
+            account.isSaving = accounts[user]?.isSaving ?? false
+            if !isSaved { account.unsaved = unsaved }
+            for (list, bytes) in accounts[user]?.unsaved ?? [:] where bytes > unsaved[list] ?? 0 {
+                account.add(bytes - (unsaved[list] ?? 0), to: list)
+            }
+            accounts[user] = account
+        }
+    }
+
+    /// Without the lists that were purged. One that cannot be read counts as before.
+    private func weighed(_ bytes: [DocumentID: Int]) async -> [DocumentID: Int] {
+        let lists = Array(bytes.keys)
+        let weights = await lists.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) { list in
+            try? await self.library.read(list, .list, .context, trace: 0).weight
+        }
+        return zip(lists, weights).reduce(into: [:]) { left, each in
+            if each.1 != 0 { left[each.0] = min(bytes[each.0] ?? 0, each.1 ?? .max) }
+        }
+    }
+
+    private func save(
+        _ bytes: [DocumentID: Int], over stored: [DocumentID: Int], _ ledger: Document,
+        _ id: DocumentID
+    ) async -> Bool {
+        let changed = Set(bytes.keys).union(stored.keys).filter { bytes[$0] != stored[$0] }.sorted()
+        for start in stride(from: 0, to: changed.count, by: Self.entriesAtOnceMax) {
+            let contents = changed[start...].prefix(Self.entriesAtOnceMax).map {
+                list -> EntryContent in
+                (
+                    EntryKey(.items, list),
+                    bytes[list].map { [(.storedBytes, .int(Int64($0)))] } ?? []
+                )
+            }
+            guard await documents.replace(contents, over: ledger, in: id) else { return false }
+        }
+        return true
+    }
+}
+
+extension StorageQuota.Room {
+    /// By how much an entry may grow beyond the limit.
+    private static let changeBytesMax = 1 << 10
+
+    /// - Parameter reading: has the entries that the delta names.
+    func fits(_ delta: Delta, in reading: DocumentReading) -> Bool {
+        if self == .plenty { return true }
+        // A device that cannot found its list would lose sight of it.
+        let changes = delta.entries.count {
+            $0.key.collection != .items || reading.document.entries[$0.key] != nil
+        }
+        let growth = reading.document.growth(by: delta, seen: reading.context)
+        return growth <= (self == .spare ? changes * Self.changeBytesMax : 0)
+    }
+}

@@ -1,0 +1,86 @@
+import Foundation
+import Gateway
+import ListCRDT
+import SyncProtocol
+import Testing
+
+@Suite("What one account may store")
+struct StorageQuotaTests {
+    private static let quota = 1 << 20
+    private static let heavy =
+        #"{"name":"Milk","note":"\#(String(repeating: "n", count: 10_000))"}"#
+
+    /// Fills two lists, and returns the paths of the items.
+    private static func fill(_ gateway: GatewayHarness, _ token: String) async throws -> [String] {
+        let lists = [
+            try await gateway.groceries(of: token), try await gateway.groceries(of: token),
+        ]
+        var items: [String] = []
+        for number in 0..<200 {
+            let path = "/v1/lists/\(lists[number % 2])/items"
+            let added = try await gateway.send("POST", path, heavy, token: token)
+            if added.status != 201 {
+                #expect(
+                    added.code == "limit_exceeded" && "\(added.error)".contains("account is full"))
+                break
+            }
+            items.append("\(path)/\(added.text("id"))")
+        }
+        #expect((90...105).contains(items.count))
+        return items
+    }
+
+    @Test("At the limit nothing is added, also after a restart; ticks pass, and removals make room")
+    func limit() async throws {
+        try await GatewayHarness.run(accountBytes: Self.quota) { first in
+            let (ada, _) = try await first.register("ada")
+            let items = try await Self.fill(first, ada)
+            let adding = String(items[0].dropLast(33))
+            try await GatewayHarness.run(key: first.key, accountBytes: Self.quota, ring: first.ring)
+            {
+                gateway in
+                #expect(
+                    try await gateway.send("POST", adding, Self.heavy, token: ada).status == 422)
+                for item in items {
+                    let tick = try await gateway.send(
+                        "PATCH", item, #"{"checked":true}"#, token: ada)
+                    #expect(tick.status == 200)
+                }
+                let used = try await gateway.send("GET", "/v1/storage", token: ada).json
+                #expect(used["usedBytes"] as? Int ?? 0 >= Self.quota)
+                let (bob, _) = try await gateway.register("bob")
+                let his = "/v1/lists/\(try await gateway.groceries(of: bob))/items"
+                #expect(try await gateway.send("POST", his, Self.heavy, token: bob).status == 201)
+                for item in items.prefix(30) {
+                    #expect(try await gateway.send("DELETE", item, token: ada).status == 204)
+                }
+                #expect(
+                    try await gateway.send("POST", adding, Self.heavy, token: ada).status == 201)
+            }
+        }
+    }
+
+    @Test("A full account's device is refused a new item, and can found a list and tick")
+    func device() async throws {
+        try await GatewayHarness.run(accountBytes: Self.quota) { gateway in
+            let (token, founder, list) = try await gateway.founder()
+            var device = founder
+            func push(_ device: Device) async throws -> SyncStatus? {
+                let answer = try await gateway.send(
+                    "POST", "/v1/sync", token: token, type: SyncFormat.mediaType,
+                    bytes: device.request([list]).encoded())
+                return try SyncResponse(decoding: Array(answer.body)).documents.first?.status
+            }
+            let (milk, tea) = (EntryKey(.items, EntryID(high: 1, low: 1)), EntryKey(.items, .zero))
+            _ = try await Self.fill(gateway, token)
+            device.edit(list, milk, [.set(.name, .string("Milk"))], now: 2)
+            #expect(try await push(device) == .ok)
+            device.forgetPushed()
+            var adding = device
+            adding.edit(list, tea, [.set(.name, .string("Tea"))], now: 3)
+            #expect(try await push(adding) == .invalid)
+            device.edit(list, milk, [.set(.checked, .bool(true))], now: 4)
+            #expect(try await push(device) == .ok)
+        }
+    }
+}
