@@ -60,6 +60,12 @@ package struct GatewayCommand: AsyncParsableCommand {
     var userRequests = 200
 
     @Option(
+        variable: "LARDER_ACCOUNT_MEGABYTES",
+        help: "What one account may store in all lists together; 0: any amount.",
+        valueName: "number")
+    var accountMegabytes = 1_024
+
+    @Option(
         variable: "LARDER_REGISTRATION",
         help:
             "Who may make an account until an administrator decides: open (anybody), invitation (whoever has one to a list) or closed.",
@@ -89,6 +95,9 @@ package struct GatewayCommand: AsyncParsableCommand {
 
     package func validate() throws {
         guard smallSync >= 0 else { throw ValidationError("--small-sync must be 0 or more.") }
+        guard (0...1_048_576).contains(accountMegabytes) else {
+            throw ValidationError("--account-megabytes must be from 0 to 1048576.")
+        }
     }
 
     package func run() async throws {
@@ -110,6 +119,8 @@ package struct GatewayCommand: AsyncParsableCommand {
                 BusDocumentStore(requestClient: requestClient, changes: changes, bulk: bulk),
                 bus.redis, shelfJobs, origin, context)
             parts.addTrashJob = { _ = try await trashJobs.add($0) }
+            let shards = ShardSteps(requests: requestClient, ring: RingView(redis: bus.redis))
+            parts.takeReturns = { try await shards.takeReturns() }
             let providerClient = try provider.connect(&parts)
             let gateway = await GatewayAPI(parts)
             let server = GatewayServer(gateway, listen: listen, logger: context.logger)
@@ -135,7 +146,7 @@ package struct GatewayCommand: AsyncParsableCommand {
                 NamedService("changes", changes), NamedService("request-client", requestClient),
                 NamedService("shelves", worker), NamedService("trash", trashWorker),
                 NamedService("bulk", bulk),
-            ] + (try Self.upkeep(of: gateway, requestClient, bus.redis, context))
+            ] + (try Self.upkeep(of: gateway, shards, bus.redis, context))
                 + Self.followers(of: bus.redis, for: gateway, context)
                 + [NamedService("server", server)]
         }
@@ -162,19 +173,19 @@ package struct GatewayCommand: AsyncParsableCommand {
             BusClock.now
         }
         parts.addNotificationJob = { _ = try await notifications.add($0) }
+        parts.findNotificationJob = { try await notifications.job($0) }
+        parts.accountBytes = accountMegabytes << 20
         parts.hasher = passwords.hasher(logger: context.logger)
         if !webRoot.isEmpty { parts.app = try WebAppFolder(webRoot).load() }
         return parts
     }
 
     private static func upkeep(
-        of gateway: GatewayAPI, _ requests: RequestClient, _ redis: RedisClient,
+        of gateway: GatewayAPI, _ shards: ShardSteps, _ redis: RedisClient,
         _ context: ServiceContext
     ) throws -> [NamedService] {
         let sessions = SessionSweeper(sessions: gateway.sessions, logger: context.logger)
-        let upkeep = Upkeep(
-            requests: requests, ring: RingView(redis: redis), trash: gateway.trash,
-            sessions: sessions)
+        let upkeep = Upkeep(shards: shards, gateway: gateway, sessions: sessions)
         // A job may take many minutes. A gateway that stops leaves it to the next one.
         var options = WorkerOptions(name: context.identity.instance, batchMax: 1, inFlightMax: 1)
         options.closeDuration = .milliseconds(500)

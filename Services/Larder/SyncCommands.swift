@@ -1,4 +1,5 @@
 import ArgumentParser
+import Bus
 import ListCRDT
 import ReplicaCore
 import ReplicaStore
@@ -21,14 +22,19 @@ struct SyncCommand: AsyncParsableCommand {
         var returnedSince: UInt64?
         /// The items that were to be moved, and stay on their list.
         var stayed: [String]?
+        /// The lists of which the server lacks changes that it has once confirmed.
+        var lost: [String]?
         var reason: String?
     }
 
     func run() async throws {
         let store = try await device.open()
         let report = try await store.sync(.everything, patience: .seconds(max(0, patience)))
+        let lost = try await store.status().troubles.filter { TroubleWords.isLoss($0.status) }
         let reason: String? =
             switch report.outcome {
+            case .complete where !lost.isEmpty:
+                "the server has lost changes of \(lost.map(\.name).listed) · see: larder status"
             case .complete:
                 report.refusalWords
                     ?? (report.pending > 0 ? "not taken for now · see: larder status" : nil)
@@ -40,12 +46,15 @@ struct SyncCommand: AsyncParsableCommand {
             "\(counted(report.acknowledged, "operation")) confirmed on 2 of 3 shards, \(report.pending) waiting"
         try device.write(
             Report(
-                complete: report.outcome == .complete, acknowledged: report.acknowledged,
+                complete: report.outcome == .complete && lost.isEmpty,
+                acknowledged: report.acknowledged,
                 pending: report.pending, refused: report.refused, returned: report.returned.count,
                 returnedSince: report.returned.sinceMilliseconds,
-                stayed: report.stayed.isEmpty ? nil : report.stayed, reason: reason),
+                stayed: report.stayed.isEmpty ? nil : report.stayed,
+                lost: lost.isEmpty ? nil : lost.map(\.list.hex), reason: reason),
             reason.map { "\(words): \($0)" } ?? "\(words).")
         switch report.outcome {
+        case .complete where !lost.isEmpty: throw ExitCode(ExitStatus.tryAgain)
         case .complete where report.refused == 0 && report.stayed.isEmpty: break
         case .unfinished: throw ExitCode(ExitStatus.tryAgain)
         case .complete, .signedOut, .refused: throw ExitCode(ExitStatus.refused)

@@ -4,6 +4,10 @@ import SyncProtocol
 
 /// Says in words why the server does not take a list, or what it has lost of it.
 enum TroubleWords {
+    static func isLoss(_ trouble: SyncStatus) -> Bool {
+        trouble == .gone || trouble == .notConfirmed
+    }
+
     static func short(_ trouble: SyncStatus) -> String {
         switch trouble {
         case .forbidden: "no longer shared with you"
@@ -22,8 +26,9 @@ enum TroubleWords {
             case .notConfirmed: "The server no longer has all of this list."
             default: "The server does not take what was changed in this list."
             }
-        let isLost = trouble.status == .gone || trouble.status == .notConfirmed
-        let hope = isLost && trouble.role != .owner ? " It comes back when an owner syncs." : ""
-        return "\(what) This device keeps its copy.\(hope)"
+        guard isLoss(trouble.status) else { return "\(what) This device keeps its copy." }
+        let hope = trouble.role != .owner ? " It comes back when an owner syncs." : ""
+        return
+            "\(what) This device keeps its copy.\(hope) If the server was restored, have its administrator run larder doctor."
     }
 }

@@ -36,7 +36,11 @@ struct ShardChores: Sendable {
             case .findTrash(let list):
                 let (lists, last) = try await TrashFinder(pool: pool).trashed(after: list)
                 message.content = .trash(lists, last: last)
-            case .pruned, .trash: return nil
+            case .takeReturns:
+                try await ShardSurvey(pool: pool, memory: memory)
+                    .takeReturns(since: wallClockMilliseconds())
+                message.content = .takesReturns
+            case .pruned, .trash, .takesReturns: return nil
             }
             return message.encoded
         } catch {

@@ -62,7 +62,9 @@ package final class ShardMemory: Sendable {
     }
 
     /// To be called once the tables say the same.
-    package func endReturns() { standing.withLock { $0.restoredMilliseconds = 0 } }
+    package func takeReturns(since: UInt64) {
+        standing.withLock { $0.restoredMilliseconds = since }
+    }
 
     /// Remembers what a batch changed.
     package func committed(_ plan: ApplyPlan, batch: Int64) {

@@ -51,9 +51,9 @@ package enum ShardStatements {
     package static let putBehind = Statement(
         "put_behind", "UPDATE owner SET behind = $2 WHERE number = $1 RETURNING number")
 
-    /// Notes that the shard takes no returns, unless there is another owner than $1.
-    package static let endReturns = Statement(
-        "end_returns", "UPDATE owner SET restored = 0 WHERE number = $1 RETURNING number")
+    /// Notes since when the shard takes returns, unless there is another owner than $1.
+    package static let putRestored = Statement(
+        "put_restored", "UPDATE owner SET restored = $2 WHERE number = $1 RETURNING number")
 
     // MARK: Documents
 

@@ -33,7 +33,7 @@ package struct ShardSurvey: Sendable {
                 return nil
             case .takesReturns: return .takesReturns(memory.takesReturns(now: now))
             case .refilled(let owner):
-                if owner == memory.owner.number { try await endReturns() }
+                if owner == memory.owner.number { try await takeReturns(since: 0) }
                 return nil
             }
         } catch { throw ShardFailure(error) }
@@ -80,10 +80,15 @@ package struct ShardSurvey: Sendable {
         return .marks(marks, isEnd: marks.count < Self.marksMax)
     }
 
-    private func endReturns() async throws {
-        let noted = try await pool.query(ShardStatements.endReturns, .int(memory.owner.number))
-        guard !noted.rows.isEmpty else { throw ShardFailure.ownershipLost }
-        memory.endReturns()
+    /// - Parameter since: in milliseconds since 1970; 0 to take none.
+    package func takeReturns(since: UInt64) async throws(ShardFailure) {
+        do {
+            let noted = try await pool.query(
+                ShardStatements.putRestored, .int(memory.owner.number), .int(Int64(clamping: since))
+            )
+            guard !noted.rows.isEmpty else { throw ShardFailure.ownershipLost }
+            memory.takeReturns(since: since)
+        } catch { throw ShardFailure(error) }
     }
 
     private func note(whole partitions: Set<Partition>) async throws {

@@ -33,6 +33,17 @@ extension Stack {
         for name in layout.services { try await awaitReady(name) }
     }
 
+    fileprivate func putBackSnapshot() async throws {
+        try await withoutServices {
+            try await postgres.stop()
+            try await redis.stop()
+            try await postgres.returnToCopy()
+            try redis.returnToCopy()
+            try await postgres.start()
+            try await redis.start()
+        }
+    }
+
     /// Syncs, and expects to be told once how many changes this device has returned.
     fileprivate func expectReturned(_ count: Int, by person: String) async throws {
         var told = ""
@@ -160,6 +171,92 @@ extension Integration {
         }
 
         @Test(
+            "After a snapshot of the whole machine is put back, doctor tells, and one confirmation brings back all edits and a removal"
+        )
+        func snapshot() async throws {
+            var layout = Stack.Layout()
+            layout.workers = 1
+            try await Stack.run(layout) { stack in
+                try await stack.sharedList("Party")
+                try await stack.larder("add", "Party", "cake", "salt", as: "ana")
+                try await stack.settle("ana", "bob")
+                try await stack.withoutServices {
+                    try await stack.postgres.stop()
+                    try await stack.postgres.copyData()
+                    try await stack.redis.copyData()
+                    try await stack.postgres.start()
+                }
+                try await stack.larder("check", "Party", "cake", as: "bob")
+                try await stack.larder("rm", "Party", "salt", as: "ana")
+                try await stack.larder("new", "Trip", as: "ana")
+                try await stack.larder("add", "Trip", "tent", as: "ana")
+                try await stack.settle("bob", "ana")
+                let (ana, bob) = (
+                    try await Person.loggedIn("ana", at: stack),
+                    try await Person.loggedIn("bob", at: stack)
+                )
+                let lists = try await bob.send("GET", "/v1/lists").json["lists"] as? [[String: Any]]
+                let party = try #require(lists?.first?["id"] as? String)
+                #expect(
+                    try await ana.send("DELETE", "/v1/lists/\(party)/members/\(bob.user)").status
+                        == 204)
+                try await stack.settle("ana")
+
+                try await stack.putBackSnapshot()
+                let renamed = try await Person.loggedIn("bob", at: stack).send(
+                    "PUT", "/v1/username", ["username": "robert", "password": "a password of bob"])
+                #expect(renamed.status == 200, "\(renamed.json)")
+                try await eventually(within: .seconds(60), "the list has his new name") {
+                    let members = try await ana.send("GET", "/v1/lists/\(party)/members")
+                    return String(decoding: members.body, as: UTF8.self).contains("robert")
+                }
+                let sync = try await stack.larder("sync", as: "ana")
+                #expect(sync.status == 75 && sync.output.contains("Party and Trip"), "\(sync)")
+                #expect(try await ana.items(of: party) == ["cake", "salt"], "nothing is taken yet")
+                #expect(try await bob.send("POST", "/v1/admin/rollback").status == 403)
+                let told = try await stack.larder("doctor", "--as-operator")
+                #expect(told.status == 1 && told.output.contains("Devices of ana have"), "\(told)")
+                let confirmed = try await stack.larder("doctor", "--confirm-rollback", as: "ana")
+                #expect(!confirmed.output.contains("rollback"), "\(confirmed)")
+
+                try await stack.settle("ana")
+                try await stack.larder(
+                    "login", "ana", as: "new", environment: ["LARDER_PASSWORD": "a password of ana"]
+                )
+                try await stack.settle("new")
+                #expect(
+                    try await stack.items(of: "Party", as: "new") == ["✓ cake #Bread & pastries"])
+                #expect(try await stack.items(of: "Trip", as: "new") == ["○ tent"])
+                #expect(try await bob.send("GET", "/v1/lists/\(party)").status == 403)
+            }
+        }
+
+        @Test("A folder that has lost its backups is an error, until it is called new")
+        func vanishedFolder() async throws {
+            try await Stack.run { stack in
+                let (disk, other) = (
+                    try TemporaryDirectory("disk"), try TemporaryDirectory("other")
+                )
+                let folder = disk.file("mounted")
+                try FileManager.default.createDirectory(
+                    at: folder, withIntermediateDirectories: false)
+                try await eventually(within: .seconds(30), "the ring is founded and backed up") {
+                    try await stack.larder("backup", folder.path).status == 0
+                }
+                #expect(try await stack.larder("backup", other.url.path).status == 0)
+                try FileManager.default.removeItem(at: folder)
+                try FileManager.default.createDirectory(
+                    at: folder, withIntermediateDirectories: false)
+                for _ in 0..<2 {
+                    let refused = try await stack.larder(
+                        "backup", folder.path + "/", "--every", "24")
+                    #expect(refused.status == 1 && refused.errors.contains("Mount"), "\(refused)")
+                }
+                #expect(try await stack.larder("backup", folder.path, "--new-folder").status == 0)
+            }
+        }
+
+        @Test(
             "If Redis is lost too and Postgres was restored by hand, a list made after the backup stays on the device, which says so; a newer backup gets what was not sent"
         )
         func lostList() async throws {
@@ -173,7 +270,7 @@ extension Integration {
 
                 try await stack.restore(older, losesRedis: true)
                 try await stack.larder("check", "Party", "cake", as: "ana")
-                try await stack.settle("ana")
+                #expect(try await stack.larder("sync", as: "ana").status == 75)
                 let shown = try await stack.larder("show", "Party", as: "ana").output
                 #expect(shown.contains("✓ cake") && shown.contains("○ candles"), "\(shown)")
                 #expect(

@@ -144,7 +144,7 @@ package final class ShardTwin {
             guard owner == memory.owner.number else { return nil }
             try check()
             tables.endReturns()
-            memory.endReturns()
+            memory.takeReturns(since: 0)
             return nil
         }
     }

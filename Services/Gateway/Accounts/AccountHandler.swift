@@ -19,6 +19,7 @@ package struct AccountHandler: Sendable {
     let now: @Sendable () -> UInt64
     let issuer: AccessTokenIssuer
     let logger: Logger
+    let rollbacks: RollbackReports
     private let devices: KnownDevices
 
     package init(
@@ -38,6 +39,7 @@ package struct AccountHandler: Sendable {
         self.tokens = tokens
         self.logger = logger
         self.now = now
+        rollbacks = RollbackReports(library: library, logger: logger)
         claims = UsernameClaims(redis: redis)
         limiter = RateLimiter(redis: redis)
     }

@@ -13,6 +13,19 @@ extension AccountHandler {
         "The server has lost this account since its backup. Log in again on this device to choose a password, and everything on it comes back."
     )
 
+    /// Devices keep their tokens after this.
+    private static let unconfirmed = APIError(
+        .unavailable,
+        "The server has lost this account. It comes back once an administrator has confirmed that the server was restored.",
+        retryAfterSeconds: 60)
+
+    private enum Loss {
+        case noLoss
+        /// The shards take returns, so the account may come back.
+        case returnable
+        case unconfirmed
+    }
+
     /// Returns whose tokens these are, unless their session has ended. The access token may have run
     /// out.
     private func owner(_ accessToken: String, _ refreshToken: String, _ trace: UInt64) async throws
@@ -27,25 +40,25 @@ extension AccountHandler {
             user: claims.user, username: claims.username, family: claims.family, trace: trace)
     }
 
-    /// Whether the account is lost and may come back. Throws if too few shards answer to tell.
-    private func isLost(_ account: Caller) async throws -> Bool {
+    /// Throws if too few shards answer to tell.
+    private func loss(of account: Caller) async throws -> Loss {
         let id = DocumentID.accountDocument(try Username(account.username))
         let found = try await read(id, for: account)
         // Somebody else may have taken the name since. If nobody has it although the document
         // exists, the account was removed on purpose.
         let owner = AccountRecord(found.document)?.user
-        if found.exists, owner == nil || owner == account.user { return false }
+        if found.exists, owner == nil || owner == account.user { return .noLoss }
         // The servers may be older than its new name.
-        if try await present(account) != nil { return false }
+        if try await present(account) != nil { return .noLoss }
         let returned = try await read(.returnedAccount(of: account.user), for: account)
         if let name = returned.document.entries[.head]?.shown[.username]?.text {
             let record = try await record(try Username(name), trace: account.trace)
-            if record?.user == account.user { return false }
+            if record?.user == account.user { return .noLoss }
         }
         guard let isTaken = await library.ring.takesReturns(of: id, .account, from: account) else {
             throw APIError.notConfirmed
         }
-        return isTaken
+        return isTaken ? .returnable : .unconfirmed
     }
 
     private func read(_ id: DocumentID, for account: Caller) async throws -> DocumentReading {
@@ -77,7 +90,7 @@ extension AccountHandler {
         // An account comes back once, so its devices take turns. A user id has the form of a name.
         let turn = try await claim(try Username(account.user.hex))
         do {
-            guard try await isLost(account) else {
+            guard try await loss(of: account) == .returnable else {
                 throw APIError(.sessionEnded, "This account is not lost. Log in.")
             }
             try await check(name, for: account)
@@ -107,24 +120,28 @@ extension AccountHandler {
     func refresh(
         _ refreshToken: String, after accessToken: String?, at visit: SessionVisit, trace: UInt64
     ) async throws -> Session {
-        var isLost: Bool? = false
+        var loss: Loss? = .noLoss
         if let accessToken, let account = try await owner(accessToken, refreshToken, trace) {
-            isLost = try? await self.isLost(account)
+            loss = try? await self.loss(of: account)
+            if loss == .unconfirmed {
+                await rollbacks.note(account)
+                throw Self.unconfirmed
+            }
         }
-        if isLost == true { throw Self.lost }
+        if loss == .returnable { throw Self.lost }
         do {
             let session = try await sessions.rotate(refreshToken, at: visit)
             return session.named(try await checkStanding(of: session, trace: trace))
         } catch {
             // The device would forget its tokens, which may be all that can bring its account back.
-            if isLost == nil, APIError(error).code == .sessionEnded { throw APIError.notConfirmed }
+            if loss == nil, APIError(error).code == .sessionEnded { throw APIError.notConfirmed }
             throw error
         }
     }
 
     /// Ends the session, unless nobody could log in again afterwards.
     func logOut(_ caller: Caller) async throws {
-        if (try? await isLost(caller)) == true { throw Self.lost }
+        if (try? await loss(of: caller)) == .returnable { throw Self.lost }
         try await sessions.end(own: caller.family, of: caller.user, now: now())
     }
 }

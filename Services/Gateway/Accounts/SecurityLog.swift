@@ -22,6 +22,7 @@ struct SecurityLog: Sendable {
         "POST \(MemberRoutes.path)": "members of another list added",
         "PUT \(MemberRoutes.path)/{user}": "role changed",
         "DELETE \(MemberRoutes.path)/{user}": "member removed",
+        "POST \(AdministrationRoutes.path)/rollback": "rollback confirmed",
     ]
     /// Parameters of paths that identify something, and are no secrets.
     private static let told = ["list", "session", "user", "tokenId"]

@@ -20,7 +20,12 @@ package struct GatewayAPI: Sendable {
         package var addTrashJob: ShelfKeeper.Add = { _ in }
         /// Adds a job to the queue `notifications`.
         package var addNotificationJob: ShelfKeeper.Add = { _ in }
+        package var findNotificationJob: @Sendable (String) async throws -> Job? = { _ in nil }
         package var pushHosts = PushHosts()
+        /// Has all shards take what devices return.
+        package var takeReturns: @Sendable () async throws -> Void = { throw APIError.notConfirmed }
+        /// What one account may store. 0 means any amount.
+        package var accountBytes = 0
         /// Who may register, until an administrator has decided.
         package var registration = Registration.invitation
         /// How many days the shards keep the history of lists.
@@ -90,7 +95,10 @@ package struct GatewayAPI: Sendable {
         live = LiveProxy(bridges: parts.bridges, logger: parts.logger)
         let rates = RequestRates(
             perSecond: parts.requestsPerSecond, writtenBytesPerDay: parts.writtenBytesPerDay)
-        let library = Library(ring: parts.ring, rates: rates, now: parts.now)
+        var library = Library(ring: parts.ring, rates: rates, now: parts.now)
+        if parts.accountBytes > 0 {
+            library.storage = StorageQuota(bytesMax: parts.accountBytes, library: library)
+        }
         shelves = ShelfKeeper(library: library, logger: parts.logger, add: parts.addShelfJob)
         let trash = TrashKeeper(library: library, shelves: shelves, add: parts.addTrashJob)
         self.trash = trash
@@ -110,12 +118,11 @@ package struct GatewayAPI: Sendable {
             rules: parts.entryRules, sessions: sessions,
             tokens: PersonalTokens(documents: documents, redis: parts.redis), logger: parts.logger,
             now: parts.sharedNow)
-        syncs = SyncEndpoint(
-            authenticator: authenticator,
-            handler: SyncHandler(
-                ring: parts.ring, access: access, room: library.room, rates: rates,
-                logger: parts.logger, now: parts.now),
-            logger: parts.logger)
+        var handler = SyncHandler(
+            ring: parts.ring, access: access, room: library.room, rates: rates,
+            logger: parts.logger, now: parts.now)
+        (handler.storage, handler.rollbacks) = (library.storage, accounts.rollbacks)
+        syncs = SyncEndpoint(authenticator: authenticator, handler: handler, logger: parts.logger)
         let lists = ListHandler(
             library: library, shelves: shelves,
             keyed: KeyedRequests(
@@ -142,13 +149,14 @@ package struct GatewayAPI: Sendable {
         let checks = CheckRoutes(
             administration: administration,
             probe: Probe(library: accounts.library, issuer: accounts.issuer, now: parts.sharedNow),
-            redis: parts.redis, address: parts.address)
+            redis: parts.redis, address: parts.address, takeReturns: parts.takeReturns)
         let notifications = NotificationRoutes(
             accounts: accounts,
             subscriptions: SubscriptionStore(
                 documents: UnloggedStore(library: lists.library), now: parts.sharedNow),
             watched: WatchedLists(redis: parts.redis), signingKey: parts.key,
-            hosts: parts.pushHosts, address: parts.address, addJob: parts.addNotificationJob)
+            hosts: parts.pushHosts, address: parts.address, addJob: parts.addNotificationJob,
+            findJob: parts.findNotificationJob)
         let routes: [[Route]] = [
             MetaRoutes(bridges: parts.bridges, address: parts.address).routes,
             accountRoutes.routes, signOn.routes, TokenRoutes(accounts: accounts).routes,
@@ -158,7 +166,7 @@ package struct GatewayAPI: Sendable {
             TransferRoutes(handler: lists).routes, HistoryRoutes(handler: lists).routes,
             MemberRoutes(handler: lists, accounts: accounts).routes,
             InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes,
-            notifications.routes, checks.routes, [.sync],
+            notifications.routes, checks.routes, StorageRoutes(accounts: accounts).routes, [.sync],
         ]
         return RouteTable(routes.joined().map(log.noting))
     }
@@ -166,6 +174,17 @@ package struct GatewayAPI: Sendable {
     /// Carries out a job from the queue `membership`.
     package func work(_ job: Job) async -> JobOutcome {
         job.name == AccountKeeper.jobName ? await accounts.work(job) : await shelves.work(job)
+    }
+
+    /// Carries out the jobs that Redis may have lost, and returns how many are done with.
+    package func redoDuties() async throws -> Int {
+        var count = 0
+        for job in try await shelves.duties.due() {
+            if case .retry = await work(job) { continue }
+            try await shelves.duties.end(job)
+            count += 1
+        }
+        return count
     }
 
     package func responder() -> RouterResponder<GatewayContext> {

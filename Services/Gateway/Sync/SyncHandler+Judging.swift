@@ -16,6 +16,7 @@ extension SyncHandler {
         case .otherKind: return .settled(.init(id: part.id, status: .forbidden))
         case .found(let access):
             if part.isReturn, let state = part.delta {
+                if state.isEmpty { await reportLoss(part, sender) }
                 return await judgeReturn(state, part, access, sender)
             }
             guard let delta = part.delta, !delta.isEmpty else {
@@ -167,6 +168,11 @@ extension SyncHandler {
             return refuse(
                 part, .invalid, "a list holds at most \(ListLimits.items) items", access, sender)
         }
+        switch await isWithinQuota(delta, part, sender) {
+        case true?: break
+        case false?: return refuse(part, .invalid, "its author's account is full", access, sender)
+        case nil: return .settled(.init(id: part.id, status: .notConfirmed))
+        }
         switch await takeRoom(for: delta, in: part.id, access, sender) {
         case true?: return .push(part, delta, known: known)
         case false?: return refuse(part, .invalid, "it holds as much as a list can", access, sender)
@@ -205,13 +211,31 @@ extension SyncHandler {
         async -> Bool?
     {
         if room.take(delta, in: id, access) { return true }
-        let question = ReadPayload(delta.kind, .entries(delta.entries.map(\.key)))
-        let result = await ring.read(id, question, trace: sender.caller.trace)
+        let result = await readEntries(of: delta, in: id, sender)
         // The push changes more entries than one read may name. No ordinary device does that.
         if result.status == .refused { return false }
         guard let reading = try? DocumentReading(result, delta.kind) else { return nil }
         self.access.learn(result, of: id)
         return room.take(delta, in: id, reading)
+    }
+
+    /// What the servers have lost is taken back whatever it weighs. Nil if the entries had to be read
+    /// and could not be.
+    private func isWithinQuota(_ delta: Delta, _ part: SyncRequest.Part, _ sender: Sender) async
+        -> Bool?
+    {
+        guard let left = await storage?.room(of: sender.caller.user), left != .plenty,
+            part.kind == .list, !part.isReturn
+        else { return true }
+        let result = await readEntries(of: delta, in: part.id, sender)
+        return (try? DocumentReading(result, delta.kind)).map { left.fits(delta, in: $0) }
+    }
+
+    private func readEntries(of delta: Delta, in id: DocumentID, _ sender: Sender) async
+        -> ReadResult
+    {
+        let question = ReadPayload(delta.kind, .entries(delta.entries.map(\.key)))
+        return await ring.read(id, question, trace: sender.caller.trace)
     }
 
     private func refuse(

@@ -22,6 +22,9 @@ package struct SyncHandler: Sendable {
     let logger: Logger
     let executor: any TaskExecutor
     let now: @Sendable () -> UInt64
+    /// Nil if accounts may store any amount.
+    var storage: StorageQuota?
+    var rollbacks: RollbackReports?
 
     package init(
         ring: any DocumentStore, access: AccessCache, room: DocumentLimiter = DocumentLimiter(),
@@ -93,6 +96,7 @@ package struct SyncHandler: Sendable {
         let known = access.context.highest(of: sender.replica)
         let isFree =
             !part.isStale(knownCounter: known) && mayWrite(sender)
+            && storage?.hasPlenty(sender.caller.user) != false
             && quota.allowsUncounted(delta, to: part.id, access.context)
             && room.take(delta, in: part.id, access)
         return isFree ? .push(part, delta, known: known) : .begun(part)
@@ -158,6 +162,7 @@ package struct SyncHandler: Sendable {
             access.forget(part.id)  // it may have changed members without naming them
         } else {
             access.confirm(part.id, result.context, pushed: delta, sentAt: sentAt)
+            storage?.wrote(delta, to: part.id, by: sender.caller.user)
         }
         // The loose dots of what is returned are mostly operations that the document had.
         let news = part.isReturn ? Delta(kind: delta.kind, entries: delta.entries) : delta

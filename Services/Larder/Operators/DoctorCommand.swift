@@ -14,13 +14,27 @@ struct DoctorCommand: AsyncParsableCommand {
 
     @OptionGroup var options: AdministratorOptions
 
+    @Flag(
+        help:
+            "First confirm that the servers were put back to a snapshot. Devices then return what is newer."
+    )
+    var confirmRollback = false
+
     private struct Report: Encodable {
         var healthy: Bool
         var checks: [CheckAnswer]
     }
 
     func run() async throws {
-        let checks = try await administration().checks()
+        let administration = try await administration()
+        if confirmRollback {
+            try await administration.confirmRollback()
+            if !options.device.json {
+                Terminal.err(
+                    "For 90 days, devices return what the servers have lost when they sync.")
+            }
+        }
+        let checks = try await administration.checks()
         let isHealthy = !checks.contains { $0.state == "fault" }
         try options.device.write(
             Report(healthy: isHealthy, checks: checks),

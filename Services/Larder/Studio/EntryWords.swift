@@ -28,7 +28,8 @@ package struct EntryWords: Encodable, Equatable, Sendable {
         .usedToken: "used token", .issuedTokens: "issued tokens", .seenMilliseconds: "seen",
         .device: "device", .address: "address", .endedMilliseconds: "ended",
         .sessionsDocument: "sessions", .receipt: "receipt", .subscription: "subscription",
-        .readOnly: "read-only", .lists: "lists",
+        .readOnly: "read-only", .lists: "lists", .departed: "removed",
+        .storedBytes: "stored bytes", .jobData: "job",
     ]
 
     /// The name of the item, list or person.

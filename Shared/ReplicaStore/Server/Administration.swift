@@ -85,6 +85,11 @@ package struct Administration: Sendable {
         try await ask(.POST, "\(Self.path(of: name))/reset")
     }
 
+    /// Has the servers take back from devices what they have lost.
+    package func confirmRollback() async throws {
+        let _: GatewayClient.Nothing = try await ask(.POST, "\(Self.path)/rollback")
+    }
+
     func ask<Content: Encodable, Result: Decodable>(
         _ method: HTTPMethod, _ path: String, _ content: Content? = GatewayClient.Nothing?.none
     ) async throws -> Result {

@@ -10,10 +10,13 @@ package struct UpkeepMessage: Sendable, Equatable {
         case pruned(Int, isEnd: Bool)
         /// Look at some of the lists with greater ids than this one.
         case findTrash(after: DocumentID)
-        /// Those of them that this copy has in the trash.
+        /// Those of them that this copy has in the trash, or that may have no members.
         ///
         /// - Parameter last: the last list that was looked at; nil if there are no more.
         case trash([DocumentID], last: DocumentID?)
+        /// Take returns from devices from now on, like a shard that was restored.
+        case takeReturns
+        case takesReturns
     }
 
     package var shard: ShardID
@@ -43,6 +46,8 @@ package struct UpkeepMessage: Sendable, Equatable {
             writer.byte(last == nil ? 5 : 4)
             if let last { writer.identifier(last) }
             for list in lists { writer.identifier(list) }
+        case .takeReturns: writer.byte(6)
+        case .takesReturns: writer.byte(7)
         }
         return writer.bytes
     }
@@ -62,6 +67,8 @@ package struct UpkeepMessage: Sendable, Equatable {
             var lists: [DocumentID] = []
             while !reader.atEnd { lists.append(try reader.identifier()) }
             content = .trash(lists, last: last)
+        case 6: content = .takeReturns
+        case 7: content = .takesReturns
         default: throw .malformed(.tag)
         }
         guard reader.atEnd else { throw .trailingBytes }

@@ -4,6 +4,7 @@ import type { ReactElement } from "react";
 import { has, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
 import { Button, Icon } from "../kit";
+import { done } from "../run";
 import { checkServer } from "./checks";
 import type { Check } from "./checks";
 import { Section } from "./Section";
@@ -19,13 +20,16 @@ export function ServerChecks({ model }: { model: Model }): ReactElement {
         setChecks((await checkServer(model)).sort((left, right) => rank(left) - rank(right)));
         setBusy(false);
     };
+    const confirm = async () => {
+        if (await done(model.ask("POST", "/v1/admin/rollback"))) await check();
+    };
     return (
         <Section icon="cloudCheck" title={t("checks.title")}>
             <p role="status">{checks.length > 0 ? summary(checks) : t("checks.hint")}</p>
             <div className="row"><Button icon="sync" label={t("checks.run")} busy={busy} onClick={() => void check()} /></div>
             {checks.length > 0 && (
                 <ul className="facts checks" aria-label={t("checks.title")}>
-                    {checks.map((each, index) => <Finding key={index} check={each} />)}
+                    {checks.map((each, index) => <Finding key={index} check={each} onConfirm={() => void confirm()} />)}
                 </ul>
             )}
         </Section>
@@ -38,7 +42,7 @@ function summary(checks: readonly Check[]): string {
 }
 
 /** A newer server may make checks that this app has no title for. */
-function Finding({ check: { name, state, finding, advice, lang } }: { check: Check }): ReactElement {
+function Finding({ check: { name, state, finding, advice, lang }, onConfirm }: { check: Check; onConfirm: () => void }): ReactElement {
     const title = `checks.name.${name}`;
     const told = { lang, dir: lang && "ltr" };
     return (
@@ -48,6 +52,7 @@ function Finding({ check: { name, state, finding, advice, lang } }: { check: Che
                 <h3>{has(title) ? t(title) : <bdi lang={lang}>{name}</bdi>}: <span>{t(`checks.state.${state}`)}</span></h3>
                 <p {...told}>{finding}</p>
                 {advice && <p {...told} className="check-advice">{advice}</p>}
+                {name === "rollback" && <Button label={t("checks.rollback")} onClick={onConfirm} />}
             </div>
         </li>
     );
