@@ -22,7 +22,7 @@ export async function sendChoices(model: Model, lists: readonly Choice[]): Promi
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
     await model.ask("PUT", `${path}/subscription`, { endpoint, keys, lists, language: language.get(), timeZone, appUrl: addressOf("/") });
     // For the service worker.
-    await (await caches.open(ownName("push"))).put(addressOf(`${path}/renewal`), Response.json({ publicKey, renewal }));
+    await (await caches.open(ownName("push"))).put(addressOf(`${path}/renewal`), new Response(JSON.stringify({ publicKey, renewal })));
 }
 
 /** Sends the subscription first, so that one that has ended is replaced. */
