@@ -25,6 +25,11 @@ extension RouterCore {
             || request?.applied(to: placement) != nil
     }
 
+    /// The shards that a change does not wait for any more.
+    package func lost(at now: UInt64) -> Set<ShardID> {
+        Set(lead.silentSince.filter { now - min(now, $1) >= lead.patienceMilliseconds }.keys)
+    }
+
     mutating func takeLead(
         _ isLeading: Bool, _ request: ChangeRequest?, _ now: UInt64, _ effects: inout [Effect]
     ) {
@@ -79,8 +84,7 @@ extension RouterCore {
         _ event: Coordinator.Event, _ now: UInt64, _ effects: inout [Effect]
     ) {
         guard let id = coordinatorID, let coordinator else { return }
-        let lost = lead.silentSince.filter { now - min(now, $1) >= lead.patienceMilliseconds }
-        for effect in coordinator.handle(event, absent: absent, lost: Set(lost.keys)) {
+        for effect in coordinator.handle(event, absent: absent, lost: lost(at: now)) {
             switch effect {
             case .ask(let orders):
                 forgetQuestions(of: id)

@@ -5,7 +5,7 @@ internal import ShardStore
 
 /// Servers that die, and the operator who gets rid of them.
 extension Simulator {
-    /// After this time routers go on without a shard. No other fault lasts as long.
+    /// After this time routers go on without a shard.
     static let silenceMilliseconds: UInt64 = 2_000
     private static let operatorMilliseconds: UInt64 = 1_000
 

@@ -46,14 +46,13 @@ extension Simulator {
         return nil
     }
 
-    /// A replica is deleted only when three others have what it may have had, or one of them has died.
+    /// A replica is deleted only when three others have what it may have had, or one was given up.
     func checkThreeCopies(of list: Int, deletedBy table: PlacementTable) {
         guard !schedule.restoresAll, table.epoch == ring.table.epoch,
             changes.toldBeforeUse.indices.contains(list)
         else { return }
         let document = ring.lists[list]
-        for id in table.home(of: Partition(of: document))
-        where ring.shards[ring.number(of: id)].server != death?.server {
+        for id in table.home(of: Partition(of: document)) where !lost.contains(id) {
             let lacking = changes.toldBeforeUse[list].subtracting(
                 shard(id).committed[document] ?? Context())
             if !lacking.isEmpty {
@@ -74,15 +73,14 @@ extension Simulator {
     }
 
     /// The change has ended, and each list is on its three shards alone. A shard that was restored
-    /// may have old copies, and no other may think that it was. One that came back from the dead during
+    /// may have old copies, and no other may think that it was. One that was given up during
     /// the change has them until it is taken over again.
     func checkPlacement() {
         guard violations.isEmpty else { return }
         if ring.table.change != nil { return report(.unsettled("the change does not end")) }
         for id in ring.table.shards.map(\.id) where !shard(id).wasReplaced {
             let tables = shard(id).schema.tables
-            let hasDied = ring.shards[ring.number(of: id)].server == death?.server
-            if hasDied, shard(id).takenOverIn < ring.table.epoch { continue }
+            if lost.contains(id), shard(id).takenOverIn < ring.table.epoch { continue }
             for (list, document) in ring.lists.enumerated()
             where !ring.homes[list].contains(ring.number(of: id))
                 && tables.documents[document] != nil

@@ -101,6 +101,8 @@ final class Simulator {
     var haveLostData = false
     /// The server that has died, and when it answers again.
     var death: (server: ServerID, until: UInt64)?
+    /// The shards that a router has stopped waiting for: dead ones, and others that were silent as long.
+    var lost: Set<ShardID> = []
     /// When the faults ended.
     var healedAt: UInt64 = 0
     /// What each push contains, by its id.
