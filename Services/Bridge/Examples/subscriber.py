@@ -1,10 +1,11 @@
 """Keeps an exact copy of a list's items, and prints it as a line of JSON whenever it is sent news.
 
-python3 subscriber.py websocket|socketio SERVER TOKEN LIST
 Needs: pip install "python-socketio[client]"
 """
 
+import argparse
 import json
+import queue
 import sys
 import time
 from typing import Any
@@ -13,13 +14,19 @@ import requests
 import socketio  # type: ignore[import-untyped, unused-ignore]
 import websocket
 
-transport, server, token, wanted = sys.argv[1:]
+parser = argparse.ArgumentParser(description=__doc__)
+parser.add_argument("transport", choices=["websocket", "socketio"])
+for argument in "server", "token", "list":
+    parser.add_argument(argument)
+given = parser.parse_args()
 copy: dict[str, Any] = {}
-follow = {"list": wanted, "items": True, "context": ""}
+follow = {"list": given.list, "items": True, "context": ""}
 
 
 def hear(name: str, content: Any) -> None:
-    if name in ("error", "unfollowed"):
+    if name == "error" and content["code"] != "not_reachable":
+        sys.exit(content["message"])
+    if name in ("error", "unfollowed", "disconnect"):
         raise ConnectionError(content)
     if name != "items":
         return
@@ -36,23 +43,49 @@ def hear(name: str, content: Any) -> None:
 
 def by_websocket(url: str) -> None:
     line = websocket.create_connection(url, timeout=60)
-    line.send(json.dumps({"token": token, "follow": [follow]}))
+    line.send(json.dumps({"token": given.token, "follow": [follow]}))
     while text := line.recv():
         hear(*json.loads(text).popitem())
+    raise ConnectionError("the bridge has closed the connection")
 
 
 def by_socketio(url: str) -> None:
-    with socketio.SimpleClient(reconnection=False) as client:
-        client.connect(url.removesuffix("/v1/live"), auth={"token": token}, wait_timeout=20)
+    # This client handles each event in a thread of its own, which would mix up their order.
+    class InOrder(socketio.Client):  # type: ignore[misc, unused-ignore]
+        def _engineio_client_class(self) -> Any:
+            class Engine(super()._engineio_client_class()):  # type: ignore[misc]
+                def _trigger_event(self, *event: Any, **_: Any) -> Any:
+                    return super()._trigger_event(*event)
+
+            return Engine
+
+    events: queue.Queue[tuple[str, Any]] = queue.Queue()
+    client = InOrder(reconnection=False)
+    client.on("*", lambda name, content: events.put((name, content)))
+    client.on("disconnect", lambda reason: events.put(("disconnect", reason)))
+    try:
+        client.connect(url.removesuffix("/v1/live"), auth={"token": given.token}, wait_timeout=20)
         client.emit("follow", [follow])
         while True:
-            hear(*client.receive(timeout=60))
+            hear(*events.get())
+    finally:
+        client.disconnect()
+
+
+def ask(path: str) -> Any:
+    headers = {"Authorization": f"Bearer {given.token}"}
+    answer = requests.get(given.server + path, headers=headers, timeout=20)
+    if answer.status_code == 401:
+        sys.exit(answer.json()["error"]["message"])
+    answer.raise_for_status()
+    return answer.json()
 
 
 while True:
     try:
-        live = requests.get(f"{server}/v1/endpoints", timeout=20).json()["live"]
-        {"websocket": by_websocket, "socketio": by_socketio}[transport](live)
-    except (OSError, KeyError, websocket.WebSocketException, socketio.exceptions.SocketIOError) as e:
-        print(f"connecting again: {e!r}", file=sys.stderr)
+        ask("/v1/lists")  # tells of a token that has ended
+        connect = by_websocket if given.transport == "websocket" else by_socketio
+        connect(ask("/v1/endpoints")["live"])
+    except (OSError, websocket.WebSocketException, socketio.exceptions.SocketIOError) as error:
+        print(f"connecting again: {error}", file=sys.stderr)
     time.sleep(1)
