@@ -6,7 +6,7 @@ export type SyncPolicy = "live" | 5 | 15 | 30 | 60 | 120 | "manual";
 export interface SyncStatus {
     /**
      * - `synced`: nothing waits for the server.
-     * - `waiting`: changes wait for the next sync.
+     * - `waiting`: changes wait for the next sync, or for the server to take back what it has lost.
      * - `unconfirmed`: the server was reached, but did not confirm on two of three copies.
      * - `signed-out`: syncing needs a log-in.
      * - `refused`: the server does not take this app's requests; `problem` says why.

@@ -49,7 +49,9 @@ export class SyncQueue {
         const { phase, policy, live } = this.report.status.get();
         const kind = phase === "signed-out" ? policies.manual : policies[typeof policy === "number" ? "periodic" : policy];
         const isSetBack = ["offline", "unconfirmed", "refused"].includes(phase);
-        if (!this.replica.module.number("larder_begins_sync", [occasion, kind, Number(live), Number(isSetBack)])) return false;
+        // No live message says that the server takes back what it has lost.
+        const isTold = live && !this.report.isAhead;
+        if (!this.replica.module.number("larder_begins_sync", [occasion, kind, Number(isTold), Number(isSetBack)])) return false;
         const documents = occasion === occasions.edit ? this.waiting : "everything";
         if (documents.length > 0) this.want(documents);
         return true;

@@ -1,7 +1,7 @@
 // What the screens say about syncing. The tab that syncs tells it to the account's other tabs.
 import { GatewayError } from "../account/gateway";
 import type { Replica } from "../storage/replica";
-import type { AsideRow } from "../storage/rows";
+import { statuses, type AsideRow } from "../storage/rows";
 import { Cell } from "../stores";
 import { ModelError, type SyncStatus } from "../types";
 
@@ -35,10 +35,16 @@ export class SyncReport {
         return { pending: count, pendingSinceMilliseconds: since, returned, returnedSinceMilliseconds: returnedSince };
     }
 
+    /** Whether the server has lost changes that this device has, and has not taken them back yet. */
+    get isAhead(): boolean {
+        const { library } = this.replica;
+        return library.shelved.some((id) => library.row(id)?.trouble === statuses.notConfirmed);
+    }
+
     say(change: Partial<SyncStatus>): void {
         const before = this.status.get();
         const status = { ...before, ...this.stored, ...change };
-        if (status.phase === "synced" && status.pending > 0) status.phase = "waiting";
+        if (status.phase === "synced" && (status.pending > 0 || this.isAhead)) status.phase = "waiting";
         const isSame = (Object.keys(status) as (keyof SyncStatus)[]).every((key) => status[key] === before[key]);
         if (isSame) return;
         this.status.set(status);

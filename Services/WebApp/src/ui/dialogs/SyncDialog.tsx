@@ -18,6 +18,7 @@ import { PolicySelect } from "./PolicySelect";
 
 export function SyncDialog({ model, accounts }: { model: Model; accounts: Accounts }) {
     const status = useStore(model.sync);
+    const isWhole = useStore(model.lists).every(({ trouble }) => trouble !== "gone");
     useMinute();
     const { phase, problem } = status;
     return (
@@ -32,24 +33,25 @@ export function SyncDialog({ model, accounts }: { model: Model; accounts: Accoun
                 {problem && <p className="field-error">{problemText(problem)}</p>}
                 {problem === "account_lost" && <LostAccountForm model={model} accounts={accounts} />}
                 <SetAside model={model} />
-                <Facts status={status} />
+                <Facts status={status} isWhole={isWhole} />
                 <PolicySelect model={model} />
             </div>
         </Dialog>
     );
 }
 
-function Facts({ status: { pending, pendingSinceMilliseconds, syncedMilliseconds, live, phase } }: { status: SyncStatus }) {
+function Facts({ status, isWhole }: { status: SyncStatus; isWhole: boolean }) {
+    const { pending, pendingSinceMilliseconds, syncedMilliseconds, live, phase } = status;
     // While changes arrive live, this device has everything that the server has.
     const syncedAt = live && phase === "synced" ? Date.now() : syncedMilliseconds;
-    const here = pending ? t("sync.here", { count: pending }) : t("sync.hereNone");
+    const here = pending ? t("sync.here", { count: pending }) : t(isWhole ? "sync.hereNone" : "trouble.gone");
     return (
         <ul className="facts">
             <Fact icon="device">
                 {pending && pendingSinceMilliseconds !== null
                     ? t("sync.hereSince", { changes: here, time: formatRelative(pendingSinceMilliseconds) }) : here}
             </Fact>
-            {syncedMilliseconds !== null && (
+            {syncedMilliseconds !== null && isWhole && (
                 <Fact icon="cloudCheck">{t(phase === "unconfirmed" ? "sync.copiesUnknown" : pending ? "sync.copiesOthers" : "sync.copies")}</Fact>
             )}
             <Fact icon="history">

@@ -21,7 +21,9 @@ export function ServerChecks({ model }: { model: Model }): ReactElement {
         setBusy(false);
     };
     const confirm = async () => {
-        if (await done(model.ask("POST", "/v1/admin/rollback"))) await check();
+        if (!await done(model.ask("POST", "/v1/admin/rollback"))) return;
+        await done(model.syncNow());
+        await check();
     };
     return (
         <Section icon="cloudCheck" title={t("checks.title")}>
