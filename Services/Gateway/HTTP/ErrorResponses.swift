@@ -26,9 +26,10 @@ struct ErrorResponses: RouterMiddleware {
     private func nothing(at request: Request, _ refusal: APIError) -> Response {
         let path = request.uri.path
         let ofApp = app?.file(at: path) != nil ? ["GET"] : []
-        let methods = Set(table.methods(at: path).map(\.rawValue) + ofApp).sorted().joined(
-            separator: ", ")
-        guard !methods.isEmpty else { return refusal.response }
+        let allowed = Set(table.methods(at: path).map(\.rawValue) + ofApp)
+        // A route's own "not found" stays what it is.
+        if allowed.isEmpty || allowed.contains(request.method.rawValue) { return refusal.response }
+        let methods = allowed.sorted().joined(separator: ", ")
         var response = APIError(
             .methodNotAllowed, "This address can be asked with \(methods) only."
         ).response
