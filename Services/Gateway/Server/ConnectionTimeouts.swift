@@ -113,7 +113,14 @@ final class ConnectionTimeouts: ChannelDuplexHandler, RemovableChannelHandler {
     func channelWritabilityChanged(context: ChannelHandlerContext) {
         answerAlarm?.cancel()
         answerAlarm = nil
-        if !context.channel.isWritable { awaitTaking(Self.left(context), context) }
+        if !context.channel.isWritable {
+            // Counting begins after the flush: what the kernel takes then, the client has not read.
+            let bound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
+            answerAlarm = context.eventLoop.scheduleTask(in: .zero) {
+                let (watch, context) = bound.value
+                watch.awaitTaking(Self.left(context), context)
+            }
+        }
         context.fireChannelWritabilityChanged()
     }
 
