@@ -117,6 +117,10 @@ package final class ChildProcess: Sendable {
         defer { posix_spawn_file_actions_destroy(&actions) }
         posix_spawn_file_actions_adddup2(&actions, input, 0)
         posix_spawn_file_actions_adddup2(&actions, output, 1)
+        // NIO's sockets are inherited, and a connection would stay open as long as the child runs.
+        guard let closeFrom, closeFrom(&actions, 3) == 0 else {
+            throw TestSupportError("cannot keep open files from a child; that needs glibc 2.34")
+        }
         // A child inherits the signals that this thread blocks. A shell that blocks SIGCHLD would
         // never notice that its server has ended.
         var attributes = posix_spawnattr_t()
@@ -141,6 +145,13 @@ package final class ChildProcess: Sendable {
 
 /// Allows one spawn at a time: a child made in the meantime would inherit this one's pipes.
 private let spawning = Mutex(())
+
+private typealias CloseFrom =
+    @convention(c) @Sendable (UnsafeMutablePointer<posix_spawn_file_actions_t>, Int32) -> Int32
+
+/// Swift does not import GNU's extensions.
+private let closeFrom = dlsym(dlopen(nil, RTLD_LAZY), "posix_spawn_file_actions_addclosefrom_np")
+    .map { unsafeBitCast($0, to: CloseFrom.self) }
 
 private let script = """
     exec 3<&0 2>>"$2"; log=$1; shift 2

@@ -11,6 +11,17 @@ struct CommandTests {
         #expect(result.status == 3 && result.output == "milk\n" && result.errors == "wrong\n")
     }
 
+    @Test("A child inherits no socket, which would stay open as long as the child runs")
+    func sockets() async throws {
+        let opened = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0)
+        defer { close(opened) }
+        let name = try FileManager.default.destinationOfSymbolicLink(
+            atPath: "/proc/self/fd/\(opened)")
+        let result = try await CommandResult.of(
+            "/bin/ls", ["-l", "/proc/self/fd/"], environment: [:])
+        #expect(result.status == 0 && !result.output.contains(name), "\(result.output)")
+    }
+
     @Test("Commands end although servers start at the same time and keep running")
     func besideServers() async throws {
         let directory = try TemporaryDirectory()
