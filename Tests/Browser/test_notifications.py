@@ -142,7 +142,7 @@ def test_ten_items_make_one_notification_which_the_service_worker_shows(
     ).to_be_visible()
     person.add(family, "unheard")
     jobs.join(family, deeds=1)
-    assert len(inbox.requests) == 3
+    assert (len(inbox.requests), len(second.requests)) == (2, 1)
 
     # A log-out that the server does not hear of ends the browser's subscription.
     phone.choose("Notifications")

@@ -139,9 +139,10 @@ extension Integration {
                 #expect(imported.status == 0, "\(imported.errors)")
                 let verified = try await stack.larder("shards", "verify", "--wait", "30")
                 #expect(verified.status == 0, "\(verified.output)\(verified.errors)")
-                // Besides the lists there are the shelf, the account, its sessions and the directory.
+                // Besides the lists there are the shelf, the account, its sessions, the ledger of
+                // its quota and the directory.
                 let count =
-                    try String(contentsOf: file, encoding: .utf8).split(separator: "\n").count + 4
+                    try String(contentsOf: file, encoding: .utf8).split(separator: "\n").count + 5
                 #expect(
                     verified.output.contains("byte-identical on all homes  \(count)"),
                     "\(verified.output)")
