@@ -48,7 +48,8 @@ final class Lane: Sendable {
         guard let finder else { return only?.trouble }
         guard let map = finder.map else { return finder.failure?.description }
         let connections = state.withLock { $0.connections }
-        return map.primaries.lazy.compactMap { primary in
+        // Not lazily: that asks twice, and traps if the trouble has ended in between.
+        return map.primaries.compactMap { primary -> String? in
             guard let connection = connections[primary] else { return "not connected yet" }
             return connection.trouble.map { "\(primary): \($0)" }
         }.first
