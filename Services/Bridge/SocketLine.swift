@@ -54,7 +54,7 @@ package struct SocketLine: LiveLine {
 
     private static let arguments = [
         "token": "the token as a string",
-        "follow": #"an array of objects: [{"list": id, "context"?: base64}]"#,
+        "follow": #"an array of objects: [{"list": id, "context"?: base64, "items"?: true}]"#,
         "unfollow": "an array of the ids of lists", "open": "an array of the ids of lists",
     ]
 

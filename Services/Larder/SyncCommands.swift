@@ -140,6 +140,11 @@ struct StatusCommand: AsyncParsableCommand {
             Terminal.yellow("refused (\($0.status.name)) in \($0.listName): ")
                 + "\($0.item.map { "\($0): " } ?? "")\(IntentWords.say($0.intent)), \(Terminal.date($0.atMilliseconds))"
         }
+        if status.refused.contains(where: { $0.status == .invalid }) {
+            lines.append(
+                "A full list or a full account takes nothing new. Remove items to make room, then add these again."
+            )
+        }
         lines += status.troubles.map {
             Terminal.yellow("\($0.name): \(TroubleWords.whole($0))")
         }

@@ -81,6 +81,12 @@ struct BackupMakeCommand: AsyncParsableCommand {
         guard FileManager.default.fileExists(atPath: folder) else {
             throw DeviceError.refused("no_folder", "There is no folder \(folder). Make it first.")
         }
+        guard
+            try backups.url.resolvingSymlinksInPath().resourceValues(forKeys: [.isDirectoryKey])
+                .isDirectory == true
+        else {
+            throw DeviceError.refused("no_folder", "\(folder) is a file. Backups need a folder.")
+        }
         let lockPath = backups.url.appending(path: ".lock").path
         if !newFolder, !FileManager.default.fileExists(atPath: lockPath),
             try backups.backups().isEmpty,
