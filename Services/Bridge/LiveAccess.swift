@@ -36,12 +36,12 @@ package struct LiveAccess: Sendable {
         }
     }
 
-    /// Whether `user` may follow `document`. People may also follow their own shelf (the document
+    /// Whether the person may follow `document`. People may also follow their own shelf (the document
     /// that names their lists), so that a new list shows at once.
-    func find(_ document: DocumentID, user: UserID, since: Context?) async -> Finding {
+    func find(_ document: DocumentID, for person: AccessClaims, since: Context?) async -> Finding {
         let lookup = await lookup(document)
         if case .unreachable = lookup { return .unreachable }
-        guard case .found(let access) = lookup, let role = lookup.role(of: user, in: document)
+        guard case .found(let access) = lookup, let role = lookup.role(of: person, in: document)
         else { return .forbidden }
         guard let since, !access.context.isSubset(of: since), access.weight <= Self.weightMax else {
             return .granted(role: role, context: access.context, delta: nil)
@@ -50,6 +50,18 @@ package struct LiveAccess: Sendable {
             document, ReadPayload(access.document.kind, .missing(since: since)))
         guard missing.status == .found else { return .unreachable }
         return .granted(role: role, context: missing.context, delta: missing.delta)
+    }
+
+    /// Why a guest may not be connected now. Nil if they may, or are no guest.
+    func refusal(of person: AccessClaims) async -> LiveEnding? {
+        guard let guest = person.guest else { return nil }
+        async let settings = read(.directory, ReadPayload(.account, .access))
+        guard case .found(let list) = await lookup(guest.list),
+            case .found(let directory) = AccessLookup(await settings, .account, askedAt: 0)
+        else { return .uncheckedToken }
+        let link = try? list.document.link(
+            guest.link, for: person.user, directory: directory.document, now: BusClock.now)
+        return link == nil ? .endedLink : nil
     }
 
     /// Reads who may follow the document now. Whether it is a list or a shelf depends only on its
@@ -65,11 +77,11 @@ package struct LiveAccess: Sendable {
 extension AccessLookup {
     /// The person's role in the document, or nil if they have none or it is not known. A shelf has
     /// no members: it belongs to the person from whose id its own is made.
-    func role(of user: UserID, in document: DocumentID) -> Role? {
+    func role(of person: AccessClaims, in document: DocumentID) -> Role? {
         guard case .found(let access) = self else { return nil }
         if access.document.kind == .shelf {
-            return document == .shelfDocument(user) ? .owner : nil
+            return document == .shelfDocument(person.user) ? .owner : nil
         }
-        return access.document.role(of: user)
+        return access.document.role(of: person.user, guest: person.guest)
     }
 }

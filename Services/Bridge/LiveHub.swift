@@ -161,8 +161,11 @@ package final class LiveHub: Service {
         note(change.dots, of: change.document)
         let text = ChangeText(change)
         for session in sessions { session.pass(change, text, size: size) }
-        // Loose dots may end the versions of a member.
-        if change.delta.touches(.members) || !change.delta.loose.isEmpty {
+        // Loose dots may end the versions of a member, and the trash ends the visits of guests.
+        if change.delta.touches(.members) || !change.delta.loose.isEmpty
+            || change.delta[.head]?.versions.contains(where: { $0.fields[.trashed]?.truth == true })
+                == true
+        {
             checks.continuation.yield(.membersChanged(change.document))
         }
         passed.increment(by: sessions.count)

@@ -22,6 +22,8 @@ package struct LiveEnding: Equatable, Sendable {
         code: .policyViolation, reason: "the session has ended", isFinal: true)
     static let revokedToken = LiveEnding(
         code: .policyViolation, reason: "the token has been revoked or has run out", isFinal: true)
+    static let endedLink = LiveEnding(
+        code: .policyViolation, reason: "the link no longer works", isFinal: true)
     static let uncheckedToken = LiveEnding(
         code: .unknown(1013), reason: "the token cannot be checked now: try again")
     static let tooSlow = LiveEnding(
@@ -37,6 +39,7 @@ extension LiveEnding {
         case .invalid: self = .badToken
         case .unconfirmed: self = .uncheckedToken
         case .revoked: self = .revokedToken
+        case .linkRevoked: self = .endedLink
         }
     }
 }

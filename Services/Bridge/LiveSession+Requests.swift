@@ -61,6 +61,7 @@ extension LiveSession {
         guard hub.isClockSet() else { return end(.uncheckedToken) }
         do throws(AccessTokenError) {
             let claims = try await verifier.verify(token, now: BusClock.now)
+            if let refusal = await hub.access.refusal(of: claims) { return end(refusal) }
             let last = state.withLock { state in
                 let last = state.claims
                 if last?.user ?? claims.user == claims.user {
@@ -103,7 +104,11 @@ extension LiveSession {
     }
 
     func endWithSession() {
-        end(state.withLock(\.personalToken) == nil ? .endedSession : .revokedToken)
+        end(
+            state.withLock {
+                $0.claims?.guest != nil
+                    ? .endedLink : $0.personalToken == nil ? .endedSession : .revokedToken
+            })
     }
 
     // MARK: - Following
@@ -150,7 +155,7 @@ extension LiveSession {
             return .failed(
                 .init(code: "malformed", message: "This is no list's id.", list: request.list))
         }
-        guard claims.scope?.covers(document) ?? true else {
+        guard claims.covers(document) else {
             return .failed(
                 .init(
                     code: "forbidden", message: "This token is for other lists.", list: document.hex
@@ -176,7 +181,7 @@ extension LiveSession {
         }
         let copy = request.items == true ? context ?? Context() : nil
         let finding = await hub.access.find(
-            document, user: claims.user, since: copy == nil ? context : nil)
+            document, for: claims, since: copy == nil ? context : nil)
         return outcome(document, finding, copy: copy)
     }
 
@@ -270,7 +275,8 @@ extension LiveSession {
     private func tellWhatIsOpen() {
         // This is done within the lock, so that the last report always has the latest state.
         let tells = state.withLock { state -> [PresenceBoard.OpenList] in
-            guard let claims = state.claims, state.ending == nil else { return [] }
+            guard let claims = state.claims, claims.guest?.isNamed != false, state.ending == nil
+            else { return [] }
             let person = PresentPerson(user: claims.user, username: claims.username)
             return hub.presence.open(number, person, state.open.filter(state.follows))
         }
@@ -286,11 +292,12 @@ extension LiveSession {
     /// still follow it.
     @discardableResult
     package func authoriseAgain(_ document: DocumentID, _ lookup: AccessLookup) -> Bool {
-        guard let user = state.withLock({ $0.claims?.user }) else { return false }
-        if lookup.role(of: user, in: document) != nil { return true }
+        guard let claims = state.withLock(\.claims) else { return false }
+        if lookup.role(of: claims, in: document) != nil { return true }
         drop(document)
         let reason = if case .unreachable = lookup { "not_reachable" } else { "revoked" }
         say(LiveFrames.unfollowed([.init(list: document.hex, reason: reason)]))
+        if claims.guest != nil, lookup != .unreachable { end(.endedLink) }
         return false
     }
 }

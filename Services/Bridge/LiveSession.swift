@@ -12,6 +12,8 @@ package final class LiveSession: Sendable {
     /// disconnected.
     static let writePatience = Duration.seconds(30)
     private static let pingInterval = Duration.seconds(20)
+    /// A guest's link is looked at again after so many pings: it may have run out or been forbidden.
+    private static let pingsPerLinkCheck = 3
 
     struct State {
         var claims: AccessClaims?
@@ -206,9 +208,15 @@ package final class LiveSession: Sendable {
     private func keepTime() async {
         guard (try? await Task.sleep(for: Self.tokenPatience)) != nil else { return }
         if state.withLock(\.lacksToken) { end(.noToken) }
-        while !isStuck {
+        for ping in 1... {
+            if isStuck { return }
             guard (try? await Task.sleep(for: Self.pingInterval)) != nil else { return }
             await renewPersonalToken()
+            if ping.isMultiple(of: Self.pingsPerLinkCheck), let claims = state.withLock(\.claims),
+                await hub.access.refusal(of: claims) == .endedLink
+            {
+                end(.endedLink)
+            }
             let now = BusClock.now
             let isExpired = state.withLock { state in
                 state.isPingDue = true

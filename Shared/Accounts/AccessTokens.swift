@@ -8,12 +8,17 @@ import Synchronization
 package struct AccessClaims: Hashable, Sendable {
     package let user: UserID
     package let username: String
-    /// The session in which the token was issued, or the id of a personal token.
+    /// The session in which the token was issued, or the id of a personal token or a guest's link.
     package let family: Identifier
     let issuedMilliseconds: UInt64
     package let expiresMilliseconds: UInt64
     /// Nil unless it is a personal token.
     package var scope: TokenScope?
+    package var guest: Guest?
+
+    package func covers(_ document: DocumentID) -> Bool {
+        guest.map { $0.list == document } ?? scope?.covers(document) ?? true
+    }
 }
 
 /// Why a token is not accepted. After `expired` the client refreshes its token, after `invalid` it
@@ -28,6 +33,8 @@ package enum AccessTokenError: Error, Hashable, Sendable {
     case unconfirmed
     /// It has the form of a personal token, but is none any more, or never was one.
     case revoked
+    /// It is a guest's, and their link was revoked.
+    case linkRevoked
 }
 
 package enum AccessTokens {
@@ -41,6 +48,8 @@ package enum AccessTokens {
 
     static let issuer = "larder"
     static let audience = "larder"
+    /// Releases that know no guests refuse their tokens for this.
+    static let guestAudience = "larder-guest"
     /// base64url of `{"alg":"EdDSA","typ":"JWT"}`.
     static let header = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCJ9."
 }
@@ -70,6 +79,18 @@ package struct AccessTokenIssuer: Sendable {
                 iss: AccessTokens.issuer, aud: AccessTokens.audience, sub: user.hex, name: username,
                 sid: family.hex, rth: refreshToken.map(AccessPayload.hash),
                 iat: issued, exp: issued + Int(AccessTokens.lifetime.components.seconds)))
+    }
+
+    package func issue(user: UserID, username: String, guest: Guest, now: UInt64) async throws
+        -> String
+    {
+        let issued = Int(now / 1000)
+        return try await keys.sign(
+            AccessPayload(
+                iss: AccessTokens.issuer, aud: AccessTokens.guestAudience, sub: user.hex,
+                name: username, sid: guest.link.hex, rth: nil, iat: issued,
+                exp: issued + Int(AccessTokens.lifetime.components.seconds), list: guest.list.hex,
+                host: guest.host.hex))
     }
 }
 
@@ -161,6 +182,8 @@ package final class AccessTokenVerifier: Sendable {
     private func askRing(about claims: AccessClaims, now: UInt64) async -> Bool {
         // Operators have no sessions, and need the gateway most when the ring is silent.
         if claims.user == .operators { return true }
+        // Guests have none either. Whoever takes their tokens looks at their link.
+        if claims.guest != nil { return true }
         guard let document = await sessions.read(.sessionsDocument(of: claims.user), claims.family)
         else { return false }
         if SessionBook(document, now: now).refuses(claims) { ended.note(claims.family, at: now) }
@@ -199,7 +222,9 @@ package final class AccessTokenVerifier: Sendable {
         guard now < claims.expiresMilliseconds + UInt64(AccessTokens.leewaySeconds) * 1000 else {
             throw .expired
         }
-        guard !ended.contains(claims.family) else { throw .ended }
+        guard !ended.contains(claims.family) else {
+            throw claims.guest == nil ? .ended : .linkRevoked
+        }
         return claims
     }
 }
@@ -211,12 +236,14 @@ struct AccessPayload: JWTPayload {
     /// The user's id.
     let sub: String
     let name: String
-    /// The id of the session.
+    /// The id of the session, or of a guest's link.
     let sid: String
     /// A hash of the refresh token that was issued with this token.
     let rth: String?
     let iat: Int
     let exp: Int
+    /// Only a guest's token has these, see `Guest`.
+    var list, host: String?
 
     /// The refresh token is random, so a plain hash does not reveal it.
     static func hash(_ refreshToken: String) -> String {
@@ -230,13 +257,19 @@ struct AccessPayload: JWTPayload {
     /// Returns nil if issuer, audience or an id is wrong, if the token lives longer than ours do,
     /// or if it was issued in the future.
     func claims(now: UInt64) -> AccessClaims? {
-        guard iss == AccessTokens.issuer, aud == AccessTokens.audience,
+        guard iss == AccessTokens.issuer,
             let user = UserID(hex: sub), let family = Identifier(hex: sid),
             iat >= 0, exp > iat, exp - iat <= AccessTokens.lifetime.components.seconds,
             iat <= Int(now / 1000) + AccessTokens.leewaySeconds
         else { return nil }
-        return AccessClaims(
+        var claims = AccessClaims(
             user: user, username: name, family: family, issuedMilliseconds: UInt64(iat) * 1000,
             expiresMilliseconds: UInt64(exp) * 1000)
+        if aud == AccessTokens.audience { return claims }
+        guard aud == AccessTokens.guestAudience, let list = list.flatMap({ DocumentID(hex: $0) }),
+            let host = host.flatMap({ UserID(hex: $0) })
+        else { return nil }
+        claims.guest = Guest(list: list, link: family, host: host, username: name)
+        return claims
     }
 }

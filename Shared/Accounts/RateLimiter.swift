@@ -52,6 +52,15 @@ package struct RateRule: Hashable, Sendable {
     /// Invitations that one address looks at.
     package static let invitationReads = RateRule(
         name: "invitation-address", burst: 120, interval: .seconds(1))
+    /// Links that one address opens, and the refreshes of its guests.
+    package static let linkVisits = RateRule(
+        name: "link-address", burst: 600, interval: .milliseconds(50))
+    /// People who are entered in a list by one link, or change their name as its guests.
+    package static let arrivalsPerLink = RateRule(
+        name: "link-arrival", burst: 200, interval: .seconds(10))
+    /// Links that one person makes.
+    package static let linksPerPerson = RateRule(
+        name: "link-person", burst: 100, interval: .seconds(60))
     /// Lists that one person shares with the members of another list, without asking them.
     package static let listsSharedAlike = RateRule(
         name: "shared-alike", burst: 20, interval: .seconds(600))

@@ -81,6 +81,11 @@ package struct Sessions: Sendable {
         return true
     }
 
+    /// Tells gateways and bridges at once that the tokens of a link's guests have ended.
+    package func announceEnd(ofLink link: EntryID) async throws(SessionError) {
+        try await copies.end(link)
+    }
+
     /// Ends all sessions of the person but `kept`.
     package func endAll(of user: UserID, but kept: Identifier?, now: UInt64)
         async throws(SessionError)

@@ -79,6 +79,10 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let invitedBy = Field(rawValue: 36)
     /// All that is left of a member who was removed, see `Fields.isDeparture`.
     package static let departed = Field(rawValue: 42)
+    /// Set on a member who is a guest: the id of the link by which they came.
+    package static let link = Field(rawValue: 43)
+    /// The role that a link gives to anyone who has it. It is stored like an invitation.
+    package static let linkRole = Field(rawValue: 44)
 
     package static let username = Field(rawValue: 48)
     package static let passwordVerifier = Field(rawValue: 49)
@@ -91,6 +95,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let registration = Field(rawValue: 53)
     /// Set on an account: the document of the person at the identity provider who may use it.
     package static let identity = Field(rawValue: 54)
+    /// Set in the head of the directory: whether lists may be shared with anyone who has a link.
+    package static let allowsLinks = Field(rawValue: 55)
 
     /// Set on a session, like the next six. See `SessionState` in Accounts.
     package static let tokenGeneration = Field(rawValue: 56)
@@ -154,6 +160,8 @@ extension Field {
         case .role: "role"
         case .memberName, .username: "username"
         case .invitationRole: "invitation"
+        case .linkRole: "link"
+        case .allowsLinks: "links"
         case .expiresMilliseconds: "expiresAt"
         case .passwordVerifier: "password"
         case .administrator: "administrator"
@@ -167,7 +175,7 @@ extension Field {
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
-            || Field.tickedTarget ... .departed ~= self
+            || Field.tickedTarget ... .link ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

@@ -12,6 +12,9 @@ package struct ListView: Hashable, Sendable {
     /// Sorted by id, so that the usual shop comes first.
     package let shops: [ShopView]
 
+    /// The members who are no guests.
+    package var accounts: [MemberView] { members.filter { $0.link == nil } }
+
     /// The name of a member, or nil if the person is none.
     package func name(of user: UserID?) -> String? {
         members.first { $0.user == user }?.name
@@ -55,6 +58,8 @@ package struct MemberView: Hashable, Sendable {
     package let user: UserID
     package let role: Role
     package let name: String
+    /// The link by which a guest came. Nil if the person has an account.
+    package let link: EntryID?
 }
 
 package struct InvitationView: Hashable, Sendable {
@@ -114,8 +119,11 @@ extension Document {
 
     /// Nobody has a role in a list that is closed.
     package func role(of user: UserID) -> Role? {
-        guard closed == nil else { return nil }
-        return entries[EntryKey(.members, user)].flatMap { MemberView(user, $0.shown)?.role }
+        closed == nil ? member(user)?.role : nil
+    }
+
+    package func member(_ user: UserID) -> MemberView? {
+        entries[EntryKey(.members, user)].flatMap { MemberView(user, $0.shown) }
     }
 
     /// When the list was put into the trash. Nil if it is not there.
@@ -185,7 +193,9 @@ extension ItemView {
 extension MemberView {
     init?(_ user: UserID, _ fields: Fields) {
         guard let role = fields[.role]?.integer.flatMap(Role.init(rawValue:)) else { return nil }
-        self.init(user: user, role: role, name: fields[.memberName]?.text ?? "")
+        self.init(
+            user: user, role: role, name: fields[.memberName]?.text ?? "", link: fields[.link]?.user
+        )
     }
 }
 

@@ -43,7 +43,7 @@ package struct TrashFinder: Sendable {
             let lists = found.filter { _, entries in
                 let document = Document(kind: .list, context: Context(), entries: entries)
                 return document.trashed != nil
-                    || document.entries[.head] != nil && document.list.members.isEmpty
+                    || document.entries[.head] != nil && document.list.accounts.isEmpty
             }
             return (lists.keys.sorted(), found.count < Self.listsMax ? nil : found.keys.max())
         } catch { throw ShardFailure(error) }

@@ -171,6 +171,8 @@ struct PresenceElsewhereTests {
     @Test("What is written down is read back; what is something else is left out")
     func text() {
         #expect(PresenceText.people(in: PresenceText.text(of: [ada, ben])) == [ada, ben])
+        let guest = PresentPerson(user: ben.user, username: "Ö, 100% Ben (guest)")
+        #expect(PresenceText.people(in: PresenceText.text(of: [guest, ada])) == [guest, ada])
         #expect(PresenceText.text(of: [ada]) == "\(ada.user.hex) ada")
         #expect(
             PresenceText.people(in: "").isEmpty

@@ -170,15 +170,15 @@ struct TokenRoutesTests {
                 return passed.sorted()
             }
             let any = ["GET /v1/lists", "GET /v1/tokens/current"]
-            let reads = ["", "/history", "/members"].map { "GET /v1/lists/{list}\($0)" }
+            let reads = ["", "/history", "/members", "/links"].map { "GET /v1/lists/{list}\($0)" }
             let writes =
                 [
                     ("PATCH", ""), ("DELETE", ""), ("POST", "/items"), ("PATCH", "/items/{item}"),
                     ("DELETE", "/items/{item}"), ("POST", "/members"), ("PUT", "/members/{user}"),
                     ("DELETE", "/members/{user}"), ("POST", "/invitations"), ("POST", "/transfer"),
-                    ("POST", "/shopping"),
+                    ("POST", "/shopping"), ("POST", "/links"), ("DELETE", "/links/{link}"),
                 ].map { "\($0) /v1/lists/{list}\($1)" }
-            let beyond = ["POST /v1/lists", "POST /v1/invitations/{token}"]
+            let beyond = ["POST /v1/lists", "POST /v1/invitations/{token}", "POST /v1/links/join"]
             #expect(try await passed(#","readOnly":true"#) == (any + reads).sorted())
             #expect(try await passed(#","lists":["\#(other)"]"#) == any)
             #expect(try await passed(#","lists":["\#(list)"]"#) == (any + reads + writes).sorted())

@@ -1,3 +1,4 @@
+import Foundation
 package import ListCRDT
 
 /// A person who has a list open.
@@ -23,19 +24,25 @@ package struct PresentPerson: Hashable, Comparable, Sendable {
     }
 }
 
-/// The format in which bridges write to Redis who has a list open: `4f3a… ada,90c1… ben`. User
-/// names contain neither spaces nor commas.
+/// The format in which bridges write to Redis who has a list open: `4f3a… ada,90c1… ben`. Spaces
+/// and commas, which only the names of guests have, are percent-encoded.
 package enum PresenceText {
+    private static let plain = CharacterSet(charactersIn: " ,%").inverted
+
     package static func text(of people: [PresentPerson]) -> String {
-        people.map { "\($0.user.hex) \($0.username)" }.joined(separator: ",")
+        people.map {
+            "\($0.user.hex) \($0.username.addingPercentEncoding(withAllowedCharacters: plain) ?? "")"
+        }.joined(separator: ",")
     }
 
     /// Parses the format and leaves out whatever does not fit it.
     package static func people(in text: String) -> [PresentPerson] {
         text.split(separator: ",").prefix(PresenceBoard.peopleMax).compactMap { entry in
             let words = entry.split(separator: " ")
-            guard words.count == 2, let user = UserID(hex: String(words[0])) else { return nil }
-            return PresentPerson(user: user, username: String(words[1]))
+            guard words.count == 2, let user = UserID(hex: String(words[0])),
+                let username = words[1].removingPercentEncoding
+            else { return nil }
+            return PresentPerson(user: user, username: username)
         }
     }
 

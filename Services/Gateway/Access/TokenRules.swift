@@ -10,17 +10,18 @@ internal import ListCRDT
 /// | `GET /v1/tokens/current` | yes | yes | yes |
 /// | `GET /v1/lists`, and `GET` of or below a list | its lists | its lists | yes |
 /// | other methods of or below a list | no | its lists | yes |
-/// | making a list, accepting an invitation | no | no | yes |
+/// | making a list, joining one | no | no | yes |
 ///
 /// Syncs are judged for each document, by `SyncHandler` and `PushRules`.
 extension Caller {
-    /// Throws if the caller has a personal token that is not good for this request.
+    /// Throws if the caller has a personal or a guest's token that is not good for this request.
     func requireScope(for route: Route, _ call: Call) throws {
+        try guest?.require(route, call)
         guard let scope else { return }
         let isOfList = route.path.hasPrefix(ListRoutes.path)
         switch (route.method, route.path) {
         case (.get, TokenRoutes.current), (.get, "/v1/lists"): return
-        case (.post, "/v1/lists"), (.post, "/v1/invitations/{token}"):
+        case (.post, "/v1/lists"), (.post, "/v1/invitations/{token}"), (.post, LinkRoutes.join):
             guard scope.lists == nil else { throw APIError.otherList }
         case _ where isOfList: try requireScope(covering: call.list)
         default: throw APIError.needsSession
@@ -33,7 +34,9 @@ extension Caller {
         guard covers(list) else { throw APIError.otherList }
     }
 
-    func covers(_ document: DocumentID) -> Bool { scope?.covers(document) ?? true }
+    func covers(_ document: DocumentID) -> Bool {
+        guest.map { $0.list == document } ?? scope?.covers(document) ?? true
+    }
 
     var isReadOnly: Bool { scope?.isReadOnly ?? false }
 }

@@ -229,7 +229,7 @@ package struct AccountKeeper: Sendable {
     /// to stay for now, because restored servers may have yet to learn who else has it.
     private func leave(_ list: DocumentID, _ person: Caller) async throws -> Bool {
         let members = try await library.read(list, .list, .access, trace: person.trace)
-            .document.list.members
+            .document.list.accounts
         guard members.contains(where: { $0.user == person.user }) else { return true }
         if members.count == 1 {
             if try await trash.takesReturns(of: list, person) { return false }
@@ -244,7 +244,7 @@ package struct AccountKeeper: Sendable {
                 edit.change(EntryKey(.members, heir), [.set(.role, .int(Role.owner.rawValue))])
             }
             if edit.document.role(of: person.user)?.canManage == true {
-                MemberRoutes.endInvitations(&edit)
+                edit.endInvitations()
             }
             edit.remove(key)
         }
@@ -273,17 +273,11 @@ extension Document {
     /// Who becomes the owner of this list when `user` leaves it: nobody if there is another owner,
     /// otherwise whoever has been in it the longest, editors first.
     fileprivate func heir(of user: UserID) -> UserID? {
-        let others = list.members.filter { $0.user != user }
+        let others = list.accounts.filter { $0.user != user }
         guard !others.contains(where: { $0.role == .owner }) else { return nil }
         return others.min { left, right in
             if left.role != right.role { return left.role.canEdit && !right.role.canEdit }
             return (joined(left.user), left.user) < (joined(right.user), right.user)
         }?.user
-    }
-
-    /// The time of the oldest stamp that the member still has: their name or role may have changed.
-    private func joined(_ user: UserID) -> UInt64 {
-        let shown = entries[EntryKey(.members, user)]?.shown
-        return [Field.memberName, .role].compactMap { shown?.register($0)?.stamp.time }.min() ?? 0
     }
 }

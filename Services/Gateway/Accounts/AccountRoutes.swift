@@ -5,8 +5,8 @@ internal import ListCRDT
 internal import Logging
 internal import Observability
 
-/// The routes `/v1/users` and `/v1/sessions`: registration, log-in, token refresh and log-out. Those
-/// for people who are logged in are in `SessionRoutes.swift`.
+/// The routes `/v1/users`, `/v1/guests` and `/v1/sessions`: registration, log-in, token refresh and
+/// log-out. Those for people who are logged in are in `SessionRoutes.swift`.
 struct AccountRoutes: Sendable {
     private struct Credentials: Decodable {
         var username, password: String
@@ -23,14 +23,23 @@ struct AccountRoutes: Sendable {
         var accessToken: String?
     }
 
+    private struct NewGuest: Decodable {
+        var token: String
+        var name: String?
+    }
+
     private struct Answer: Encodable {
+        struct Guest: Encodable {
+            var list, listName, link, role: String
+        }
         struct User: Encodable {
             var id, username: String
         }
         var user: User
         var accessToken, refreshToken: String
         /// Seconds until the access token expires.
-        var expiresIn: Int64
+        var expiresIn = AccessTokens.lifetime.components.seconds
+        var guest: Guest?
     }
 
     /// Where a request comes from.
@@ -53,6 +62,7 @@ struct AccountRoutes: Sendable {
     }
 
     let handler: AccountHandler
+    let guests: GuestHandler
     let proxies: TrustedProxies
     let address: PublicAddress
 
@@ -88,18 +98,46 @@ struct AccountRoutes: Sendable {
                 }
                 return try await entered(session, call)
             },
+        ] + tokenRoutes + sessionRoutes
+    }
+
+    /// Those that need no password.
+    private var tokenRoutes: [Route] {
+        [
+            .open(.post, "/v1/guests") { call in
+                .json(try await admit(call.json(), call), status: .created)
+            },
             .open(.post, "/v1/sessions/refresh") { call in
                 let last = try await call.json(Refresh.self)
+                if last.refreshToken.hasPrefix(GuestPass.prefix) {
+                    return .json(try await admit(NewGuest(token: last.refreshToken), call))
+                }
                 let session = try await handler.refresh(
                     last.refreshToken, after: last.accessToken,
                     at: visit(Stranger(call, proxies)), trace: call.trace)
                 return .json(try await answer(session))
             },
             .signedIn(.delete, "/v1/sessions") { _, caller in
-                try await handler.logOut(caller)
+                if let guest = caller.guest {
+                    try await guests.leave(caller, guest)
+                } else {
+                    try await handler.logOut(caller)
+                }
                 return .noContent
             },
-        ] + sessionRoutes
+        ]
+    }
+
+    private func admit(_ wanted: NewGuest, _ call: Call) async throws -> Answer {
+        let visit = try await guests.enter(
+            with: wanted.token, name: wanted.name, from: Stranger(call, proxies).holder,
+            trace: call.trace)
+        return Answer(
+            user: .init(id: visit.caller.user.hex, username: visit.caller.username),
+            accessToken: visit.accessToken, refreshToken: visit.refreshToken,
+            guest: .init(
+                list: visit.guest.list.hex, listName: visit.listName, link: visit.guest.link.hex,
+                role: visit.role.name))
     }
 
     func visit(_ stranger: Stranger) -> SessionVisit {
@@ -133,7 +171,6 @@ struct AccountRoutes: Sendable {
     private func answer(_ session: Session) async throws -> Answer {
         Answer(
             user: .init(id: session.user.hex, username: session.username),
-            accessToken: try await handler.accessToken(session), refreshToken: session.refreshToken,
-            expiresIn: AccessTokens.lifetime.components.seconds)
+            accessToken: try await handler.accessToken(session), refreshToken: session.refreshToken)
     }
 }

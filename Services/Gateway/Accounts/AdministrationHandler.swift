@@ -39,9 +39,10 @@ struct AdministrationHandler: Sendable {
         try await accounts.admit(rule, caller.user.hex)
     }
 
-    func set(_ registration: Registration, by caller: Caller) async throws {
+    /// Changes a setting of the server.
+    func set(_ field: Field, _ value: Value, by caller: Caller) async throws {
         _ = try await library.edit(.directory, .account, at: .head, reading: .access, by: caller) {
-            $0.change(.head, [.set(.registration, .string(registration.rawValue))])
+            $0.change(.head, [.set(field, value)])
         }
     }
 

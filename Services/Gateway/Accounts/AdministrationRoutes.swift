@@ -14,10 +14,25 @@ struct AdministrationRoutes: Sendable {
     private struct Settings: Encodable {
         var administrator: Bool
         var registration: Registration
+        var links: Bool
     }
 
     private struct NewSettings: Decodable {
-        var registration: String
+        let registration: Registration?
+        let links: Bool?
+
+        enum Key: String, CodingKey { case registration, links }
+
+        init(from decoder: any Decoder) throws {
+            let fields = try decoder.container(keyedBy: Key.self)
+            links = try fields.present(Bool.self, .links)
+            let wanted = try fields.present(String.self, .registration)
+            registration = wanted.flatMap { Registration(rawValue: $0) }
+            guard registration != nil || wanted == nil && links != nil else {
+                throw APIError(
+                    .invalidField, "The field `registration` is \(Registration.expected).")
+            }
+        }
     }
 
     private struct Person: Encodable {
@@ -66,6 +81,7 @@ struct AdministrationRoutes: Sendable {
     }
 
     let handler: AdministrationHandler
+    let links: LinkGate
     let log: SecurityLog
     let address: PublicAddress
 
@@ -76,14 +92,7 @@ struct AdministrationRoutes: Sendable {
                 return try await settings(for: caller)
             },
             .signedIn(.patch, Self.path) { call, caller in
-                let wanted = try await call.json(NewSettings.self).registration
-                guard let registration = Registration(rawValue: wanted) else {
-                    throw APIError(
-                        .invalidField, "The field `registration` is \(Registration.expected).")
-                }
-                try await handler.admit(caller, .settingsChanges)
-                try await handler.set(registration, by: caller)
-                log.note("registration changed", call, caller, ["to": wanted])
+                try await change(call.json(), call, by: caller)
                 return try await settings(for: caller)
             },
             .signedIn(.get, Self.path + "/users") { call, caller in
@@ -132,11 +141,24 @@ struct AdministrationRoutes: Sendable {
         ]
     }
 
+    private func change(_ wanted: NewSettings, _ call: Call, by caller: Caller) async throws {
+        try await handler.admit(caller, .settingsChanges)
+        if let registration = wanted.registration?.rawValue {
+            try await handler.set(.registration, .string(registration), by: caller)
+            log.note("registration changed", call, caller, ["to": registration])
+        }
+        if let links = wanted.links {
+            try await handler.set(.allowsLinks, .bool(links), by: caller)
+            log.note(links ? "links allowed" : "links forbidden", call, caller)
+        }
+    }
+
     private func settings(for caller: Caller) async throws -> Response {
         .json(
             Settings(
                 administrator: try await handler.isAdministrator(caller),
-                registration: try await handler.accounts.registration(trace: caller.trace)))
+                registration: try await handler.accounts.registration(trace: caller.trace),
+                links: try await links.allowsLinks(trace: caller.trace)))
     }
 }
 

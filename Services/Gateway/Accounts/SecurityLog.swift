@@ -19,13 +19,16 @@ struct SecurityLog: Sendable {
         "DELETE \(TokenRoutes.path)/{tokenId}": "token revoked",
         "POST \(ListRoutes.path)/invitations": "invitation made",
         "POST /v1/invitations/{token}": "invitation accepted",
+        "POST \(LinkRoutes.path)": "link made",
+        "DELETE \(LinkRoutes.path)/{link}": "link revoked",
+        "POST \(LinkRoutes.join)": "joined by a link",
         "POST \(MemberRoutes.path)": "members of another list added",
         "PUT \(MemberRoutes.path)/{user}": "role changed",
         "DELETE \(MemberRoutes.path)/{user}": "member removed",
         "POST \(AdministrationRoutes.path)/rollback": "rollback confirmed",
     ]
     /// Parameters of paths that identify something, and are no secrets.
-    private static let told = ["list", "session", "user", "tokenId"]
+    private static let told = ["list", "link", "session", "user", "tokenId"]
 
     let proxies: TrustedProxies
 
@@ -47,7 +50,9 @@ struct SecurityLog: Sendable {
     func note(
         _ deed: Logger.Message, _ call: Call, _ caller: Caller, _ facts: [String: String] = [:]
     ) {
-        let name = caller.user == .operators ? "the operator" : caller.username
+        let name =
+            caller.user == .operators
+            ? "the operator" : caller.guest == nil ? caller.username : "a guest"
         write(deed, call, AccountRoutes.Stranger(call, proxies), facts.merging(["by": name]) { $1 })
     }
 

@@ -28,6 +28,8 @@ package struct APIError: Error, Hashable, Sendable {
             "member_not_found"
         case listExists = "list_exists", lastOwner = "last_owner"
         case invitationNotFound = "invitation_not_found", invitationExpired = "invitation_expired"
+        case linkNotFound = "link_not_found", linkExpired = "link_expired"
+        case linkEnded = "link_ended", linksOff = "links_off"
         // Not the client's fault.
         case internalError = "internal", notConfirmed = "not_confirmed", unavailable, busy
     }
@@ -52,18 +54,19 @@ extension APIError.Code {
     package var status: HTTPResponse.Status {
         switch self {
         case .malformed: .badRequest
-        case .unauthorized, .tokenExpired, .wrongCredentials, .sessionEnded: .unauthorized
+        case .unauthorized, .tokenExpired, .wrongCredentials, .sessionEnded, .linkEnded:
+            .unauthorized
         case .forbidden, .accountLocked, .invitationNeeded, .registrationClosed, .signOnFailed,
-            .passwordsOff:
+            .passwordsOff, .linksOff:
             .forbidden
         case .notFound, .userNotFound, .sessionNotFound, .listNotFound, .itemNotFound,
-            .memberNotFound, .invitationNotFound, .tokenNotFound:
+            .memberNotFound, .invitationNotFound, .tokenNotFound, .linkNotFound:
             .notFound
         case .methodNotAllowed: .methodNotAllowed
         case .usernameTaken, .identityTaken, .accountLost, .lastAdministrator, .listExists,
             .lastOwner:
             .conflict
-        case .invitationExpired, .resetExpired: .gone
+        case .invitationExpired, .resetExpired, .linkExpired: .gone
         case .tooLarge: .contentTooLarge
         case .unsupportedMediaType: .unsupportedMediaType
         case .invalidField, .limitExceeded, .invalidUsername, .weakPassword: .unprocessableContent

@@ -10,11 +10,18 @@ internal import Observability
 package struct Caller: Hashable, Sendable {
     package let user: UserID
     package let username: String
-    /// The session that the access token belongs to, or the id of the personal token.
+    /// The session that the access token belongs to, or the id of the personal token or the link.
     package let family: Identifier
     package let trace: UInt64
     /// Nil unless they have shown a personal token.
     private(set) var scope: TokenScope?
+    /// Nil if they have an account.
+    var guest: Guest?
+
+    /// For whom their requests and daily writes are counted. Anybody can make more guests.
+    var rated: Identifier { guest?.link ?? user }
+    /// Whose storage quota their edits use.
+    var payer: UserID { guest?.host ?? user }
 
     package init(user: UserID, username: String, family: Identifier = .zero, trace: UInt64 = 0) {
         self.user = user
@@ -27,8 +34,12 @@ package struct Caller: Hashable, Sendable {
         self.init(
             user: claims.user, username: claims.username, family: claims.family,
             trace: trace.rawValue)
-        scope = claims.scope
+        (scope, guest) = (claims.scope, claims.guest)
     }
+}
+
+extension Document {
+    func role(of caller: Caller) -> Role? { role(of: caller.user, guest: caller.guest) }
 }
 
 /// One request, as the route handlers read it.

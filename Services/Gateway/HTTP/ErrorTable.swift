@@ -17,6 +17,7 @@ extension APIError {
         case let error as CredentialError: self.init(error)
         case let error as AccessTokenError: self.init(error)
         case let error as SessionError: self.init(error)
+        case let error as LinkRefusal: self.init(error)
         case is IdentityTokenError: self = .signOnFailed
         case let error as RateLimitError: self.init(error)
         case let error as UsernameClaimError: self.init(error)
@@ -119,6 +120,28 @@ extension APIError {
                 .unauthorized, "This token has been revoked, has run out, or is not of this server."
             )
         case .invalid: self.init(.unauthorized, "This needs a valid access token. Log in.")
+        case .linkRevoked: self = .linkEnded(.unknown)
+        }
+    }
+
+    private init(_ refusal: LinkRefusal) {
+        switch refusal {
+        case .unknown:
+            self.init(
+                .linkNotFound, "This link is incomplete, or no longer works. Ask for a new one.")
+        case .expired: self.init(.linkExpired, "This link has run out. Ask for a new one.")
+        case .forbidden:
+            self.init(.linksOff, "This server does not allow lists to be shared by a link.")
+        case .removed: self = .linkEnded(refusal)
+        }
+    }
+
+    /// What somebody is told who is a guest already.
+    static func linkEnded(_ refusal: LinkRefusal) -> APIError {
+        switch refusal {
+        case .unknown: APIError(.linkEnded, "Your link no longer works. Ask for a new one.")
+        case .removed: APIError(.linkEnded, "You are no longer a guest of this list.")
+        case .expired, .forbidden: APIError(.linkEnded, APIError(refusal).message)
         }
     }
 

@@ -108,8 +108,10 @@ package struct GatewayAPI: Sendable {
         sessions = Sessions(documents: documents, redis: parts.redis)
         let verifier = await AccessTokenVerifier(parts.key.verifyingKey, sessions: documents)
         endedSessions = verifier.ended
+        let links = LinkGate(access: access, now: parts.sharedNow)
         authenticator = Authenticator(
-            verifier: verifier, rates: rates, now: parts.now, sharedNow: parts.sharedNow,
+            verifier: verifier, rates: rates, links: links, now: parts.now,
+            sharedNow: parts.sharedNow,
             isSharedClockSet: parts.isSharedClockSet,
             isFull: { parts.redis.refusedWrites(within: GatewayLimits.fullTime) })
         let accounts = AccountHandler(
@@ -132,17 +134,19 @@ package struct GatewayAPI: Sendable {
         self.accounts = AccountKeeper(
             accounts: accounts, shelves: shelves, trash: trash, add: parts.addShelfJob,
             historyDays: parts.historyDays)
-        table = await Self.table(parts, accounts, self.accounts, lists)
+        table = await Self.table(parts, accounts, self.accounts, lists, links)
     }
 
     private static func table(
-        _ parts: Parts, _ accounts: AccountHandler, _ keeper: AccountKeeper, _ lists: ListHandler
+        _ parts: Parts, _ accounts: AccountHandler, _ keeper: AccountKeeper, _ lists: ListHandler,
+        _ links: LinkGate
     ) async -> RouteTable {
         let log = SecurityLog(proxies: parts.proxies)
         let administration = AdministrationHandler(
             accounts: accounts, resets: PasswordResets(parts.key))
+        let guests = GuestHandler(accounts: accounts, gate: links, passes: GuestPasses(parts.key))
         let accountRoutes = AccountRoutes(
-            handler: accounts, proxies: parts.proxies, address: parts.address)
+            handler: accounts, guests: guests, proxies: parts.proxies, address: parts.address)
         let signOn = SignOnRoutes(
             provider: parts.provider, tokens: await SignOnTokens(parts.key),
             accounts: accountRoutes, log: log)
@@ -160,12 +164,15 @@ package struct GatewayAPI: Sendable {
         let routes: [[Route]] = [
             MetaRoutes(bridges: parts.bridges, address: parts.address).routes,
             accountRoutes.routes, signOn.routes, TokenRoutes(accounts: accounts).routes,
-            AdministrationRoutes(handler: administration, log: log, address: parts.address).routes,
+            AdministrationRoutes(
+                handler: administration, links: links, log: log, address: parts.address
+            ).routes,
             OwnAccountRoutes(keeper: keeper, administration: administration, log: log).routes,
             ListRoutes(handler: lists).routes, ItemRoutes(handler: lists).routes,
             TransferRoutes(handler: lists).routes, HistoryRoutes(handler: lists).routes,
             MemberRoutes(handler: lists, accounts: accounts).routes,
             InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes,
+            LinkRoutes(handler: lists, guests: guests).routes,
             notifications.routes, checks.routes, StorageRoutes(accounts: accounts).routes, [.sync],
         ]
         return RouteTable(routes.joined().map(log.noting))

@@ -79,7 +79,8 @@ package struct RouteTable: Sendable {
                         request.headers, trace: context.trace)
                     try caller.requireScope(for: route, call)
                     let response = try await handle(call, caller)
-                    authenticator.rates.charge(caller.user, bytes: response.body.contentLength ?? 0)
+                    authenticator.rates.charge(
+                        caller.rated, bytes: response.body.contentLength ?? 0)
                     return response
                 }
             }
@@ -95,6 +96,7 @@ struct Authenticator: Sendable {
 
     let verifier: AccessTokenVerifier
     let rates: RequestRates
+    let links: LinkGate
     let now: @Sendable () -> UInt64
     let sharedNow: @Sendable () -> UInt64
     let isSharedClockSet: @Sendable () -> Bool
@@ -105,17 +107,24 @@ struct Authenticator: Sendable {
     func caller(_ headers: HTTPFields, trace: TraceID) async throws -> Caller {
         guard let token = Self.token(in: headers) else { throw AccessTokenError.invalid }
         try requireClock()
-        let claims = try await claims(of: token)
+        let caller = Caller(try await claims(of: token), trace)
         if isFull() { throw APIError.full }
-        guard rates.admit(claims.user, now: now()) else { throw APIError.tooManyRequests }
-        return Caller(claims, trace)
+        guard rates.admit(caller.rated, now: now()) else { throw APIError.tooManyRequests }
+        if let guest = caller.guest {
+            do {
+                _ = try await links.open(
+                    guest.link, of: guest.list, for: caller.user, trace: caller.trace)
+            } catch let refusal as LinkRefusal { throw APIError.linkEnded(refusal) }
+        }
+        return caller
     }
 
-    /// The caller, if this token has been verified before: that needs no `await`. When it returns
-    /// nil, ask `caller(_:trace:)`, which verifies new tokens and throws the reason for a refusal.
+    /// The caller, if this token has been verified before and is no guest's: that needs no `await`.
+    /// When it returns nil, ask `caller(_:trace:)`, which verifies new tokens and throws the reason
+    /// for a refusal.
     func knownCaller(_ headers: HTTPFields, trace: TraceID) -> Caller? {
         guard !isFull(), let token = Self.token(in: headers),
-            let claims = verifier.known(token, now: sharedNow()),
+            let claims = verifier.known(token, now: sharedNow()), claims.guest == nil,
             rates.admit(claims.user, now: now())
         else { return nil }
         return Caller(claims, trace)

@@ -22,18 +22,8 @@ struct InvitationRoutes: Sendable {
             role = try Role(named: try fields.decode(String.self, forKey: .role))
             let seconds = try fields.present(Int64.self, .expiresInSeconds)
             milliseconds =
-                try seconds.map(Self.milliseconds) ?? GatewayLimits.invitationMilliseconds
-        }
-
-        private static func milliseconds(_ seconds: Int64) throws -> UInt64 {
-            let range = GatewayLimits.invitationSeconds
-            guard range.contains(seconds) else {
-                throw APIError(
-                    .invalidField,
-                    "The field `expiresInSeconds` is a number from \(range.lowerBound) to \(range.upperBound)."
-                )
-            }
-            return UInt64(seconds) * 1_000
+                try seconds.map { try lifetime(seconds: $0, in: GatewayLimits.invitationSeconds) }
+                ?? GatewayLimits.invitationMilliseconds
         }
     }
 
@@ -113,26 +103,10 @@ struct InvitationRoutes: Sendable {
             expiresAt: timeText(invitation.expiresMilliseconds ?? 0))
     }
 
-    /// Makes the caller a member of the list. Never lowers a role that they have already.
     private func accept(_ token: InvitationToken, as caller: Caller) async throws -> ListAnswer {
-        let key = EntryKey(.members, caller.user)
-        _ = try await handler.edit(token.list, at: key, by: caller) { edit in
-            let invitation = try Self.invitation(token, in: edit.document, now: edit.now)
-            if let role = edit.document.role(of: caller.user),
-                role.rawValue <= invitation.role.rawValue
-            {
-                return
-            }
-            edit.change(
-                key,
-                [
-                    .set(.role, .int(invitation.role.rawValue)),
-                    .set(.memberName, .string(caller.username)),
-                ])
+        try await handler.join(token.list, as: caller) {
+            try Self.invitation(token, in: $0.document, now: $0.now).role
         }
-        try await handler.shelves.keep(
-            caller.user, token.list, username: caller.username, by: caller)
-        return try await handler.answer(token.list, for: caller)
     }
 
     /// The invitation of this token. Throws if there is none, or if it has run out.
@@ -150,6 +124,17 @@ struct InvitationRoutes: Sendable {
 
     static let unknown = APIError(
         .invitationNotFound, "There is no such invitation, or no longer.")
+}
+
+/// The field `expiresInSeconds`, in milliseconds.
+func lifetime(seconds: Int64, in range: ClosedRange<Int64>) throws -> UInt64 {
+    guard range.contains(seconds) else {
+        throw APIError(
+            .invalidField,
+            "The field `expiresInSeconds` is a number from \(range.lowerBound) to \(range.upperBound)."
+        )
+    }
+    return UInt64(seconds) * 1_000
 }
 
 extension Call {

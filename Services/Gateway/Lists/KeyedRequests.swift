@@ -23,8 +23,10 @@ struct KeyedRequest: Sendable {
             return nil
         }
         name = "larder:claim:request:\(caller.user.hex):\(Self.digest(Data(key.utf8)))"
-        document = .requestsDocument(of: caller.user)
-        id = EntryID(bytes: Array(SHA256.hash(data: Data(key.utf8)).prefix(16))) ?? .zero
+        // The guests of a link share a document.
+        document = .requestsDocument(of: caller.rated)
+        let own = (caller.guest == nil ? "" : caller.user.hex) + key
+        id = EntryID(bytes: Array(SHA256.hash(data: Data(own.utf8)).prefix(16))) ?? .zero
         fingerprint = Self.digest(Data("\(request.method) \(request.uri.path)\n".utf8) + body)
     }
 
@@ -86,7 +88,7 @@ struct KeyedRequests: Sendable {
         async throws -> Bool
     {
         try await RateLimiter(redis: redis).admit(
-            [(.keyedRequests, caller.user.hex)], now: receipts.now())
+            [(.keyedRequests, caller.rated.hex)], now: receipts.now())
         return try await set(edit, for: request, "NX")
     }
 

@@ -70,7 +70,7 @@ package struct Library: Sendable {
         try await entryLocks.withLocks(
             ([key] + others).map { KeyedLock.Key(document: id, entry: $0) }
         ) {
-            let left = kind == .list ? await storage?.room(of: caller.user) : nil
+            let left = kind == .list ? await storage?.room(of: caller.payer) : nil
             let reading = try await read(id, kind, what, trace: caller.trace)
             var edit = DocumentEdit(id, reading, life: replica.current(), now: now())
             do {
@@ -122,7 +122,7 @@ package struct Library: Sendable {
         // it was written.
         let isCounted = edit.delta.kind == .list
         if isCounted, edit.delta.entries.contains(where: { !$0.value.versions.isEmpty }) {
-            let wait = rates.secondsToWrite(caller.user, now: now())
+            let wait = rates.secondsToWrite(caller.rated, now: now())
             if wait > 0 { throw APIError.wroteTooMuch(waitSeconds: wait) }
         }
         guard room.take(edit.delta, in: edit.id, reading, isOwn: true) else {
@@ -139,8 +139,8 @@ package struct Library: Sendable {
         }
         if isCounted {
             recent.merge(edit.delta, into: edit.id)
-            rates.wrote(edit.delta, by: caller.user, now: now())
-            storage?.wrote(edit.delta, to: edit.id, by: caller.user)
+            rates.wrote(edit.delta, by: caller.rated, now: now())
+            storage?.wrote(edit.delta, to: edit.id, by: caller.payer)
         }
         return DocumentReading(
             document: edit.reading.document, context: edit.reading.context.union(context))

@@ -82,6 +82,7 @@ extension ItemJSON.Quantity {
 struct MembersAnswer: Encodable, Sendable {
     struct Member: Encodable, Sendable {
         let id, username, role: String
+        let guest: Bool
     }
 
     struct Invitation: Encodable, Sendable {
@@ -96,7 +97,7 @@ struct MembersAnswer: Encodable, Sendable {
     init(_ document: Document, role: Role) {
         let view = document.list
         members = view.members.map {
-            Member(id: $0.user.hex, username: $0.name, role: $0.role.name)
+            Member(id: $0.user.hex, username: $0.name, role: $0.role.name, guest: $0.link != nil)
         }
         let invitations = view.invitations.map {
             Invitation(

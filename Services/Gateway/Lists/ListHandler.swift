@@ -17,7 +17,7 @@ struct ListHandler: Sendable {
     /// them.
     static func role(of caller: Caller, in reading: DocumentReading) throws -> Role {
         guard reading.exists else { throw APIError(.listNotFound, "There is no such list.") }
-        guard let role = reading.document.role(of: caller.user) else {
+        guard let role = reading.document.role(of: caller) else {
             throw APIError(.forbidden, "This list is not shared with you.")
         }
         return role
@@ -27,6 +27,9 @@ struct ListHandler: Sendable {
     static func editor(_ caller: Caller, in reading: DocumentReading) throws -> Role {
         let role = try role(of: caller, in: reading)
         guard role.canEdit else {
+            if caller.guest?.isNamed == false {
+                throw APIError(.forbidden, "A guest without a name may only look at the list.")
+            }
             throw APIError(
                 .forbidden,
                 "You may look at this list, but not change it. Its owner can make you an editor.")
@@ -54,6 +57,22 @@ struct ListHandler: Sendable {
         _ change: (inout DocumentEdit) throws -> Void
     ) async throws -> DocumentReading {
         try await library.edit(list, at: key, reading: what, by: caller, change)
+    }
+
+    /// Makes the caller a member, with the role that is offered. Never lowers one that they have.
+    func join(_ list: DocumentID, as caller: Caller, offered: (DocumentEdit) throws -> Role)
+        async throws -> ListAnswer
+    {
+        let key = EntryKey(.members, caller.user)
+        _ = try await edit(list, at: key, by: caller) { edit in
+            let role = try offered(edit)
+            guard role.rawValue < edit.document.role(of: caller)?.rawValue ?? .max else { return }
+            edit.change(
+                key,
+                [.set(.role, .int(role.rawValue)), .set(.memberName, .string(caller.username))])
+        }
+        try await shelves.keep(caller.user, list, username: caller.username, by: caller)
+        return try await answer(list, for: caller)
     }
 
     /// Checks a name that a person entered, and removes white space around it.

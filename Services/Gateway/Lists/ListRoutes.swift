@@ -68,7 +68,9 @@ struct ListRoutes: Sendable {
     private func summaries(for caller: Caller) async throws -> [ListSummaryAnswer] {
         let shelf = try await handler.library.whole(
             .shelfDocument(caller.user), .shelf, trace: caller.trace)
-        let lists = shelf.document.entries.keys.filter { $0.collection == .items }.map(\.id)
+        let lists =
+            caller.guest.map { [$0.list] }
+            ?? shelf.document.entries.keys.filter { $0.collection == .items }.map(\.id)
             .filter(caller.covers).sorted()
         let results = await lists.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) { list in
             let place = shelf.document.entries[EntryKey(.items, list)]?.shown ?? Fields()
@@ -83,7 +85,7 @@ struct ListRoutes: Sendable {
         do {
             let reading = try await handler.library.whole(list, trace: caller.trace)
             return .success(
-                reading.document.role(of: caller.user).map {
+                reading.document.role(of: caller).map {
                     ListSummaryAnswer(
                         list, reading.document, role: $0, place: place,
                         today: CivilDate(milliseconds: handler.library.now()))

@@ -8,7 +8,8 @@ internal import ListCRDT
 /// leave a list.
 ///
 /// When an owner removes or demotes someone, the same write ends all open invitations. Otherwise
-/// the person could use one that they know to get their rights back.
+/// the person could use one that they know to get their rights back. Links stay: they are meant for
+/// anyone.
 ///
 /// Strangers add nobody: an owner may share a list with the members of another list that they own
 /// too. Everyone sees who added them, and may leave. They can be added again as long as they share
@@ -64,7 +65,7 @@ struct MemberRoutes: Sendable {
         try await accounts.admit(.listsSharedAlike, caller.user.hex)
         let other = try await handler.library.read(source, .list, .access, trace: caller.trace)
         try ListHandler.owner(caller, in: other)
-        let people = other.document.list.members.filter { $0.user != caller.user }
+        let people = other.document.list.accounts.filter { $0.user != caller.user }
         let key = EntryKey(.members, caller.user)
         let reading = try await handler.edit(list, at: key, by: caller) { edit in
             try ListHandler.owner(caller, in: edit.reading)
@@ -81,7 +82,7 @@ struct MemberRoutes: Sendable {
         // Each shelf costs as much as a request. Those of earlier members are included, because
         // this may be the second attempt.
         let cost = people.count * GatewayLimits.documentsPerRequest
-        handler.library.rates.charge(caller.user, documents: cost, bytes: 0)
+        handler.library.rates.charge(caller.rated, documents: cost, bytes: 0)
         let kept = await people.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) { person in
             await keptShelf(of: person, list, by: caller)
         }
@@ -106,49 +107,40 @@ struct MemberRoutes: Sendable {
             try ListHandler.owner(caller, in: edit.reading)
             guard let old = edit.document.role(of: user) else { throw Self.nobody }
             if old == role { return }
+            let isGuest = edit.document.member(user)?.link != nil
+            guard !isGuest || !role.canManage else {
+                throw APIError(.invalidField, "A guest cannot be an owner. Invite them instead.")
+            }
             if old == .owner { try Self.requireAnotherOwner(beside: user, edit.document) }
             edit.change(key, [.set(.role, .int(role.rawValue))])
-            if role.rawValue > old.rawValue { Self.endInvitations(&edit) }
+            if role.rawValue > old.rawValue, !isGuest { edit.endInvitations() }
         }
-        try await keepShelf(of: user, list, reading, by: caller)
+        if reading.document.member(user)?.link == nil {
+            try await keepShelf(of: user, list, reading, by: caller)
+        }
         return MembersAnswer(reading.document, role: try ListHandler.role(of: caller, in: reading))
     }
 
-    /// Removes a member or an invitation.
+    /// Removes a member, a guest or an invitation.
     private func remove(_ user: UserID, from list: DocumentID, by caller: Caller) async throws {
         let key = EntryKey(.members, user)
-        var wasMember = false
+        var hasAccount = false
         let reading = try await accounts.editOwners(of: list, at: key, by: caller) { edit in
             let role = try ListHandler.role(of: caller, in: edit.reading)
             guard role.canManage || user == caller.user else {
                 throw APIError(.forbidden, "Only an owner of the list may remove others.")
             }
-            guard edit.document.entries[key]?.shown.isDeparture == false else { throw Self.nobody }
-            let old = edit.document.role(of: user)
-            if old == .owner { try Self.requireAnotherOwner(beside: user, edit.document) }
-            wasMember = old != nil
-            edit.remove(key)
-            if wasMember { Self.noteDeparture(of: key, &edit) }
-            if wasMember, role.canManage { Self.endInvitations(&edit) }
+            guard edit.document.entries[key]?.shown.isDeparture == false,
+                ListLink(user, in: edit.document) == nil
+            else { throw Self.nobody }
+            guard let member = edit.document.member(user) else { return edit.remove(key) }
+            hasAccount = member.link == nil
+            if member.role == .owner { try Self.requireAnotherOwner(beside: user, edit.document) }
+            edit.depart(key)
+            if hasAccount, role.canManage { edit.endInvitations() }
+            if edit.document.list.accounts.isEmpty { edit.endLinks { _ in true } }
         }
-        if wasMember { try await keepShelf(of: user, list, reading, by: caller) }
-    }
-
-    /// Makes the removal win over edits that have not seen it. The oldest such notes make room.
-    private static func noteDeparture(of member: EntryKey, _ edit: inout DocumentEdit) {
-        let departures = edit.document.entries.filter {
-            $0.key.collection == .members && $0.value.shown.isDeparture
-        }.sorted { $0.value.shown.latestStamp ?? .zero > $1.value.shown.latestStamp ?? .zero }
-        for (key, _) in departures.dropFirst(GatewayLimits.departuresMax - 1) { edit.remove(key) }
-        edit.change(member, [.set(.departed, .null)])
-    }
-
-    static func endInvitations(_ edit: inout DocumentEdit) {
-        let now = edit.now
-        for invitation in edit.document.list.invitations
-        where now < invitation.expiresMilliseconds ?? 0 {
-            edit.remove(EntryKey(.members, invitation.id))
-        }
+        if hasAccount { try await keepShelf(of: user, list, reading, by: caller) }
     }
 
     private func keepShelf(
@@ -159,9 +151,9 @@ struct MemberRoutes: Sendable {
             user, list, username: user == caller.user ? caller.username : name ?? "", by: caller)
     }
 
-    /// Throws if `user` is the last owner and other members remain.
+    /// Throws if `user` is the last owner and other members with an account remain.
     private static func requireAnotherOwner(beside user: UserID, _ document: Document) throws {
-        let others = document.list.members.filter { $0.user != user }
+        let others = document.list.accounts.filter { $0.user != user }
         guard others.isEmpty || others.contains(where: { $0.role == .owner }) else {
             throw APIError(
                 .lastOwner, "This is the list's last owner. Make another member an owner first.")

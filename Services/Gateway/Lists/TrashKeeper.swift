@@ -132,7 +132,7 @@ package final class TrashKeeper: Sendable {
     /// Deletes a list for good that only this person has, without the time in the trash.
     func deleteAtOnce(_ list: DocumentID, of owner: Caller) async throws {
         let closed = try await library.edit(list, at: .head, reading: .access, by: owner) { edit in
-            guard edit.document.list.members.allSatisfy({ $0.user == owner.user }) else {
+            guard edit.document.list.accounts.allSatisfy({ $0.user == owner.user }) else {
                 throw APIError(.busy, "Somebody has just joined this list.")
             }
             guard edit.document.closed == nil else { return }
@@ -175,7 +175,7 @@ package final class TrashKeeper: Sendable {
     private func keepShelves(_ list: DocumentID, _ document: Document, by owner: Caller)
         async throws
     {
-        for member in document.list.members {
+        for member in document.list.accounts {
             try await shelves.keep(member.user, list, username: member.name, by: owner)
         }
     }
@@ -200,7 +200,7 @@ extension Document {
     /// Whether nobody has the list, and nobody can join it.
     fileprivate func isAbandoned(now: UInt64) -> Bool {
         let view = list
-        return entries[.head] != nil && view.members.isEmpty
+        return entries[.head] != nil && view.accounts.isEmpty
             && !view.invitations.contains { now < $0.expiresMilliseconds ?? 0 }
     }
 }

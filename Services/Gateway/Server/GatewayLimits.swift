@@ -97,6 +97,13 @@ package enum GatewayLimits {
     package static let invitationMilliseconds: UInt64 = 7 * 24 * 3_600 * 1_000
     /// The validity that an invitation's creator may choose, in seconds.
     package static let invitationSeconds: ClosedRange<Int64> = 60...(31 * 24 * 3_600)
+    /// The same for a link, if it is to end at all.
+    package static let linkSeconds: ClosedRange<Int64> = 1...(3_650 * 24 * 3_600)
+    package static let linksMax = 20
+    /// Guests whom a list names among its members. Any number may use it.
+    package static let guestsMax = 100
+    /// Guests cannot lengthen a list's context beyond this many ranges. Every sync carries them.
+    package static let guestRangesMax = ListLimits.contextRanges / 10
     /// Largest quantity of an item, and the largest change of one, up or down.
     package static let quantityMax: Int64 = 1_000_000_000
     /// The field `text` of a request, and the `wishes` that one changes. Each makes a few

@@ -45,7 +45,7 @@ final class LegacyReplicas: Sendable {
         of document: DocumentID, _ access: Access, for replica: ReplicaID, _ caller: Caller
     ) async throws {
         let log = Log(document: document, replica: replica)
-        guard replica.mayBeLegacy(for: caller.user, in: access),
+        guard caller.guest == nil, replica.mayBeLegacy(for: caller.user, in: access),
             access.context.highest(of: replica) > 0,
             searched.withLock({ $0.value(for: log) }) == nil
         else { return }

@@ -38,7 +38,9 @@ package struct PushRules: Sendable {
     {
         if caller.isReadOnly { return .refused(.forbidden, "the token may only read") }
         if delta.kind == .list, !access.exists {
-            guard founds(delta) else { return .refused(.gone, "there is no such list") }
+            guard caller.guest == nil, founds(delta) else {
+                return .refused(.gone, "there is no such list")
+            }
             guard !document.isDerived else {
                 return .refused(.invalid, "an account or a shelf belongs there")
             }
@@ -49,11 +51,15 @@ package struct PushRules: Sendable {
             return .refused(.forbidden, "the role does not allow it")
         }
         let isOwn = replica.belongs(to: caller.user)
-        guard isOwn || replica.mayBeLegacy(for: caller.user, in: access) else {
+        guard isOwn || caller.guest == nil && replica.mayBeLegacy(for: caller.user, in: access)
+        else {
             return .refused(.staleReplica, "its replica is another's")
         }
         do { try delta.checkPush(from: replica) } catch { return .refused(.invalid, "\(error)") }
         guard isHeadLight(delta, access) else { return .refused(.invalid, "its head is too large") }
+        guard caller.guest == nil || keepsContextShort(delta, access) else {
+            return .refused(.invalid, "too many devices have written to the list")
+        }
         if let stamp = delta.latestStamp, isAhead(stamp) {
             return .refused(.clockAhead, "stamped \(stamp.milliseconds - now) ms ahead")
         }
@@ -65,6 +71,11 @@ package struct PushRules: Sendable {
     func isAhead(_ stamp: Stamp) -> Bool {
         let limit = now + GatewayLimits.stampAheadMillisecondsMax
         return stamp.milliseconds > (latestMilliseconds > limit ? latestMilliseconds + 1 : limit)
+    }
+
+    private func keepsContextShort(_ delta: Delta, _ access: Access) -> Bool {
+        access.context.union(delta.context).rangeCount
+            <= max(GatewayLimits.guestRangesMax, access.context.rangeCount)
     }
 
     private func isHeadLight(_ delta: Delta, _ access: Access) -> Bool {
@@ -91,9 +102,10 @@ package struct PushRules: Sendable {
     }
 
     private func may(_ delta: Delta, _ document: Document) -> Bool {
-        guard let role = document.role(of: caller.user) else { return false }
+        guard let role = document.role(of: caller) else { return false }
         return delta.entries.allSatisfy { key, change in
-            AccessRules.may(role, change, at: key, was: document.entries[key])
+            (caller.guest == nil || Guest.mayChange(key.collection))
+                && AccessRules.may(role, change, at: key, was: document.entries[key])
         }
     }
 }

@@ -13,7 +13,7 @@ internal import SyncProtocol
 ///   backup, or edited through the HTTP API. Then an owner's device has to come first. Taking only
 ///   the items would be no help: what was removed or replaced comes without saying where, and the
 ///   list would take the rest for seen.
-/// - From all others, nothing.
+/// - From viewers, guests and all others, nothing.
 ///
 /// The role is that which the restored list gives. So who has joined since the backup waits for an
 /// owner's device. A list that is lost as a whole comes back from the person who founded it, whom
@@ -43,7 +43,7 @@ extension PushRules {
     }
 
     private func mayReturn(_ state: Delta, to document: DocumentID, _ access: Access) -> Bool {
-        if caller.isReadOnly { return false }
+        if caller.isReadOnly || caller.guest != nil { return false }
         if state.kind != .list { return true }
         // Single edits of a lost list may be there: they were under way when the servers lost it.
         guard !access.document.members.isEmpty else {

@@ -74,7 +74,7 @@ struct RollbackReports: Sendable {
 extension SyncHandler {
     /// Notes that a device offers what was durable once, if the shards will not take it.
     func reportLoss(_ offer: SyncRequest.Part, _ sender: Sender) async {
-        guard let rollbacks else { return }
+        guard let rollbacks, sender.caller.guest == nil else { return }
         var unsent = Context()
         if offer.acknowledgedCounter < Dot.maxCounter {
             unsent.insert(sender.replica, offer.acknowledgedCounter + 1...Dot.maxCounter)

@@ -76,7 +76,7 @@ struct SyncEndpoint: Sendable {
         documents.increment(by: request.documents.count)
         // Counted before any work is done, because each document costs a question to the shards.
         let rates = authenticator.rates
-        rates.charge(caller.user, documents: request.documents.count, bytes: body.readableBytes)
+        rates.charge(caller.rated, documents: request.documents.count, bytes: body.readableBytes)
         handler.answer(request, of: caller) { response in
             // If not a single document could be synced, the whole request fails, so that the client
             // repeats it.
@@ -89,7 +89,7 @@ struct SyncEndpoint: Sendable {
                 opening.isJSON
                 ? Answer.json(SyncResponseJSON(response))
                 : Answer(response.encoded(), SyncFormat.mediaType)
-            rates.charge(caller.user, bytes: answer.body.readableBytes)
+            rates.charge(caller.rated, bytes: answer.body.readableBytes)
             finish(.success(answer))
         }
     }

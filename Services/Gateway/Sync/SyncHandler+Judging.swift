@@ -31,7 +31,7 @@ extension SyncHandler {
     {
         if part.kind == .list {
             guard access.exists else { return .settled(.init(id: part.id, status: .gone)) }
-            guard access.document.role(of: sender.caller.user) != nil else {
+            guard access.document.role(of: sender.caller) != nil else {
                 return .settled(.init(id: part.id, status: .forbidden))
             }
         }
@@ -79,7 +79,7 @@ extension SyncHandler {
         var rules = rules(sender)
         let verdict = rules.judge(delta, to: part.id, against: access)
         guard case .refused(.clockAhead, _) = verdict, access.exists else { return verdict }
-        rates.charge(sender.caller.user, bytes: access.weight)
+        rates.charge(sender.caller.rated, bytes: access.weight)
         let result = await read(part, .whole, sender)
         guard result.status == .found else { return nil }
         rules.latestMilliseconds = result.delta?.latestStamp?.milliseconds ?? 0
@@ -114,7 +114,7 @@ extension SyncHandler {
         // A purged list has no members either. Devices up to 0.3.0 would merge its deletion.
         case .allowed
         where part.kind == .list && access.exists
-            && access.document.role(of: sender.caller.user) == nil:
+            && access.document.role(of: sender.caller) == nil:
             switch await ring.takesReturns(of: part.id, part.kind, from: sender.caller) {
             case true?: await admit(state, part, access, sender)
             case false?: refuse(part, .forbidden, "the list has no members", access, sender)
@@ -128,7 +128,7 @@ extension SyncHandler {
             }
         case .refused where part.kind == .shelf && sender.caller.isReadOnly: Self.notTaken(part)
         case .refused(let status, let reason):
-            access.document.role(of: sender.caller.user) == nil
+            access.document.role(of: sender.caller) == nil
                 ? refuse(part, status, reason, access, sender) : Self.notTaken(part)
         case .unknownDots, .allowedIfOwnReplica: Self.notTaken(part)
         }
@@ -224,7 +224,7 @@ extension SyncHandler {
     private func isWithinQuota(_ delta: Delta, _ part: SyncRequest.Part, _ sender: Sender) async
         -> Bool?
     {
-        guard let left = await storage?.room(of: sender.caller.user), left != .plenty,
+        guard let left = await storage?.room(of: sender.caller.payer), left != .plenty,
             part.kind == .list, !part.isReturn
         else { return true }
         let result = await readEntries(of: delta, in: part.id, sender)

@@ -73,7 +73,7 @@ package struct SyncHandler: Sendable {
         let size = request.documents.reduce(0) { $0 + 1 + ($1.delta?.entries.count ?? 0) }
         let sender = Sender(
             caller: caller, replica: request.replica,
-            bulk: ring.bulkStore(size: size, username: caller.username))
+            bulk: ring.bulkStore(size: size, username: caller.guest?.link.hex ?? caller.username))
         let steps = request.documents.map { judgeAtOnce($0, sender) }
         let isJudged = steps.allSatisfy { if case .begun = $0 { false } else { true } }
         if isJudged { return write(steps, sender, then) }
@@ -96,7 +96,7 @@ package struct SyncHandler: Sendable {
         let known = access.context.highest(of: sender.replica)
         let isFree =
             !part.isStale(knownCounter: known) && mayWrite(sender)
-            && storage?.hasPlenty(sender.caller.user) != false
+            && storage?.hasPlenty(sender.caller.payer) != false
             && quota.allowsUncounted(delta, to: part.id, access.context)
             && room.take(delta, in: part.id, access)
         return isFree ? .push(part, delta, known: known) : .begun(part)
@@ -107,7 +107,7 @@ package struct SyncHandler: Sendable {
     }
 
     func mayWrite(_ sender: Sender) -> Bool {
-        rates.secondsToWrite(sender.caller.user, now: now()) == 0
+        rates.secondsToWrite(sender.caller.rated, now: now()) == 0
     }
 
     func isOpen(_ part: SyncRequest.Part, to caller: Caller) -> Bool {
@@ -162,11 +162,11 @@ package struct SyncHandler: Sendable {
             access.forget(part.id)  // it may have changed members without naming them
         } else {
             access.confirm(part.id, result.context, pushed: delta, sentAt: sentAt)
-            storage?.wrote(delta, to: part.id, by: sender.caller.user)
+            storage?.wrote(delta, to: part.id, by: sender.caller.payer)
         }
         // The loose dots of what is returned are mostly operations that the document had.
         let news = part.isReturn ? Delta(kind: delta.kind, entries: delta.entries) : delta
-        rates.wrote(news, by: sender.caller.user, now: sentAt)
+        rates.wrote(news, by: sender.caller.rated, now: sentAt)
         // Operations of the sender that are not part of this push: the document had them before, or
         // another incarnation of the same replica made them.
         let others = result.context.dots(of: sender.replica).subtracting(delta.context)
@@ -234,7 +234,7 @@ package struct SyncHandler: Sendable {
             guard result.status == .found else {
                 // A failed read costs work as well, so it counts against the person's rate limit.
                 let weight = access.known(part.id, part.kind)?.weight ?? 0
-                rates.charge(sender.caller.user, bytes: weight)
+                rates.charge(sender.caller.rated, bytes: weight)
                 return .init(
                     id: part.id, status: result.status == .refused ? .forbidden : .notConfirmed)
             }

@@ -50,7 +50,7 @@ struct Notifier: Sendable {
         _ sort: ([Deed], UserID, (Occasion) -> Bool) -> [(Occasion, [Deed])]
     ) async throws {
         var jobs: [NotificationJob] = []
-        for user in try await documents.list(list, .access).list.members.map(\.user) {
+        for user in try await documents.list(list, .access).list.accounts.map(\.user) {
             let name = user.hex
             let others = deeds.filter { $0.by != name }
             if others.isEmpty { continue }

@@ -1,0 +1,45 @@
+internal import Accounts
+internal import ListCRDT
+internal import Ring
+
+/// Tells whether a link works. It answers from `AccessCache`, so visits cost the shards little.
+struct LinkGate: Sendable {
+    struct Opened: Sendable {
+        let link: ListLink
+        /// The head and the members of the list.
+        let list: Document
+    }
+
+    let access: AccessCache
+    let now: @Sendable () -> UInt64
+
+    /// Throws a `LinkRefusal` only after asking the shards: another gateway may just have made the link.
+    func open(_ link: EntryID, of list: DocumentID, for user: UserID?, trace: UInt64) async throws
+        -> Opened
+    {
+        func look(anew: Bool) async throws -> Opened {
+            let found = try await document(list, .list, anew: anew, trace)
+            let directory = try await document(.directory, .account, anew: anew, trace)
+            return Opened(
+                link: try found.link(link, for: user, directory: directory, now: now()), list: found
+            )
+        }
+        do { return try await look(anew: false) } catch is LinkRefusal {
+            return try await look(anew: true)
+        }
+    }
+
+    func allowsLinks(trace: UInt64) async throws -> Bool {
+        try await document(.directory, .account, anew: true, trace).allowsLinks
+    }
+
+    private func document(_ id: DocumentID, _ kind: DocumentKind, anew: Bool, _ trace: UInt64)
+        async throws -> Document
+    {
+        switch await access.lookup(id, kind, anew: anew, trace: trace) {
+        case .found(let access): return access.document
+        case .otherKind: throw LinkRefusal.unknown
+        case .unreachable: throw APIError.notConfirmed
+        }
+    }
+}
