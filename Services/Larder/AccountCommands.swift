@@ -6,6 +6,9 @@ import ReplicaStore
 /// The arguments and the work that `register` and `login` have in common.
 struct EntryOptions: ParsableArguments {
     static let standardServer = "http://127.0.0.1:8080"
+    static var usualServer: String {
+        ProcessInfo.processInfo.environment["LARDER_SERVER"] ?? standardServer
+    }
 
     @OptionGroup var device: DeviceOptions
 
@@ -30,8 +33,10 @@ struct EntryOptions: ParsableArguments {
         guard let username else { throw ValidationError("Missing expected argument '<username>'") }
         // With --json, standard error of a failed command must be one JSON object.
         if !device.json { legacy.warn() }
-        let server = address(link)
         let folder = try device.folder()
+        let visit = GuestVisit(folder: folder)
+        let server = address(link, orElse: try await visit.server())
+        let pass = try await visit.handOver(at: server)
         let lost =
             registering
             ? nil : try await SignIn.lostAccount(of: username, at: server, in: folder)
@@ -63,6 +68,7 @@ struct EntryOptions: ParsableArguments {
                 "\(error.description) Do so with: larder login \(username) --new-name NAME")
         }
         if let link, registering { _ = try await store.join(token: link.token) }
+        if let pass { try await visit.takeOver(pass, as: store) }
         try await welcome(store, server, registering: registering)
     }
 
@@ -79,9 +85,8 @@ struct EntryOptions: ParsableArguments {
         try await welcome(store, address(), registering: false)
     }
 
-    private func address(_ link: ServerLink? = nil) -> String {
-        server ?? link?.server ?? ProcessInfo.processInfo.environment["LARDER_SERVER"]
-            ?? Self.standardServer
+    private func address(_ link: ServerLink? = nil, orElse known: String? = nil) -> String {
+        server ?? link?.server ?? known ?? Self.usualServer
     }
 
     private func welcome(_ store: ReplicaStore, _ server: String, registering: Bool) async throws {
@@ -147,8 +152,15 @@ struct LogoutCommand: AsyncParsableCommand {
 
     func run() async throws {
         let store = try await device.open()
+        let isGuest = ReplicaStore.isGuest(store.username)
+        if isGuest { _ = try await store.sync(.pending, patience: .zero, limit: .seconds(10)) }
         let pending = try await store.pendingCount()
-        if let failure = try await store.logOut() {
+        let failure = try await store.logOut()
+        if isGuest {
+            let lost = pending == 0 ? "" : " Never sent: \(counted(pending, "operation"))."
+            return try device.write(["pending": pending], "You are a guest no longer.\(lost)")
+        }
+        if let failure {
             Terminal.err(
                 "larder: \(String(describing: failure)) The session may still be open there; `larder sessions` on another device shows it."
             )

@@ -75,7 +75,7 @@ struct HistoryCommand: AsyncParsableCommand {
         guard field != "removed" else { return field }
         let text = { (value: JSONScalar) in
             switch field {
-            case Field.role.word, Field.invitationRole.word: roleName(value)
+            case Field.role.word, Field.invitationRole.word, Field.linkRole.word: roleName(value)
             case Field.assignee.word:
                 list?.name(of: UserID(hex: value.words)) ?? "somebody who has left"
             case Field.shops.word: list?.names(of: ShopSet(value.words)) ?? "a removed shop"

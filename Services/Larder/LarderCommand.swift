@@ -40,7 +40,9 @@ package struct LarderCommand: AsyncParsableCommand {
                 ]),
             CommandGroup(
                 name: "Sharing",
-                subcommands: [ShareCommand.self, JoinCommand.self, MembersCommand.self]),
+                subcommands: [
+                    ShareCommand.self, JoinCommand.self, MembersCommand.self, LinksCommand.self,
+                ]),
             CommandGroup(
                 name: "Sync",
                 subcommands: [

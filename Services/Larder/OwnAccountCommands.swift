@@ -72,7 +72,9 @@ struct DeleteAccountCommand: AsyncParsableCommand {
     private func fate(_ store: ReplicaStore) async throws -> Fate {
         var fate = Fate(deleted: [], passedOn: [], left: [])
         for list in try await store.allLists() {
-            let others = list.members.filter { $0.user != store.user }
+            let others = list.members.filter {
+                $0.user != store.user && !ReplicaStore.isGuest($0.name)
+            }
             let name = list.name ?? ""
             if others.isEmpty {
                 fate.deleted.append(name)

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Foundation
 import ListCRDT
 import ListFiles
 import PlainText
@@ -16,17 +17,40 @@ extension Role: ExpressibleByArgument {
 struct ShareCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "share",
-        abstract: "Invite somebody to a list. Prints the token to give them.")
+        abstract: "Invite somebody to a list, or make a link that needs no account.")
     @OptionGroup var device: DeviceOptions
     @Argument(help: "The list.") var list: String
     // The parser would print a default as its number.
     @Option(help: "What they may do. (default: editor)") var role: Role?
+    @Flag(help: "Make a link with which anyone can use the list, without an account.")
+    var link = false
+    @Option(help: "For how many days the link works. (default: until it is revoked)") var days: Int?
+
+    func validate() throws {
+        guard link || days == nil else { throw ValidationError("--days needs --link.") }
+        guard (1...3_650).contains(days ?? 1) else {
+            throw ValidationError("--days is a number from 1 to 3650.")
+        }
+        guard !link || role != .owner else {
+            throw ValidationError("A link makes editors or viewers.")
+        }
+    }
 
     func run() async throws {
         let copy = try await LocalCopy(device, pulling: .named([list]))
         let (store, id) = (copy.store, try await copy.list(named: list))
         try await store.deliver()
         let role = role ?? .editor
+        if link {
+            let made = try await store.makeLink(to: id, as: role, seconds: days.map { $0 * 86_400 })
+            return try device.write(
+                made,
+                """
+                \(made.url ?? "")
+                \(Terminal.dim("Anyone with this link can \(made.words). It is shown only now."))
+                \(Terminal.dim("To see or revoke links: larder links LIST"))
+                """)
+        }
         let invitation = try await store.invite(to: id, as: role)
         try device.write(
             invitation,
@@ -40,9 +64,12 @@ struct ShareCommand: AsyncParsableCommand {
 
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "join", abstract: "Accept an invitation to a list.")
+        commandName: "join", abstract: "Accept an invitation to a list, or use a list by its link.",
+        discussion: "A link for anyone needs no account: who is not logged in becomes a guest.")
     @OptionGroup var device: DeviceOptions
     @Argument(help: "The token, or the address that it came in.") var token: String
+    @Option(help: "What others see of you as a guest. (default: it is asked for, or Somebody)")
+    var name: String?
 
     /// Moves an invitation token that begins with a dash behind `--`, so that it is not taken for
     /// an option. One token in 64 begins so.
@@ -56,8 +83,14 @@ struct JoinCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let store = try await device.open()
-        let id = try await store.join(token: token)
+        let link = ServerLink(token.trimmingCharacters(in: .whitespacesAndNewlines))
+        let (store, id): (ReplicaStore, DocumentID)
+        if link.isForAnyone {
+            (store, id) = try await GuestVisit(folder: device.folder()).follow(link, name: name)
+        } else {
+            store = try await device.open()
+            id = try await store.join(token: token)
+        }
         _ = try await store.sync(
             .only([Shelf.document(of: store.user), id]), patience: .seconds(3),
             limit: .seconds(10))

@@ -14,7 +14,7 @@ struct UsersCommand: AsyncParsableCommand {
         subcommands: [
             UsersListCommand.self, UsersLockCommand.self, UsersUnlockCommand.self,
             UsersResetCommand.self, UsersPromoteCommand.self, UsersDemoteCommand.self,
-            UsersDeleteCommand.self, UsersRegistrationCommand.self,
+            UsersDeleteCommand.self, UsersRegistrationCommand.self, UsersLinksCommand.self,
         ], defaultSubcommand: UsersListCommand.self)
 }
 

@@ -26,6 +26,7 @@ extension ReplicaWriter {
     package mutating func renameList(_ list: DocumentID, to name: String) throws {
         let name = try Self.checked(name, of: "list")
         try editable(list)
+        try checkHasAccount()
         try edit(list, .head, [.set(.name, .string(name))])
         let shelf = Shelf.document(of: user)
         if try EntryRow.load(db, shelf, EntryKey(.items, list)) != nil {
@@ -35,6 +36,7 @@ extension ReplicaWriter {
 
     package mutating func setTrashed(_ list: DocumentID, _ trashed: Bool) throws {
         try editable(list)
+        try checkHasAccount()
         try edit(list, .head, [.set(.trashed, .bool(trashed))])
     }
 
@@ -95,11 +97,20 @@ extension ReplicaWriter {
 
     /// A token for certain lists may not sync the shelf, and the server would never take a new one.
     package func checkMayMakeLists() throws {
+        try checkHasAccount()
         guard try row(Shelf.document(of: user))?.trouble == .forbidden else { return }
         throw DeviceError.refused(
             "forbidden",
             "This token is for certain lists, and cannot make new ones. Log in with your password or a token for all lists."
         )
+    }
+
+    private func checkHasAccount() throws {
+        guard
+            ReplicaStore.isGuest(try String.fetchOne(db, sql: "SELECT username FROM device") ?? "")
+        else { return }
+        throw DeviceError.refused(
+            "forbidden", "A guest can change only the items of their list. This needs an account.")
     }
 
     func editable(_ list: DocumentID) throws {

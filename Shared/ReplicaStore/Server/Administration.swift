@@ -15,6 +15,8 @@ package struct SettingsAnswer: Codable, Sendable {
     package var administrator: Bool
     /// Who may make an account: `open`, `invitation` or `closed`.
     package var registration: String
+    /// Whether lists may be shared by a link. Nil from servers that know no links.
+    package var links: Bool?
 }
 
 package struct ResetLinkAnswer: Codable, Sendable {
@@ -60,6 +62,10 @@ package struct Administration: Sendable {
 
     package func set(registration: String) async throws -> SettingsAnswer {
         try await ask(.PATCH, Self.path, ["registration": registration])
+    }
+
+    package func set(links: Bool) async throws -> SettingsAnswer {
+        try await ask(.PATCH, Self.path, ["links": links])
     }
 
     package func people() async throws -> [PersonAnswer] {
@@ -109,14 +115,18 @@ package struct Administration: Sendable {
 }
 
 /// A link that a server has made for somebody, or only the token in it: to a list
-/// (`https://…/join/TOKEN`) or to choose a new password (`https://…/reset#TOKEN`).
+/// (`https://…/join/TOKEN`, or `https://…/join#TOKEN` for anyone) or to choose a new password
+/// (`https://…/reset#TOKEN`).
 package struct ServerLink: Sendable, Hashable {
     /// Nil if only the token is known.
     package let server: String?
     package let token: String
 
+    /// Whether it needs no account. An invitation's token has 43 characters, and may begin alike.
+    package var isForAnyone: Bool { token.hasPrefix("link_") && token.utf8.count != 43 }
+
     package init(_ text: String) {
-        for part in ["/join/", "/reset#"] {
+        for part in ["/join/", "/join#", "/reset#"] {
             guard let place = text.firstRange(of: part) else { continue }
             server = String(text[..<place.lowerBound])
             token = String(text[place.upperBound...])

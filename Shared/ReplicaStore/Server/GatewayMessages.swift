@@ -7,10 +7,16 @@ package struct SessionAnswer: Codable, Sendable {
         package var username: String
     }
 
+    package struct Guest: Codable, Sendable {
+        package var list, listName, link: String
+    }
+
     /// Nil if this device has kept the session. The person may have another name by now.
     package var user: User?
     package var accessToken: String
     package var refreshToken: String
+    /// Only in the answer to a guest.
+    package var guest: Guest?
 }
 
 package struct InvitationAnswer: Codable, Sendable {

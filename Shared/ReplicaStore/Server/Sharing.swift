@@ -15,7 +15,10 @@ extension ReplicaStore {
             last.addingPercentEncoding(
                 withAllowedCharacters: .alphanumerics.union(CharacterSet(charactersIn: "-_.")))
             ?? last
-        let joined: JoinedList = try await ask(.POST, "/v1/invitations/\(escaped)")
+        return try await follow(await ask(.POST, "/v1/invitations/\(escaped)"))
+    }
+
+    func follow(_ joined: JoinedList) async throws -> DocumentID {
         guard let list = DocumentID(hex: joined.id) else {
             throw DeviceError.refused("not_larder", "The server did not say which list that is.")
         }

@@ -34,6 +34,12 @@ package enum SignIn {
             cookie: folder.cookie(for: server))
         let answer: SessionAnswer = try gateway.decode(sent)
         try folder.keep(sent.cookies, of: server)
+        return try await enter(folder, server: server, with: answer)
+    }
+
+    static func enter(_ folder: DataFolder, server: String, with answer: SessionAnswer) async throws
+        -> ReplicaStore
+    {
         guard let user = answer.user, let id = UserID(hex: user.id) else {
             throw DeviceError.refused("not_larder", "\(server) did not say who you are.")
         }
@@ -68,7 +74,7 @@ extension ReplicaStore {
     fileprivate static let accountLost = "account_lost"
 
     /// The last tokens, or nil if the session has ended.
-    fileprivate func session() async throws -> SessionAnswer? {
+    func session() async throws -> SessionAnswer? {
         try await read { db in
             guard let row = try db.row("SELECT accessToken, refreshToken FROM device"),
                 let accessToken = try row.decode(String?.self, forColumn: "accessToken"),
@@ -133,7 +139,8 @@ extension ReplicaStore {
         guard let session = try await session() else { throw Self.signedOut }
         let answer = try await gateway().send(
             .POST, "/v1/sessions/refresh", body: [UInt8](try JSONEncoder().encode(session)))
-        guard answer.status != .unauthorized else {
+        // A guest has no other way in, and their link may work again.
+        guard answer.status != .unauthorized || Self.isGuest(username) else {
             try await keep(nil)
             throw Self.signedOut
         }
