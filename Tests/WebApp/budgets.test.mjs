@@ -29,7 +29,7 @@ const budgets = [
     // It comes while somebody types: 2.4 s.
     ["the app", all.filter((part) => !onDemand.includes(part)), 465 * KiB],
     ["the module that merges", all.filter((part) => /^assets\/listcrdt-\w+\.wasm$/.test(part)), 100 * KiB],
-    ["what comes on demand", onDemand, 250 * KiB],
+    ["what comes on demand", onDemand, 260 * KiB],
 ];
 
 for (const [what, parts, most] of budgets) {

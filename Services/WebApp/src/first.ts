@@ -22,7 +22,7 @@ markLanguage(lang);
 document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href: assetAddress(files[lang]) }));
 
 const isFirstVisit = remembered("words") === null;
-if (path && isFirstVisit && !/^\/(enter|reset)$/.test(path)) {
+if (path && isFirstVisit && !/^\/(enter|reset|join)$/.test(path)) {
     const isInvited = /^\/join\/|[?&]join=/.test(path + location.search);
     document.getElementById("app")!.innerHTML = document.getElementById(`${isInvited ? "join" : "login"}-${lang}`)!.textContent!;
 }

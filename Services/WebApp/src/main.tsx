@@ -3,8 +3,9 @@
 import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
 import { addressOf } from "./base";
-import { loadLanguage } from "./i18n/i18n";
+import { loadLanguage, t } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/account/accounts";
+import { setGuestWord } from "./model/guestNames";
 import { App } from "./ui/App";
 import { leaveKeysToComposition } from "./ui/composition";
 import { Failure } from "./ui/Failure";
@@ -14,6 +15,7 @@ import { applyTheme } from "./ui/theme";
 
 applyTheme();
 leaveKeysToComposition();
+setGuestWord(() => t("guest.mark"));
 const page = document.getElementById("app")!;
 
 async function start(): Promise<void> {

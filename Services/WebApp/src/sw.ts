@@ -25,7 +25,7 @@ const prefix = ownName("larder-");
 const name = prefix + VERSION;
 const assets = new Set(ASSETS);
 const kept = /^\/(assets\/.+\.json|icon-.+\.png)$/;
-const pages = /^\/($|list\/|join\/|settings$|people$|reset$|login$|enter$)/;
+const pages = /^\/($|list\/|join(\/|$)|settings$|people$|reset$|login$|enter$)/;
 
 worker.addEventListener("install", (event) => event.waitUntil(Promise.all([bypassForApi(event), install()])));
 

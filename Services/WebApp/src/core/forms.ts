@@ -9,7 +9,7 @@ export const fields = {
     name: 1, note: 2, category: 3, checked: 4, position: 5, quantity: 6, unit: 7, assignee: 8, due: 9, repeat: 10, aisles: 11,
     series: 12, origin: 13, shops: 14,
     trashed: 16, createdMilliseconds: 17, pinned: 18, archived: 19, template: 20,
-    role: 32, memberName: 33, invitationRole: 34, expiresMilliseconds: 35, invitedBy: 36,
+    role: 32, memberName: 33, invitationRole: 34, expiresMilliseconds: 35, invitedBy: 36, link: 43, linkRole: 44,
 } as const;
 
 /** Fields that only the rules read; see Field.swift. */

@@ -2,129 +2,22 @@
 // lists, items and members made of them.
 import { toHex } from "../core/bytes";
 import { today } from "../core/dates";
-import { collections, fields, keyText, replicasOf } from "../core/forms";
+import { collections, fields, keyText } from "../core/forms";
 import { rules } from "../core/rules";
-import { ListRows } from "./listRows";
+import { guestMark, shownPerson } from "./guestNames";
+import type { ListRows } from "./listRows";
+import { memberName, Shown, type Reading } from "./shown";
 import { bytes, integer, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./storage/rows";
 import { Cell } from "./stores";
-import type { Invitation, Item, ListContent, ListSummary, Member, Role, Shop, Store, Wish } from "./types";
+import type { AnyoneLink, Invitation, Item, ListContent, ListSummary, Member, Role, Shop, Store, Wish } from "./types";
 
 const headText = keyText({ collection: collections.head, id: "0".repeat(32) });
 export const usualShop = "0".repeat(32);
 const roles: Record<number, Role> = { 1: "owner", 2: "editor", 3: "viewer" };
-
-/** What was read from the database to update one document on the screen. */
-export interface Reading {
-    row: DocumentRow;
-    /** The entries that changed, by `keyText`; null if the entry is gone. */
-    entries: (readonly [string, EntryView | null])[];
-    /** By how much the number of waiting operations has changed, for each entry. */
-    waiting: Iterable<readonly [string, number]>;
-    /** Since when the oldest of them waits. */
-    pendingSince: number | null;
-}
-
-type Place = readonly [position: string, id: string];
-const compare = ([left, a]: Place, [right, b]: Place): number => left < right || left === right && a < b ? -1 : 1;
-
-class Shown {
-    readonly views = new Map<string, EntryView>();
-    /** The same by collection and id: few members are found quickly beside thousands of items. */
-    private readonly collections = new Map<number, Map<string, EntryView>>();
-    /** How many operations on each entry wait for the server, by `keyText`. */
-    readonly waiting = new Map<string, number>();
-    pending = 0;
-    pendingSince: number | null = null;
-    readonly rows = new ListRows(this, (left, right) => compare(this.placeOf(left), this.placeOf(right)));
-    private order: string[] | null = null;
-    /** Usernames of the members, by the digits with which the ids of their replicas begin. */
-    private names: ReadonlyMap<string, string | null> | null = null;
-
-    constructor(public row: DocumentRow) {}
-
-    take(reading: Reading): void {
-        this.row = reading.row;
-        for (const [key, view] of reading.entries) {
-            const before = this.views.get(key);
-            if (!view || !before || positionOf(view) !== positionOf(before)) this.order = null;
-            this.put(key, view);
-            this.touch(key);
-        }
-        if (reading.entries.some(([key]) => key.startsWith(String(collections.members)))) {
-            this.names = null;
-            for (const [id] of this.in(collections.items)) this.rows.touch(id);
-        }
-        for (const [key, more] of reading.waiting) {
-            const count = (this.waiting.get(key) ?? 0) + more;
-            if (count > 0) this.waiting.set(key, count);
-            else this.waiting.delete(key);
-            this.touch(key);
-            this.pending += more;
-        }
-        this.pendingSince = reading.pendingSince;
-    }
-
-    private touch(key: string): void {
-        if (key.startsWith(String(collections.items))) this.rows.touch(key.slice(-32));
-    }
-
-    private put(key: string, view: EntryView | null): void {
-        const [collection, id] = [Number(key.slice(0, -32)), key.slice(-32)];
-        const entries = this.collections.get(collection) ?? new Map<string, EntryView>();
-        this.collections.set(collection, entries);
-        if (view) {
-            this.views.set(key, view);
-            entries.set(id, view);
-        } else {
-            this.views.delete(key);
-            entries.delete(id);
-        }
-    }
-
-    entry(id: string): EntryView | undefined {
-        return this.collections.get(collections.items)?.get(id);
-    }
-
-    isWaiting(id: string): boolean {
-        return this.waiting.has(keyText({ collection: collections.items, id }));
-    }
-
-    private placeOf(id: string): Place {
-        return [positionOf(this.entry(id)!), id];
-    }
-
-    /** Ids of the items in the order that people arranged: by position, then by id. */
-    get ordered(): readonly string[] {
-        if (!this.order) {
-            const keyed = [...this.in(collections.items)].map(([id, view]) => [positionOf(view), id] as const);
-            keyed.sort(compare);
-            this.order = keyed.map(([, id]) => id);
-        }
-        return this.order;
-    }
-
-    /**
-     * The member that a replica belongs to. Null if it belongs to nobody who is a member now, or to
-     * a gateway, which writes for anyone.
-     */
-    username(replica: string): string | null {
-        this.names ??= new Map([...this.in(collections.members)].map(([user, view]) => [replicasOf(user), text(view, fields.memberName)]));
-        return this.names.get(replica.slice(0, 8)) ?? null;
-    }
-
-    /** The name of a member; null if nobody who is a member now has this id. */
-    member(user: string): string | null {
-        const view = this.views.get(keyText({ collection: collections.members, id: user }));
-        return integer(view, fields.role) === null ? null : text(view, fields.memberName);
-    }
-
-    in(collection: number): Iterable<readonly [string, EntryView]> {
-        return this.collections.get(collection) ?? [];
-    }
-}
+const noFields: EntryView = { fields: { registers: new Map(), counters: new Map() }, updated: 0, updatedBy: "", clashes: [] };
 
 const troubleOf = (shown: Shown | undefined): ListSummary["trouble"] => troubles[shown?.row.trouble ?? 0] ?? null;
-const positionOf = (view: EntryView): string => toHex(bytes(view, fields.position));
+const linkOf = (view: EntryView): string | null => toHex(bytes(view, fields.link)) || null;
 
 export class Library {
     readonly lists = new Cell<readonly ListSummary[]>([]);
@@ -153,8 +46,18 @@ export class Library {
         return this.documents.get(document)?.views.get(keyText({ collection, id }));
     }
 
+    get username(): string {
+        const { username, guest } = this.device;
+        return shownPerson(guest?.name ? `${guest.name} ${guestMark}` : username);
+    }
+
+    /** The person's shelf. A guest has none, and their one list counts as being on it. */
+    get shelves(): string[] {
+        return this.device.guest ? [] : [this.device.shelf];
+    }
+
     onShelf(list: string): EntryView | undefined {
-        return this.view(this.device.shelf, collections.items, list);
+        return list === this.device.guest?.list ? noFields : this.view(this.device.shelf, collections.items, list);
     }
 
     /** The lists that are on the person's shelf. */
@@ -164,11 +67,13 @@ export class Library {
 
     name(list: string): string {
         const head = this.documents.get(list)?.views.get(headText);
-        return text(head, fields.name) ?? text(this.onShelf(list), fields.name) ?? "";
+        return text(head, fields.name) ?? text(this.onShelf(list), fields.name) ?? this.device.guest?.listName ?? "";
     }
 
+    /** A guest need not be among the members. */
     role(list: string): Role | null {
-        return roles[integer(this.view(list, collections.members, this.device.user), fields.role) ?? 0] ?? null;
+        const own = roles[integer(this.view(list, collections.members, this.device.user), fields.role) ?? 0];
+        return own ?? (this.documents.get(list)?.views.has(headText) && this.device.guest?.role || null);
     }
 
     items(list: string): readonly Item[] {
@@ -189,7 +94,7 @@ export class Library {
     }
 
     private rows(list: string): ListRows | undefined {
-        return this.documents.get(list)?.rows.update(this.day, this.device.username);
+        return this.documents.get(list)?.rows.update(this.day, this.username);
     }
 
     /** The ids of a collection, by their last change. */
@@ -310,7 +215,7 @@ export class Library {
             updated = Math.max(updated, item.updatedMilliseconds);
         });
         const members = [...shown.in(collections.members)].filter(([, view]) => integer(view, fields.role) !== null);
-        const others = members.filter(([user]) => user !== this.device.user).map(([, view]) => text(view, fields.memberName) ?? "");
+        const others = members.filter(([user, view]) => user !== this.device.user && !linkOf(view)).map(([, view]) => memberName(view) ?? "");
         const place = { archived: truth(shelf, fields.archived), template: truth(shelf, fields.template), trashed: truth(head, fields.trashed) };
         const due = dated.length > 0 ? rules.agenda({ ...place, members: members.map(([user]) => user) }, dated, this.device.user) : [];
         return {
@@ -340,19 +245,23 @@ export class Library {
         const shops = this.shops(id);
         const members: Member[] = [];
         const invitations: Invitation[] = [];
+        const links: AnyoneLink[] = [];
         for (const [user, view] of shown?.in(collections.members) ?? []) {
             const role = roles[integer(view, fields.role) ?? 0];
             const invited = roles[integer(view, fields.invitationRole) ?? 0];
+            const offered = roles[integer(view, fields.linkRole) ?? 0];
+            const expiresMilliseconds = integer(view, fields.expiresMilliseconds);
             if (role) {
                 const addedBy = text(this.view(id, collections.members, toHex(bytes(view, fields.invitedBy))), fields.memberName);
-                members.push({ user, role, name: text(view, fields.memberName) ?? "", isMe: user === this.device.user, addedBy });
+                members.push({ user, role, name: memberName(view) ?? "", isMe: user === this.device.user, addedBy, link: linkOf(view) });
             }
-            if (invited) invitations.push({ id: user, role: invited, expiresMilliseconds: integer(view, fields.expiresMilliseconds) });
+            if (invited) invitations.push({ id: user, role: invited, expiresMilliseconds });
+            if (offered) links.push({ id: user, role: offered, expiresMilliseconds, url: this.device.linkAddresses?.[user] ?? null });
         }
         members.sort((left, right) => left.name.localeCompare(right.name));
         return {
             id, name: this.name(id), role: this.role(id), trashed: truth(shown?.views.get(headText), fields.trashed),
-            trouble: troubleOf(shown), items: this.items(id), wishes: this.wishes(id), members, invitations, shops,
+            trouble: troubleOf(shown), items: this.items(id), wishes: this.wishes(id), members, invitations, links, shops,
             shop: this.shop(id, shops), trip: shown?.row.trip ?? [], present: this.present.get(id) ?? [],
         };
     }

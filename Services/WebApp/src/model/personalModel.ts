@@ -21,6 +21,7 @@ export class PersonalModel implements Model {
     readonly storage: Store<StorageStatus>;
     readonly undoable: Store<UndoStep | null>;
     readonly redoable: Store<UndoStep | null>;
+    readonly nameQuestion: Model["nameQuestion"];
     private readonly steps: Steps;
     private readonly listCommands: ListCommands;
     private readonly addCommands: AddCommands;
@@ -42,13 +43,14 @@ export class PersonalModel implements Model {
         this.storage = replica.storage;
         this.undoable = this.steps.undoable;
         this.redoable = this.steps.redoable;
+        this.nameQuestion = this.steps.naming.question;
         this.lists.subscribe(() => (this.hasLearnt = false));
         void this.measureStorage();
     }
 
     get account(): Account {
-        const { user, username } = this.replica.library.device;
-        return { user, username, signedIn: this.sync.get().phase !== "signed-out" };
+        const { device: { user, guest }, username } = this.replica.library;
+        return { user, username, signedIn: this.sync.get().phase !== "signed-out", guestOf: guest?.list };
     }
 
     list(id: ID): Store<ListContent | null> {
@@ -107,6 +109,9 @@ export class PersonalModel implements Model {
     readonly removeMember: Model["removeMember"] = (...given) => this.memberCommands.removeMember(...given);
     readonly leave: Model["leave"] = (...given) => this.memberCommands.leave(...given);
     readonly join: Model["join"] = (...given) => this.memberCommands.join(...given);
+    readonly shareWithAnyone: Model["shareWithAnyone"] = (...given) => this.memberCommands.shareWithAnyone(...given);
+    readonly revokeLink: Model["revokeLink"] = (...given) => this.memberCommands.revokeLink(...given);
+    readonly joinByLink: Model["joinByLink"] = (...given) => this.memberCommands.joinByLink(...given);
     readonly history: Model["history"] = (...given) => this.memberCommands.history(...given);
 
     undo(): Promise<boolean> {

@@ -28,6 +28,8 @@ export interface Account {
      * the next log-in.
      */
     signedIn: boolean;
+    /** The one list of somebody who uses it by its link, without an account. */
+    guestOf?: ID;
 }
 
 export interface Quantity {
@@ -132,12 +134,20 @@ export interface Member {
     isMe: boolean;
     /** The owner who has added the person without an invitation; null if they came by one. */
     addedBy: string | null;
+    /** The link whose guest the person is; null if they have an account. */
+    link: ID | null;
 }
 
 export interface Invitation {
     id: ID;
     role: Role;
     expiresMilliseconds: number | null;
+}
+
+/** A link with which anyone may use a list. */
+export interface AnyoneLink extends Invitation {
+    /** Only the device that has made the link knows it. */
+    url: string | null;
 }
 
 /** What a new invitation link shall give, and for how long. */
@@ -171,7 +181,7 @@ export interface ListSummary {
     trashed: boolean;
     /** How many members the list has, this person included. A private list has 1. */
     memberCount: number;
-    /** The names of the other members. */
+    /** The names of the other members, without guests. */
     others: readonly string[];
     updatedMilliseconds: number | null;
     /** How many operations wait for the server. */
@@ -196,6 +206,7 @@ export interface ListContent {
     wishes: readonly Wish[];
     members: readonly Member[];
     invitations: readonly Invitation[];
+    links: readonly AnyoneLink[];
     /** The usual shop, which every list has, and the others by name. */
     shops: readonly Shop[];
     /** The shop that this person has chosen on this device. */
@@ -275,8 +286,8 @@ export interface Suggestion {
 
 /**
  * An error with a code: one of the server's, or `offline`, `proxy_login`, `storage_full`,
- * `storage_refused`, `forbidden`, `empty_name`, `too_long`, `too_many`, or `unknown_account` for an
- * account that is not on this device any more.
+ * `storage_refused`, `forbidden`, `empty_name`, `too_long`, `too_many`, `name_needed`, or
+ * `unknown_account` for an account that is not on this device any more.
  */
 export class ModelError extends Error {
     constructor(readonly code: string, message: string) {

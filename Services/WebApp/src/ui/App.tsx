@@ -5,7 +5,7 @@ import { FailureBoundary } from "./Failure";
 import { Confirm } from "./kit/Confirm";
 import { useStore } from "./kit/store";
 import { Toasts } from "./kit/Toasts";
-import { EnterScreen, ResetScreen, Shell } from "./later";
+import { EnterScreen, LinkScreen, ResetScreen, Shell } from "./later";
 import { LoginScreen } from "./login/LoginScreen";
 import { useRoute } from "./router";
 
@@ -17,6 +17,7 @@ export function App({ accounts }: { accounts: Accounts }) {
         <FailureBoundary>
             {name === "reset" ? <ResetScreen accounts={accounts} />
                 : name === "enter" ? <EnterScreen accounts={accounts} />
+                : name === "link" ? <LinkScreen accounts={accounts} />
                 : model ? <Shell key={model.account.user} model={model} accounts={accounts} /> : <LoginScreen accounts={accounts} />}
             <Confirm />
             <Toasts />

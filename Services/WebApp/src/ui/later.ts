@@ -17,5 +17,6 @@ function applyStyles(): Promise<unknown> {
 }
 
 export const EnterScreen = parts.component("EnterScreen");
+export const LinkScreen = parts.component("LinkScreen");
 export const ResetScreen = parts.component("ResetScreen");
 export const Shell = parts.component("Shell");

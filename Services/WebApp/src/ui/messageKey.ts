@@ -6,7 +6,7 @@ const same: Record<string, string> = {
     storage_evicted: "storage.evicted.title",
     session_ended: "error.signed_out", token_expired: "error.signed_out", unauthorized: "error.signed_out",
     not_found: "error.gone", list_not_found: "error.gone", item_not_found: "error.gone", member_not_found: "error.gone",
-    passwords_off: "error.forbidden",
+    link_expired: "error.link_not_found", passwords_off: "error.forbidden",
     user_not_found: "error.gone", session_not_found: "error.gone", token_not_found: "error.gone",
 };
 

@@ -9,6 +9,8 @@ export type Route =
     | { name: "dashboard"; section: Section; create: boolean; find: string }
     | { name: "list"; id: string; item: string | null }
     | { name: "join"; token: string }
+    /** A link for anyone. Without a token, the screen asks for one. */
+    | { name: "link"; token: string }
     | { name: "settings" | "people" | "reset" }
     | { name: "login" | "enter"; join: string | null }
     | { name: "unknown" };
@@ -28,6 +30,7 @@ function read(): Route {
     }
     if (first === "list" && second && /^[0-9a-f]{32}$/.test(second)) return { name: "list", id: second, item: searchParams.get("item") };
     if (first === "join" && second) return { name: "join", token: decode(second) };
+    if (first === "join") return { name: "link", token: decode(location.hash.slice(1)) };
     if (first === "settings" || first === "people" || first === "reset") return { name: first };
     if (first === "login" || first === "enter") return { name: first, join: searchParams.get("join") };
     return { name: "unknown" };

@@ -4,6 +4,7 @@ import { ownName } from "../../base";
 import { Connection } from "../storage/indexed";
 import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
+import { guestMark, shownPerson } from "../guestNames";
 import { Cell } from "../stores";
 import { isHeldUp, transact } from "../storage/transactions";
 import { ModelError, type Account, type Accounts, type ID, type Model } from "../types";
@@ -15,6 +16,11 @@ interface Known {
     openedAt: number;
     isCurrent: boolean;
     signedIn: boolean;
+    /** Only of a guest: the token of their link, and what its list was called. */
+    link?: string;
+    listName?: string;
+    /** The account that is to get this guest's list and edits. */
+    heir?: string;
 }
 
 /** Fetches the replica. The first log-in in this browser finds it here already. */
@@ -41,6 +47,7 @@ export class BrowserAccounts implements Accounts {
         const current = known.find(({ user }) => user === tabAccount()) ?? known.find(({ isCurrent }) => isCurrent);
         if (current) await this.show(current.user, null).catch(() => undefined);
         else void replica().then(({ fetchModule }) => fetchModule()).catch(() => undefined);
+        void this.inherit();
     });
 
     // Logging in and out
@@ -74,11 +81,68 @@ export class BrowserAccounts implements Accounts {
         const session = await askAnonymously<SessionAnswer>("POST", path, body);
         const { id: user } = session.user;
         await this.inTurn(async () => {
+            if (this.opened?.model.account.guestOf) await this.amend(this.opened.user, { heir: user });
             if (this.opened?.user !== user) return this.show(user, session);
             await this.opened.signIn(session);
             await this.remember(user, session.user.username, true);
         });
+        await this.inherit();
     }
+
+    // Guests
+
+    async openLink(token: string): Promise<ID> {
+        const { isLinkRefusal, listOfLink } = await replica();
+        const list = listOfLink(token);
+        const known = (await this.inTurn(() => this.loadKnown())).find(({ link }) => link === token);
+        const { account, lists } = this.opened?.model ?? {};
+        if (account && !account.guestOf) {
+            const isHere = lists!.get().some(({ id, role, trouble }) => id === list && role && trouble !== "forbidden");
+            if (account.signedIn) {
+                if (known) await this.amend(known.user, { heir: account.user });
+                // Who has the list needs no working link to it, and no network.
+                const joined = this.opened!.model.joinByLink(token).then(() => this.inherit());
+                await (isHere ? void joined.catch((error: unknown) => console.info("The link has changed nothing:", error)) : joined);
+            }
+            if (account.signedIn || isHere) return list;
+        }
+        if (!known) return this.visit(token);
+        await this.open(known.user);
+        // One who was removed may be a guest anew. If that fails too, the list's banner tells it.
+        this.opened!.model.renewSession().catch(async (error: unknown) => {
+            if (isLinkRefusal(error)) await this.visit(token);
+        }).catch((error: unknown) => console.info("The link does not work:", error));
+        return list;
+    }
+
+    private async visit(token: string): Promise<ID> {
+        const session = await askAnonymously<SessionAnswer>("POST", "/v1/guests", { token });
+        const { list, listName } = session.guest!;
+        await this.inTurn(async () => {
+            await this.show(session.user.id, session);
+            await this.amend(session.user.id, { link: token, listName });
+        });
+        return list;
+    }
+
+    /** Gives the open account the lists that its person had as a guest. What fails is tried again at the next start. */
+    private async inherit(): Promise<void> {
+        const heir = this.opened;
+        for (const { user } of heir ? (await this.loadKnown()).filter((known) => known.heir === heir.user) : []) {
+            try {
+                const { OpenAccount, handOver } = await replica();
+                const guest = await OpenAccount.open(user, null, {
+                    onSignedOut: () => void this.amend(user, { signedIn: false }), onLeft: () => undefined, onOutdated: () => this.updateReady.set(true),
+                });
+                if (await handOver(guest, heir!)) await this.registryRun((store) => store.delete(user));
+                await this.amend(user, { heir: undefined });
+            } catch (error) {
+                console.info("A guest's list is taken over later:", error);
+            }
+        }
+    }
+
+    // Switching and leaving
 
     open(user: ID): Promise<void> {
         return this.inTurn(async () => {
@@ -121,7 +185,7 @@ export class BrowserAccounts implements Accounts {
     private async show(user: ID, session: SessionAnswer | null): Promise<void> {
         const { OpenAccount } = await replica();
         const next = await OpenAccount.open(user, session, {
-            onSignedOut: () => void this.noteSignedOut(user),
+            onSignedOut: () => void this.amend(user, { signedIn: false }),
             onLeft: () => void this.inTurn(() => this.showNobody()),
             onOutdated: () => this.updateReady.set(true),
         });
@@ -140,7 +204,8 @@ export class BrowserAccounts implements Accounts {
             const all = store.getAll();
             all.onsuccess = () => {
                 for (const other of all.result as Known[]) if (other.user !== user && isCurrent) store.put({ ...other, isCurrent: false });
-                const account: Known = { user, username, openedAt: Date.now(), isCurrent, signedIn };
+                const before = (all.result as Known[]).find((known) => known.user === user);
+                const account: Known = { ...before, user, username, openedAt: Date.now(), isCurrent, signedIn };
                 store.put(account);
             };
         });
@@ -148,13 +213,13 @@ export class BrowserAccounts implements Accounts {
     }
 
     /**
-     * Marks an account as signed out. Any tab may notice that, so this neither changes which
+     * Changes what is known of an account. Any tab may do that, so this neither changes which
      * account is the current one nor brings back one that was removed.
      */
-    private async noteSignedOut(user: string): Promise<void> {
+    private async amend(user: string, change: Partial<Known>): Promise<void> {
         await this.registryRun((store) => {
             const known = store.get(user);
-            known.onsuccess = () => known.result && store.put({ ...known.result as Known, signedIn: false });
+            known.onsuccess = () => known.result && store.put({ ...known.result as Known, ...change });
         });
         await this.loadKnown();
     }
@@ -166,7 +231,9 @@ export class BrowserAccounts implements Accounts {
             all.onsuccess = () => (known = all.result as Known[]);
         });
         known.sort((left, right) => Number(right.isCurrent) - Number(left.isCurrent) || right.openedAt - left.openedAt);
-        this.known.set(known.map(({ user, username, signedIn }) => ({ user, username, signedIn })));
+        this.known.set(known.map(({ user, username, signedIn, listName }) => (
+            { user, username: shownPerson(listName ? `${listName} ${guestMark}` : username), signedIn }
+        )));
         return known;
     }
 

@@ -1,5 +1,6 @@
 // Talks to the server over HTTP on behalf of the person who is signed in.
 import { addressOf } from "../../base";
+import type { Guest } from "../storage/rows";
 import { patienceMilliseconds, type Locks } from "../tabs/locks";
 import { ModelError } from "../types";
 
@@ -8,6 +9,7 @@ export interface Session {
     refreshToken: string | null;
     /** Whose it is, if the server has just told it. */
     user?: { username: string };
+    guest?: Guest;
 }
 
 /** Stores the session, so that it outlives the page and other tabs can use it. */
@@ -21,6 +23,7 @@ export interface SessionAnswer {
     user: { id: string; username: string };
     accessToken: string;
     refreshToken: string;
+    guest?: Guest;
 }
 
 /** How long to wait for the head of an answer, and then for each part of its body. */
@@ -195,8 +198,12 @@ export class Gateway {
         }
     }
 
-    private async rotate(last: Session): Promise<Session> {
-        return asJson(await request("POST", "/v1/sessions/refresh", null, last));
+    private rotate(last: Session): Promise<Session> {
+        if (!last.guest) return askAnonymously("POST", "/v1/sessions/refresh", last);
+        return askAnonymously<Session>("POST", "/v1/guests", { token: last.refreshToken, name: last.guest.name }).catch((error: GatewayError) => {
+            // During an upgrade, a gateway that knows no guests may answer.
+            throw error.code === "not_found" ? new GatewayError(503, "unavailable", error.message) : error;
+        });
     }
 
     /** Runs in one tab at a time, because using an outdated refresh token ends the session. */
@@ -218,6 +225,11 @@ export class Gateway {
                 if (Date.now() - readAt >= patienceMilliseconds) continue;
                 const next = await this.rotate(last).catch((error: unknown) => {
                     if (!(error instanceof GatewayError) || error.status !== 401) throw error;
+                    // A guest keeps the tokens: they have no other way in, and the link may work again.
+                    if (last.guest) {
+                        this.onSignedOut();
+                        throw error;
+                    }
                     return { accessToken: null, refreshToken: null };
                 });
                 await this.keep(next, last);

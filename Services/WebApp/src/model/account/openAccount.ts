@@ -9,12 +9,15 @@ import rulesFile from "../../core/rules.wasm";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "../storage/database";
 import { Gateway, type Session, type SessionAnswer } from "./gateway";
 import { removeSent } from "./leaving";
+import { guestMark } from "../guestNames";
 import { PersonalModel } from "../personalModel";
 import { Replica } from "../storage/replica";
 import { randomReplica } from "../storage/replicaWriter";
 import type { DeviceRow } from "../storage/rows";
 import { Syncer } from "../sync/syncer";
 import { ModelError, type ID } from "../types";
+
+export { handOver, isLinkRefusal, listOfLink } from "./guests";
 
 interface Listeners {
     onSignedOut(): void;
@@ -50,8 +53,9 @@ export class OpenAccount {
         const { refreshToken } = replica.library.device;
         const keeper = {
             load: (): Promise<Session> => replica.read(async (transaction) => {
-                const { accessToken, refreshToken } = (await transaction.get<DeviceRow>("device", 1))!;
-                return { accessToken, refreshToken };
+                const { accessToken, refreshToken, guest } = (await transaction.get<DeviceRow>("device", 1))!;
+                // A token from before a guest gave their name may only read.
+                return { accessToken: guest?.name ? null : accessToken, refreshToken, guest };
             }),
             save: (saved: Session, replaced?: Session): Promise<void> => this.keepSession(saved, replaced),
         };
@@ -82,6 +86,23 @@ export class OpenAccount {
         return this.replica.library.device.refreshToken !== null;
     }
 
+    /** Syncs a list at once, and throws unless that is complete. */
+    deliver(list: ID): Promise<void> {
+        return this.syncer.deliver(list);
+    }
+
+    /** Whether this device has changes that the server has not got, or has refused. */
+    hasUnsent(): Promise<boolean> {
+        return this.replica.read(async (transaction) => (await transaction.all("operation")).length + (await transaction.all("aside")).length > 0);
+    }
+
+    /** Closes the account and removes all of it from this browser. */
+    remove(): void {
+        this.replica.tell({ kind: "left" });
+        this.close();
+        indexedDB.deleteDatabase(databaseName(this.user));
+    }
+
     start(isNewSession: boolean): void {
         this.syncer.start();
         this.dayTimer ??= setInterval(this.checkDay, dayCheckMilliseconds);
@@ -104,13 +125,17 @@ export class OpenAccount {
 
     /**
      * Logs out, and removes the lists unless they are to be kept. Returns whether any stay because
-     * the server does not have them.
+     * the server does not have them. A guest cannot come back, so nothing of theirs stays.
      */
     async leave(keepsLists: boolean): Promise<boolean> {
         const { replica, syncer, gateway, user } = this;
         if (!replica.database.isKept && replica.library.pending.count > 0) throw new ModelError("unsynced", "This browser would not keep them.");
         if (!keepsLists) await syncer.askAgain();
         await gateway.logOut();
+        if (replica.library.device.guest) {
+            this.remove();
+            return false;
+        }
         syncer.close();
         if (!keepsLists) replica.tell({ kind: "left" });
         // Waits for a sync that is under way: its answer would bring back a part of
@@ -147,8 +172,9 @@ async function openStore(user: ID, session: SessionAnswer | null, onOutdated: ()
         }, session);
         transaction.put("device", device);
         const nothing = new Uint8Array();
-        const row = { id: shelf, kind: 1, context: nothing, acknowledged: nothing, counter: 0, replay: 0, trouble: null };
-        if (!await transaction.get("document", shelf)) transaction.put("document", row);
+        const first = device.guest ? { id: device.guest.list, kind: 0 } : { id: shelf, kind: 1 };
+        const row = { ...first, context: nothing, acknowledged: nothing, counter: 0, replay: 0, trouble: null };
+        if (!await transaction.get("document", row.id)) transaction.put("document", row);
     });
     return database;
 }
@@ -159,8 +185,10 @@ const databaseName = (user: string): string => ownName(`larder-${user}`);
  * An account that the server had lost may have come back with another name. After a log-out the
  * links that invite to its lists are gone.
  */
-const withSession = (device: DeviceRow, { accessToken, refreshToken, user }: Session): DeviceRow => ({
-    ...device, accessToken, refreshToken, username: user?.username ?? device.username, links: refreshToken ? device.links : undefined,
+const withSession = (device: DeviceRow, { accessToken, refreshToken, user, guest }: Session): DeviceRow => ({
+    ...device, accessToken, refreshToken, username: user?.username ?? device.username,
+    ...!refreshToken && { links: undefined, linkAddresses: undefined },
+    ...guest && { guest: { ...guest, name: user?.username === guestMark ? device.guest?.name : undefined } },
 });
 
 /**

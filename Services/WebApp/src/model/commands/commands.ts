@@ -29,6 +29,11 @@ export interface Accounts {
      * password. It gets another name only if somebody else has taken its own (`username_taken`).
      */
     bringBack(username: string, password: string): Promise<void>;
+    /**
+     * Follows a link for anyone, and returns its list. Who is logged in joins the list; others become
+     * its guest. A guest who logs in or registers takes the list and their edits along.
+     */
+    openLink(token: string): Promise<ID>;
     /** Opens another account of this browser. This needs no network. */
     open(user: ID): Promise<void>;
     /**
@@ -56,6 +61,8 @@ export interface Model {
     readonly lists: Store<readonly ListSummary[]>;
     readonly sync: Store<SyncStatus>;
     readonly storage: Store<StorageStatus>;
+    /** Set while a guest's first edit waits for their name. It takes the name, or null to drop the edit. */
+    readonly nameQuestion: Store<((name: string | null) => void) | null>;
     /**
      * The content of a list; null while it loads. If the list is not on this device, `role` is
      * null. Others see that this person has the list open as long as somebody subscribes.
@@ -182,6 +189,10 @@ export interface Model {
     removeMember(list: ID, user: ID): Promise<void>;
     leave(list: ID): Promise<void>;
     join(token: string): Promise<ID>;
+    /** Makes one of `ListContent.links`. */
+    shareWithAnyone(list: ID, options: { role: Role; expiresInSeconds?: number }): Promise<void>;
+    revokeLink(list: ID, link: ID): Promise<void>;
+    joinByLink(token: string): Promise<ID>;
     /** The changes of the whole list or of one wish. */
     history(list: ID, options?: { item?: ID; limit?: number }): Promise<History>;
 }

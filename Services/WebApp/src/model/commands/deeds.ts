@@ -125,6 +125,7 @@ export class DeedWriter {
 
     /** Changes what the person's shelf says about a list. Null takes the list off the shelf. */
     shelf(list: ID, intent: Intent): Promise<void> {
+        if (this.writer.device.guest) throw new ModelError("forbidden", "A guest has no lists of their own.");
         return this.do(this.writer.device.shelf, 1, item(list), intent);
     }
 

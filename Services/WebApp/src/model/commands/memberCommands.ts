@@ -1,6 +1,7 @@
 // The commands that need the server: invitations, members, and the history of a list.
 import { addressOf } from "../../base";
 import { GatewayError, type Gateway } from "../account/gateway";
+import { shownPerson } from "../guestNames";
 import { statuses } from "../storage/rows";
 import type { Steps } from "./steps";
 import type { Syncer } from "../sync/syncer";
@@ -85,8 +86,38 @@ export class MemberCommands {
         await this.removeMember(list, this.steps.library.device.user);
     }
 
-    async join(token: string): Promise<ID> {
-        const { id } = await this.gateway.json<{ id: ID }>("POST", `/v1/invitations/${encodeURIComponent(token)}`);
+    async shareWithAnyone(list: ID, options: { role: Role; expiresInSeconds?: number }): Promise<void> {
+        await this.deliver(list);
+        const { id, token } = await this.gateway.json<{ id: ID; token: string }>("POST", `/v1/lists/${list}/links`, options);
+        await this.keepAddress(list, id, addressOf(`/join#${token}`));
+    }
+
+    async revokeLink(list: ID, link: ID): Promise<void> {
+        await this.gateway.json("DELETE", `/v1/lists/${list}/links/${link}`);
+        await this.keepAddress(list, link);
+    }
+
+    /** Remembers or forgets the address of a link, and fetches the list's links as they are now. */
+    private async keepAddress(list: ID, link: ID, url?: string): Promise<void> {
+        await this.steps.write(async (writer) => {
+            const addresses = writer.replica.device.linkAddresses ??= {};
+            if (url) addresses[link] = url;
+            else delete addresses[link];
+            await writer.here(list);
+        });
+        await this.syncer.deliver(list);
+    }
+
+    join(token: string): Promise<ID> {
+        return this.joinBy(`/v1/invitations/${encodeURIComponent(token)}`);
+    }
+
+    joinByLink(token: string): Promise<ID> {
+        return this.joinBy("/v1/links/join", { token });
+    }
+
+    private async joinBy(path: string, body?: object): Promise<ID> {
+        const { id } = await this.gateway.json<{ id: ID }>("POST", path, body);
         // Fetches the list first, so that it is there when it is opened.
         await this.syncer.deliver(this.steps.library.device.shelf).then(() => this.syncer.deliver(id)).catch(() => undefined);
         this.syncer.syncNow();
@@ -98,7 +129,10 @@ export class MemberCommands {
         type Told = Omit<HistoryChange, "itemName" | "item"> & { item: { id: ID; name: string } | null };
         const { changes, knownSince } = await this.gateway.json<{ changes: Told[]; knownSince: string | null }>("GET", path);
         return {
-            changes: changes.map((change) => ({ ...change, item: change.item?.id ?? null, itemName: change.item?.name ?? null })),
+            changes: changes.map(({ item, by, ...change }) => {
+                const isOfMember = change.field === "role" || change.field === "removed" && change.from === null;
+                return { ...change, by: shownPerson(by), item: item?.id ?? null, itemName: item && (isOfMember ? shownPerson(item.name) : item.name) };
+            }),
             knownSince,
         };
     }

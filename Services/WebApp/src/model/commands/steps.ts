@@ -3,6 +3,7 @@ import { edits, type Side, type Way } from "../../core/edits";
 import { collections } from "../../core/forms";
 import { learnThings, shownName } from "../../core/things";
 import { DeedWriter } from "./deeds";
+import { GuestNaming } from "./guestNaming";
 import * as habits from "../habits";
 import type { Library } from "../library";
 import { mend } from "../sync/mending";
@@ -15,9 +16,12 @@ export class Steps {
     private readonly history = new UndoHistory();
     readonly undoable: Store<UndoStep | null> = this.history.undoable;
     readonly redoable: Store<UndoStep | null> = this.history.redoable;
+    readonly naming: GuestNaming;
 
     /** `onPerformed` is called whenever the changes of a command are on disk. */
-    constructor(private readonly replica: Replica, private readonly onPerformed: () => void) {}
+    constructor(private readonly replica: Replica, private readonly onPerformed: () => void) {
+        this.naming = new GuestNaming(replica);
+    }
 
     get library(): Library {
         return this.replica.library;
@@ -33,6 +37,7 @@ export class Steps {
     }
 
     async perform<Result>(step: Omit<UndoStep, "id">, body: (writer: DeedWriter) => Promise<Result>): Promise<Result> {
+        if (this.naming.isNeeded) await this.naming.ask();
         const { result, deeds, noted } = await this.write(async (writer) => {
             const result = await body(writer);
             return { result, deeds: writer.takeBack ?? writer.inverse, noted: writer.habits };

@@ -1,7 +1,7 @@
 // The rows of the tables in database.ts, and what an entry shows.
 import type { Fields, Value } from "../../core/forms";
 import type { Standing, StoredDevice } from "../../core/syncMachine";
-import type { Conflict, InvitationLink, SetAside, SyncPolicy, Tick } from "../types";
+import type { Conflict, InvitationLink, Role, SetAside, SyncPolicy, Tick } from "../types";
 
 /** The troubles of a document, numbered as in `SyncStatus` (Shared/SyncProtocol). */
 export const statuses = { forbidden: 1, gone: 2, notConfirmed: 4, invalid: 5 } as const;
@@ -34,6 +34,18 @@ export interface DeviceRow extends StoredDevice {
     strays?: [list: string, id: string][];
     /** The latest invitation link of each list, by the list's id; see `Model.link`. */
     links?: Record<string, InvitationLink>;
+    /** The addresses of the links for anyone that this device has made, by the links' ids. */
+    linkAddresses?: Record<string, string>;
+    guest?: Guest;
+}
+
+/** What a link gives to somebody without an account. */
+export interface Guest {
+    list: string;
+    listName: string;
+    role: Role;
+    /** The name that they have typed, until the server has it. */
+    name?: string;
 }
 
 /** What is stored about a document, apart from its entries. */

@@ -4,6 +4,7 @@ import { fromBase64, toBase64 } from "../../core/bytes";
 import { collections } from "../../core/forms";
 import { SyncMachine } from "../../core/syncMachine";
 import type { Gateway } from "../account/gateway";
+import { shownPerson } from "../guestNames";
 import { liveAddress } from "./liveAddress";
 import { mend } from "./mending";
 import type { Replica } from "../storage/replica";
@@ -59,6 +60,8 @@ export class Live {
     private socket: WebSocket | null = null;
     /** The token that the bridge refused: its session may have ended. */
     private refusedToken: string | null = null;
+    /** The name in the token with which the connection was made. */
+    private username = "";
     private isWanted = false;
     private isReady = false;
     /** Tells the pauses between attempts to connect. */
@@ -106,6 +109,7 @@ export class Live {
             if (!this.isWanted || this.socket) return;
             const socket = new WebSocket(liveAddress(live, location));
             this.socket = socket;
+            this.username = this.replica.library.device.username;
             socket.onopen = () => socket.send(JSON.stringify({ token }));
             socket.onmessage = ({ data }) => this.hear(JSON.parse(String(data)) as Frame);
             socket.onclose = ({ code }) => {
@@ -144,7 +148,7 @@ export class Live {
     follow(): void {
         if (!this.isReady) return;
         const { library } = this.replica;
-        const wanted = new Set([library.device.shelf, ...library.shelved]);
+        const wanted = new Set([...library.shelves, ...library.shelved]);
         const more = [...wanted].filter((id) => !this.followed.has(id));
         const less = [...this.followed].filter((id) => !wanted.has(id));
         for (const id of more) this.followed.add(id);
@@ -183,7 +187,7 @@ export class Live {
         if (frame.error?.list) this.unfollowed(frame.error.list, frame.error.code);
         for (const { list, reason } of frame.unfollowed ?? []) this.unfollowed(list, reason);
         const revoked = (frame.unfollowed ?? []).filter(({ reason }) => reason === "revoked").map(({ list }) => list);
-        if (revoked.length > 0) this.onBehind([this.replica.library.device.shelf, ...revoked]);
+        if (revoked.length > 0) this.onBehind([...this.replica.library.shelves, ...revoked]);
     }
 
     /**
@@ -194,6 +198,9 @@ export class Live {
         for (const id of this.refused) this.followed.delete(id);
         this.refused.clear();
         this.follow();
+        // Others see that a guest has the list open once the bridge knows their name.
+        const { guest, username } = this.replica.library.device;
+        if (guest && username !== this.username) this.socket?.close();
     }
 
     /**
@@ -233,7 +240,7 @@ export class Live {
 
     private showPresent(list: string, users: { user: string; username: string }[]): void {
         const { library } = this.replica;
-        this.showNames(list, users.filter(({ user }) => user !== library.device.user).map(({ username }) => username));
+        this.showNames(list, users.filter(({ user }) => user !== library.device.user).map(({ username }) => shownPerson(username)));
     }
 
     /** Without a connection it is not known who has a list open. */
@@ -298,6 +305,6 @@ export class Live {
         const { library, module } = this.replica;
         if (by === "" || module.weight(delta, library.device.replica) > 0) return;
         const items = module.subjects(delta).keys.filter(({ collection }) => collection === collections.items).map(({ id }) => id);
-        if (items.length > 0) remote.push({ list, by, items, removed: [] });
+        if (items.length > 0) remote.push({ list, by: shownPerson(by), items, removed: [] });
     }
 }

@@ -67,7 +67,7 @@ export class SyncQueue {
 
     /** Reports that there is no network, and tries again later. */
     interrupt(): void {
-        this.machine.want([this.replica.library.device.shelf]);
+        this.machine.want(this.everything.slice(0, 1));
         this.fail(new GatewayError(0, "offline", "The browser has no network."), this.machine.pause());
     }
 
@@ -79,7 +79,7 @@ export class SyncQueue {
     /** Everything that this person has, the shelf first. */
     get everything(): string[] {
         const { library } = this.replica;
-        return [library.device.shelf, ...library.shelved, ...this.waiting];
+        return [...library.shelves, ...library.shelved, ...this.waiting];
     }
 
     private async run(): Promise<void> {

@@ -14,6 +14,7 @@ export function listMenu(model: Model, summary: ListSummary): MenuItem[] {
         ? { label: t("lists.trash"), icon: "trash", danger: true, divided: true, onSelect: () => void trash(model, summary) }
         : { label: t("lists.leave"), icon: "leave", danger: true, divided: true, onSelect: () => void leave(model, summary) };
     const exporting: MenuItem = { label: t("export.title"), icon: "download", onSelect: () => showOverlay({ kind: "export", list }) };
+    if (model.account.guestOf) return [exporting];
     if (trashed) {
         const restore: MenuItem = { label: t("lists.restore"), icon: "restore", onSelect: () => void run(model.setTrashed(list, false)) };
         return owner ? [restore, exporting] : [exporting, ending];

@@ -1,6 +1,7 @@
 // Everything about syncing: where the changes are, since when, what was refused, and what to do.
+import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
-import { formatDate, formatRelative, t } from "../../i18n/i18n";
+import { formatBytes, formatDate, formatRelative, t } from "../../i18n/i18n";
 import type { Accounts, Model, SyncStatus } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
@@ -21,14 +22,15 @@ export function SyncDialog({ model, accounts }: { model: Model; accounts: Accoun
     const isWhole = useStore(model.lists).every(({ trouble }) => trouble !== "gone");
     useMinute();
     const { phase, problem } = status;
+    const hasLinkEnded = phase === "signed-out" && Boolean(model.account.guestOf);
     return (
         <Dialog title={t("sync.title")} onClose={closeOverlay} footer={phase === "signed-out"
-            ? <Button kind="primary" label={t("login.submit")} onClick={() => { closeOverlay(); navigate(loginPath()); }} />
+            ? !hasLinkEnded && <Button kind="primary" label={t("login.submit")} onClick={() => { closeOverlay(); navigate(loginPath()); }} />
             : <Button kind="primary" icon="sync" busy={phase === "syncing"} label={t("sync.now")} onClick={() => void run(model.syncNow())} />}>
             <div className="stack">
                 <div className={`sync-state sync-${phase}`} role="status">
                     <span className="empty-icon"><Icon name={phaseIcons[phase]} size={28} /></span>
-                    <div><strong>{phaseWords(status)}</strong><p>{t(`sync.${phase}.text`)}</p></div>
+                    <div><strong>{phaseWords(status)}</strong><p>{t(hasLinkEnded ? "error.link_ended" : `sync.${phase}.text`)}</p></div>
                 </div>
                 {problem && <p className="field-error">{problemText(problem)}</p>}
                 {problem === "account_lost" && <LostAccountForm model={model} accounts={accounts} />}
@@ -67,20 +69,33 @@ function Fact({ icon, children }: { icon: IconName; children: ReactNode }) {
     return <li><Icon name={icon} size={20} /><span>{children}</span></li>;
 }
 
+/** The account's quota in bytes if it is used up. Null also while the server cannot tell. */
+function useFullQuota(model: Model, isSuspected: boolean): number | null {
+    const [quota, setQuota] = useState<number | null>(null);
+    useEffect(() => {
+        if (!isSuspected || model.account.guestOf) return;
+        model.ask<{ usedBytes: number; quotaBytes: number | null }>("GET", "/v1/storage")
+            .then(({ usedBytes, quotaBytes }) => setQuota(quotaBytes && usedBytes >= quotaBytes ? quotaBytes : null), () => setQuota(null));
+    }, [isSuspected]);
+    return quota;
+}
+
 function SetAside({ model }: { model: Model }) {
     const { setAside } = useStore(model.sync);
+    const quota = useFullQuota(model, setAside.some(({ reason }) => reason === "invalid"));
     if (!setAside.length) return null;
     return (
         <section className="set-aside">
             <h3>{t("sync.setAside", { count: setAside.length })}</h3>
-            <p className="field-hint">{t("sync.setAsideText")}</p>
+            {quota ? <p className="field-error">{t("sync.accountFull", { quota: formatBytes(quota) })}</p>
+                : <p className="field-hint">{t("sync.setAsideText")}</p>}
             <ul>
                 {setAside.map((change, index) => (
                     <li key={index}>
                         <strong dir="auto">{change.itemName ?? change.listName}</strong>
                         {change.itemName && <> · <span dir="auto">{change.listName}</span></>}
                         {asideWords(change).map((words) => <span key={words} className="set-aside-change" dir="auto">{words}</span>)}
-                        <small>{t(change.isTrashed ? "transfer.trashed" : `trouble.${change.reason}`)} · {formatRelative(change.atMilliseconds)}</small>
+                        <small>{t(change.isTrashed ? "transfer.trashed" : change.reason === "invalid" ? "sync.notTaken" : `trouble.${change.reason}`)} · {formatRelative(change.atMilliseconds)}</small>
                     </li>
                 ))}
             </ul>

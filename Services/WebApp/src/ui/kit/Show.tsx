@@ -6,7 +6,7 @@ import type { IconName } from "./Icon";
 
 /** A person's initials on a colour that is derived from the name. */
 export function Avatar({ name, size = 32 }: { name: string; size?: number }) {
-    const initials = name.split(/[\s._-]+/).filter(Boolean).slice(0, 2).map((word) => [...word][0]).join("").toLocaleUpperCase();
+    const initials = name.replace(/ \([^(]*\)$/, "").split(/[\s._(-]+/).filter(Boolean).slice(0, 2).map((word) => [...word][0]).join("").toLocaleUpperCase();
     return (
         <span className="avatar" aria-hidden="true" title={name}
             style={{ background: avatarColor(name), inlineSize: size, blockSize: size, fontSize: size * 0.4 }}>{initials}</span>

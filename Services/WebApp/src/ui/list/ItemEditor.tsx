@@ -30,7 +30,8 @@ export interface EditorContext {
     remove(item: Item): void;
     removeWish(wish: ID): void;
     showHistory(item: Item): void;
-    transfer(item: Item): void;
+    /** Null for a guest, who has no other list. */
+    transfer: ((item: Item) => void) | null;
 }
 
 interface ItemEditorProps {
@@ -99,7 +100,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
                 </label>
                 <PlanFields item={item} plan={typed.plan ?? {}} members={context.members()}
                     onChange={(plan) => setTyped((now) => ({ ...now, plan: { ...now.plan, ...plan } }))} />
-                {!gone && <Button icon="transfer" label={t("transfer.title")} disabled={!hasName || !hasAmount} onClick={() => { onDone(); context.transfer(item); }} />}
+                {!gone && context.transfer && <Button icon="transfer" label={t("transfer.title")} disabled={!hasName || !hasAmount} onClick={() => { onDone(); context.transfer?.(item); }} />}
             </div>
         </Dialog>
     );

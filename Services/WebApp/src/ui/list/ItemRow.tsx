@@ -1,6 +1,7 @@
 // One item of the list. It renders again only when something that it shows has changed.
 import { memo } from "react";
 import { formatRelative, t } from "../../i18n/i18n";
+import { isGuestName } from "../../model/guestNames";
 import type { Conflict, Item, Shop } from "../../model/types";
 import { Avatar, Icon } from "../kit";
 import { isPlanned, PlanNote } from "../plan/PlanNote";
@@ -193,6 +194,7 @@ function By({ item, live }: { item: Item; live: string | null }) {
     return (
         <span className="item-by" title={t("list.lastBy", { name, when: formatRelative(item.updatedMilliseconds) })}>
             <Avatar name={name} size={24} />
+            {isGuestName(name) && <span className="item-guest">{t("guest.mark")}</span>}
             {live !== null && <span className="item-live-name"><bdi>{cut(name || t("list.somebody"), 20)}</bdi></span>}
         </span>
     );

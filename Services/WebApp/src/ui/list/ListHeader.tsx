@@ -34,7 +34,7 @@ export function ListHeader(props: ListHeaderProps) {
             <header className="list-head" data-filtering={filter !== null || undefined}>
                 {renaming
                     ? <RenameField model={model} content={content} onDone={() => setRenaming(false)} />
-                    : <Title name={content.name} onRename={readOnly ? null : () => setRenaming(true)} />}
+                    : <Title name={content.name} onRename={readOnly || model.account.guestOf ? null : () => setRenaming(true)} />}
                 <Undo model={model} />
                 {filter !== null ? <FilterBox filter={filter} onFilter={onFilter} /> : wide && <FilterButton onFilter={onFilter} />}
                 {content.role === "owner" && !content.trashed && (wide

@@ -1,22 +1,28 @@
 // The screen of one list: its items, or the reason why they cannot be shown.
 import { useEffect, useMemo, useState } from "react";
 import { t } from "../../i18n/i18n";
-import type { ID, ListContent, Model } from "../../model/types";
+import type { ID, ListContent, Model, Store, SyncStatus } from "../../model/types";
 import { Button, Empty, Notice, useStore } from "../kit";
 import { run } from "../run";
 import { Link } from "../router";
 import { ListBoard } from "./ListBoard";
 
 const patienceMilliseconds = 300;
+const noStatus: Store<SyncStatus | null> = { get: () => null, subscribe: () => () => undefined };
 
 export function ListScreen({ model, id }: { model: Model; id: ID }) {
     const content = useStore(useMemo(() => model.list(id), [model, id]));
     const summary = useStore(model.lists).find((list) => list.id === id);
-    const waiting = useDelayed(content === null);
-    if (!content) return <div className="list-waiting" role="status" aria-label={t("list.loading")}>{waiting && <span className="spinner" />}</div>;
+    const { guestOf } = model.account;
+    // Only a guest's screen depends on it, and every edit changes it.
+    const phase = useStore(id === guestOf ? model.sync : noStatus)?.phase;
+    const isComing = id === guestOf && !content?.role && (phase === "waiting" || phase === "syncing");
+    const waiting = useDelayed(content === null || isComing);
+    if (!content || isComing) return <div className="list-waiting" role="status" aria-label={t("list.loading")}>{waiting && <span className="spinner" />}</div>;
     // Somebody who was removed from a list keeps the copy that is on this device.
     if (!content.role && content.members.length === 0) return <NotHere content={content} isShelved={summary !== undefined} />;
-    const readOnly = !content.role || content.role === "viewer" || content.trashed || content.trouble === "forbidden";
+    const readOnly = !content.role || content.role === "viewer" || content.trashed || content.trouble === "forbidden"
+        || id === guestOf && phase === "signed-out";
     return <ListBoard model={model} content={content} readOnly={readOnly} banner={<State model={model} content={content} />} />;
 }
 

@@ -44,7 +44,8 @@ export function Members({ model, content, disabled, onLeft }: MembersProps & { o
     const manages = content.role === "owner";
     const owners = content.members.filter((member) => member.role === "owner").length;
     const remove = async ({ user, name }: Member) => {
-        const question = { title: t("share.removeTitle", { name }), text: t("share.removeText"), confirm: t("list.remove"), danger: true };
+        const text = `${t("share.removeText")} ${content.links.length > 0 ? t("share.removeLinked") : ""}`.trim();
+        const question = { title: t("share.removeTitle", { name }), text, confirm: t("list.remove"), danger: true };
         if (await confirmDialog(question)) await run(model.removeMember(content.id, user));
     };
     return (
@@ -57,7 +58,7 @@ export function Members({ model, content, disabled, onLeft }: MembersProps & { o
                         <span className="people-name"><bdi>{member.name}</bdi>{facts(member)}</span>
                         {manages && !(member.isMe && owners === 1)
                             ? <Select hideLabel label={t("share.roleOf", { name: member.name })} value={member.role} disabled={disabled}
-                                options={roleOptions()}
+                                options={roleOptions().filter(({ value }) => !member.link || value !== "owner")}
                                 onChange={(role) => void run(model.setRole(content.id, member.user, role as Role))} />
                             : <span className="people-role">{t(`role.${member.role}`)}</span>}
                         {manages && !member.isMe && (

@@ -39,8 +39,8 @@ export function SelectionBar({ model, content, selection, ids }: SelectionBarPro
             <IconButton icon={checks ? "check" : "restore"} label={t(checks ? "list.check" : "list.uncheck")} disabled={none}
                 onClick={() => void act(() => model.setChecked(content.id, [...ids], checks))} />
             <IconButton icon="category" label={t("list.moveToCategory")} disabled={none} onClick={() => setChoosing(true)} />
-            <IconButton icon="transfer" label={t("transfer.title")} disabled={none}
-                onClick={() => showOverlay({ kind: "transfer", list: content.id, items: selected.map(({ id }) => id), onDone: selection.end })} />
+            {!model.account.guestOf && <IconButton icon="transfer" label={t("transfer.title")} disabled={none}
+                onClick={() => showOverlay({ kind: "transfer", list: content.id, items: selected.map(({ id }) => id), onDone: selection.end })} />}
             <IconButton icon="trash" label={t("list.remove")} disabled={none}
                 onClick={() => void act(() => model.removeItems(content.id, [...ids]))} />
             {choosing && <CategoryDialog categories={model.categories(content.id)} onClose={() => setChoosing(false)}

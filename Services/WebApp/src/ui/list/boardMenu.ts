@@ -37,7 +37,7 @@ export function boardMenu(
 }
 
 function notifying(model: Model, { id: list, members, trashed }: ListContent): MenuItem[] {
-    if (trashed) return [];
+    if (trashed || model.account.guestOf) return [];
     const choose: MenuItem = { label: t("common.notifications"), icon: "bell", onSelect: () => showOverlay({ kind: "notifications", list }) };
     const shop: MenuItem = { label: t("notify.shopping"), icon: "basket", onSelect: () => void goShopping(model, list) };
     return members.length > 1 ? [shop, choose] : [choose];

@@ -26,7 +26,7 @@ export function historyWords(
     if (field === "removed" && !itemName && fromKnown && typeof from !== "string") return t("history.link.ended");
     const quoted = (text: string) => t("history.quoted", { text: cut(text, 60) });
     const name = itemName ? quoted(itemName) : t("history.anItem");
-    const role = field === "role" || field === "invitation";
+    const role = field === "role" || field === "invitation" || field === "link";
     const words = (value: unknown, unit: string | null) => {
         if (role) return t(`role.${roles[String(value)] ?? value}`);
         if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("history.formerShop");

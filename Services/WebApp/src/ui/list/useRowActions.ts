@@ -57,7 +57,8 @@ export function useRowActions(around: Around): RowActions {
                 remove: (item) => void run(now().model.removeItems(list(), [item.id])),
                 removeWish: (wish) => void run(now().model.removeWish(list(), wish)),
                 showHistory: (item) => now().showHistory(item),
-                transfer: (item) => showOverlay({ kind: "transfer", list: list(), items: item.wishes.map(({ wish }) => wish.id) }),
+                transfer: now().model.account.guestOf ? null
+                    : (item) => showOverlay({ kind: "transfer", list: list(), items: item.wishes.map(({ wish }) => wish.id) }),
             },
         };
     }, []);

@@ -24,7 +24,7 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
     const [provider, setProvider] = useState<{ name?: string; only?: boolean }>({});
     const [proxyAsks, setProxyAsks] = useState(false);
     const invited = useInvited(invitation());
-    const ended = current && !current.account.signedIn ? current.account.username : "";
+    const ended = current && !current.account.signedIn && !current.account.guestOf ? current.account.username : "";
     useEffect(() => {
         document.title = "Larder";
         accounts.provider().then(setProvider, ({ code }: ModelError) => setProxyAsks(code === "proxy_login"));
@@ -59,6 +59,7 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
                     {provider.name && (
                         <a className="button button-plain" href={addressOf(`/v1/oidc?join=${invitation() ?? ""}`)}>{t("login.with", { name: provider.name })}</a>
                     )}
+                    {!invited && !current && <p className="login-other"><Link className="text-button" to="/join">{t("guest.openLink")}</Link></p>}
                     <KnownAccounts accounts={accounts} known={known.filter(({ user }) => user !== current?.account.user)} />
                 </section>
             </main>

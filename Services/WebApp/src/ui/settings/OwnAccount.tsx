@@ -80,7 +80,7 @@ export function tellDeleted(goneAt: string): void {
 function fates(model: Model): { text: string; names: string[] }[] {
     const names: Record<"deletesLists" | "passesLists" | "leavesLists", string[]> = { deletesLists: [], passesLists: [], leavesLists: [] };
     for (const { id, name, role } of model.lists.get()) {
-        const others = model.peek(id)?.members.filter(({ isMe }) => !isMe) ?? [];
+        const others = model.peek(id)?.members.filter(({ isMe, link }) => !isMe && !link) ?? [];
         if (role === null) continue;
         names[others.length === 0 ? "deletesLists" : others.some((other) => other.role === "owner") ? "leavesLists" : "passesLists"].push(name);
     }

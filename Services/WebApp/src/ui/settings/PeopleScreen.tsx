@@ -1,22 +1,20 @@
-// The page for administrators: who has an account on this server, who may make one, and whether
-// the server works.
+// The page for administrators: who has an account on this server, who may make one, whether
+// lists can be shared by a link, and whether the server works.
 import { useEffect, useState } from "react";
 import { addressOf } from "../../base";
 import { formatDate, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
-import { Avatar, Button, Checkbox, Dialog, Icon, Segmented, confirmDialog, useStore } from "../kit";
+import { Avatar, Button, Checkbox, Dialog, Icon, Segmented, confirmDialog } from "../kit";
 import { MadeLink } from "../list/MadeLink";
-import { onDemand } from "../onDemand";
 import { run } from "../run";
 import { tellDeleted } from "./OwnAccount";
-
-const ServerChecks = onDemand("ServerChecks");
+import { ServerChecks } from "./ServerChecks";
 
 const registrations = ["open", "invitation", "closed"] as const;
 
 interface Settings {
-    administrator: boolean;
     registration: typeof registrations[number];
+    links: boolean;
 }
 
 interface Person {
@@ -26,17 +24,6 @@ interface Person {
     administrator: boolean;
     locked: boolean;
     lists: number;
-}
-
-/** Whether this person is an administrator; false also if the server cannot be asked. */
-export function useAdministrator(model: Model): boolean {
-    const [is, set] = useState(false);
-    const { phase } = useStore(model.sync);
-    const reachable = phase !== "offline" && phase !== "signed-out";
-    useEffect(() => {
-        if (reachable) model.ask<Settings>("GET", "/v1/admin").then(({ administrator }) => set(administrator), () => undefined);
-    }, [model, reachable]);
-    return is;
 }
 
 async function everybody(model: Model): Promise<Person[]> {
@@ -49,27 +36,26 @@ async function everybody(model: Model): Promise<Person[]> {
     return people;
 }
 
-export function PeopleScreen({ model }: { model: Model }) {
-    const [registration, setRegistration] = useState<Settings["registration"] | null>(null);
+export function People({ model }: { model: Model }) {
+    const [settings, setSettings] = useState<Settings | null>(null);
     const [people, setPeople] = useState<readonly Person[]>([]);
     const [chosen, setChosen] = useState<string | null>(null);
     useEffect(() => {
         void run(everybody(model).then(setPeople));
-        void run(model.ask<Settings>("GET", "/v1/admin").then((settings) => setRegistration(settings.registration)));
+        void run(model.ask<Settings>("GET", "/v1/admin").then(setSettings));
     }, [model]);
-    const decide = async (wanted: Settings["registration"]) => {
-        const settings = await run(model.ask<Settings>("PATCH", "/v1/admin", { registration: wanted }));
-        if (settings) setRegistration(settings.registration);
+    const decide = async (wanted: Partial<Settings>) => {
+        await run(model.ask<Settings>("PATCH", "/v1/admin", wanted).then(setSettings));
     };
     const person = people.find(({ id }) => id === chosen);
     return (
-        <div className="screen settings">
-            <header className="screen-head"><h1>{t("share.members")}</h1></header>
-            {registration && (
+        <>
+            {settings && (
                 <section className="card settings-section">
                     <h2><Icon name="person" size={20} />{t("people.registration")}</h2>
-                    <Segmented label={t("people.registration")} value={registration} onChange={(wanted) => void decide(wanted)}
+                    <Segmented label={t("people.registration")} value={settings.registration} onChange={(registration) => void decide({ registration })}
                         options={registrations.map((value) => ({ value, label: t(`people.${value}`) }))} />
+                    <Checkbox label={t("anyone.allow")} hint={t("anyone.allowHint")} checked={settings.links} onChange={(links) => void decide({ links })} />
                 </section>
             )}
             <section className="card settings-section">
@@ -86,13 +72,13 @@ export function PeopleScreen({ model }: { model: Model }) {
                     ))}
                 </ul>
             </section>
-            {registration && <ServerChecks model={model} />}
+            {settings && <ServerChecks model={model} />}
             {person && (
                 <PersonDialog model={model} person={person} onClose={() => setChosen(null)}
                     onDeleted={() => setPeople(people.filter((other) => other !== person))}
                     onChange={(changed) => setPeople(people.map((other) => other.id === changed.id ? changed : other))} />
             )}
-        </div>
+        </>
     );
 }
 

@@ -26,7 +26,7 @@ export function useProvider(model: Model): Provider {
             if (told.name) setProvider({ ...told, ...await model.ask<{ linked: boolean }>("GET", "/v1/oidc/links") });
         };
         // Without a network there is nothing to offer.
-        if (!signedOut) load().catch(() => undefined);
+        if (!signedOut && !model.account.guestOf) load().catch(() => undefined);
     }, [model, signedOut]);
     return provider;
 }

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { ReactElement } from "react";
 import { has, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
-import { Button, Icon } from "../kit";
+import { Button, confirmDialog, Icon } from "../kit";
 import { done } from "../run";
 import { checkServer } from "./checks";
 import type { Check } from "./checks";
@@ -21,6 +21,7 @@ export function ServerChecks({ model }: { model: Model }): ReactElement {
         setBusy(false);
     };
     const confirm = async () => {
+        if (!await confirmDialog({ title: t("checks.rollback"), text: t("checks.rollbackWarning"), confirm: t("guest.continue"), danger: true })) return;
         if (!await done(model.ask("POST", "/v1/admin/rollback"))) return;
         await done(model.syncNow());
         await check();

@@ -14,18 +14,19 @@ import { run } from "../run";
 import { phaseWords } from "../shell/SyncBadge";
 import { setTheme, theme, themes } from "../theme";
 import { OwnAccount } from "./OwnAccount";
-import { useAdministrator } from "./PeopleScreen";
 import { useProvider } from "./Provider";
 import { Section } from "./Section";
 import { Sessions } from "./Sessions";
+import { useAdministrator } from "./useAdministrator";
 
 export function SettingsScreen({ model, accounts }: { model: Model; accounts: Accounts }) {
     const sync = useStore(model.sync);
     const provider = useProvider(model);
+    const { guestOf } = model.account;
     return (
         <div className="screen settings">
             <header className="screen-head"><h1>{t("settings.title")}</h1></header>
-            <Account model={model} accounts={accounts} provider={provider.linked ? provider.name : null} />
+            {!guestOf && <Account model={model} accounts={accounts} provider={provider.linked ? provider.name : null} />}
             <Looks />
             <Section icon="sync" title={t("sync.title")}>
                 <PolicySelect model={model} />
@@ -39,7 +40,7 @@ export function SettingsScreen({ model, accounts }: { model: Model; accounts: Ac
                 <p>{t("settings.dataText")}</p>
                 <div className="row">
                     <Button icon="download" label={t("storage.export")} onClick={() => showOverlay({ kind: "export" })} />
-                    <Button icon="upload" label={t("import.title")} onClick={() => showOverlay({ kind: "import" })} />
+                    {!guestOf && <Button icon="upload" label={t("import.title")} onClick={() => showOverlay({ kind: "import" })} />}
                 </div>
             </Section>
             <Section icon="info" title={t("settings.about")}>
@@ -47,7 +48,7 @@ export function SettingsScreen({ model, accounts }: { model: Model; accounts: Ac
                 <div className="row"><Button icon="keyboard" label={t("keys.title")} onClick={() => showOverlay({ kind: "keys" })} /></div>
             </Section>
             {/* The last one, so that nothing jumps when the server has told the sessions. */}
-            {sync.phase !== "signed-out" && <Sessions model={model} provider={provider} />}
+            {sync.phase !== "signed-out" && !guestOf && <Sessions model={model} provider={provider} />}
         </div>
     );
 }

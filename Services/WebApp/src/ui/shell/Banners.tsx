@@ -7,14 +7,18 @@ import { Notice } from "../kit/Show";
 import { useStore } from "../kit/store";
 import { PlainHttpNotice } from "./PlainHttpNotice";
 import { ReturnedNotice } from "./ReturnedNotice";
+import { onDemand } from "../onDemand";
 import { showOverlay } from "../overlay";
 import { ProxyLogin } from "../ProxyLogin";
 import { problemText } from "../run";
 import { Link, loginPath } from "../router";
 
+const LinkEnded = onDemand("LinkEnded");
+
 export function Banners({ model }: { model: Model }) {
     const { failure } = useStore(model.storage);
     const { phase, problem, setAside, returned, syncedMilliseconds } = useStore(model.sync);
+    const { guestOf } = model.account;
     const details = <Button label={t("sync.details")} onClick={() => showOverlay({ kind: "sync" })} />;
     return (
         <div className="banners">
@@ -26,7 +30,8 @@ export function Banners({ model }: { model: Model }) {
                     <strong>{t(`storage.${failure}.title`)}</strong> {t(`storage.${failure}.text`)}
                 </Notice>
             )}
-            {phase === "signed-out" && (
+            {phase === "signed-out" && guestOf && <LinkEnded model={model} list={guestOf} />}
+            {phase === "signed-out" && !guestOf && (
                 <Notice icon="cloudOff" action={<Link className="button button-primary" to={loginPath()}>{t("login.submit")}</Link>}>
                     {t("sync.signed-out.text")}
                 </Notice>

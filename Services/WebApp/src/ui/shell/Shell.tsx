@@ -2,7 +2,7 @@
 // bar at the top with the way back, the state of syncing and the account.
 //
 // Every screen begins with an <h1>, which gets the focus when the screen is opened.
-import { useEffect, useRef } from "react";
+import { useEffect, useLayoutEffect, useRef } from "react";
 import { t } from "../../i18n/i18n";
 import type { Accounts, Model } from "../../model/types";
 import { Dashboard } from "../dashboard/Dashboard";
@@ -11,14 +11,13 @@ import { Overlays } from "../dialogs/Overlays";
 import { Empty } from "../kit/Show";
 import { useHotkey, useMedia } from "../kit/hooks";
 import { useStore } from "../kit/store";
-import { PeopleScreen } from "../settings/PeopleScreen";
 import { SettingsScreen } from "../settings/SettingsScreen";
 import { ListScreen } from "../list/ListScreen";
 import { LoginScreen } from "../login/LoginScreen";
 import { hasChoices } from "../notifications/choices";
 import { onDemand } from "../onDemand";
 import { showOverlay } from "../overlay";
-import { Link, useRoute } from "../router";
+import { Link, navigate, useRoute } from "../router";
 import type { Route } from "../router";
 import { Banners } from "./Banners";
 import { useLastList } from "./lastList";
@@ -28,23 +27,27 @@ import { TopBar } from "./TopBar";
 import { redo, undo, useTold } from "./Undo";
 import { useUpdateToast } from "./update";
 
+const GuestNameDialog = onDemand("GuestNameDialog");
+const People = onDemand("People");
 const Subscriber = onDemand("Subscriber");
 
 export function Shell({ model, accounts }: { model: Model; accounts: Accounts }) {
     const route = useRoute();
     const wide = useMedia("(width >= 56.25em)");
+    const nameAnswer = useStore(model.nameQuestion);
     const main = useRef<HTMLElement>(null);
     useHotkey("mod+z", () => void undo(model));
     useHotkey("mod+shift+z", () => void redo(model));
     useHotkey("mod+y", () => void redo(model));
     useHotkey("?", () => showOverlay({ kind: "keys" }));
-    useHotkey("n", () => showOverlay({ kind: "create" }));
+    useHotkey(model.account.guestOf ? "" : "n", () => showOverlay({ kind: "create" }));
     useTold(model);
     useUpdateToast(accounts);
     useScreenFocus(main, route);
     useTitle(model, route);
     useLastList(model, route);
-    if (route.name === "login") return <LoginScreen accounts={accounts} />;
+    useGuestsList(model, route);
+    if (route.name === "login" || route.name === "join" && model.account.guestOf) return <LoginScreen accounts={accounts} />;
     return (
         <div className="shell">
             <a className="skip" href="#main" onClick={(event) => { event.preventDefault(); focusScreen(main.current!); }}>{t("shell.skip")}</a>
@@ -54,6 +57,7 @@ export function Shell({ model, accounts }: { model: Model; accounts: Accounts })
                 <main id="main" ref={main} tabIndex={-1}><Screen model={model} accounts={accounts} route={route} /></main>
             </div>
             <Overlays model={model} accounts={accounts} />
+            {nameAnswer && <GuestNameDialog answer={nameAnswer} />}
             {hasChoices(model.account.user) && <Subscriber model={model} />}
             {route.name === "list" && <PrintSheet model={model} list={route.id} />}
         </div>
@@ -65,12 +69,24 @@ function Screen({ model, accounts, route }: { model: Model; accounts: Accounts; 
     case "list": return <ListScreen key={route.id} model={model} id={route.id} />;
     case "join": return <JoinScreen key={route.token} model={model} token={route.token} />;
     case "settings": return <SettingsScreen model={model} accounts={accounts} />;
-    case "people": return <PeopleScreen model={model} />;
+    case "people": return (
+        <div className="screen settings">
+            <header className="screen-head"><h1>{t("share.members")}</h1></header>
+            <People model={model} />
+        </div>
+    );
     case "dashboard": return <Dashboard model={model} section={route.section} create={route.create} find={route.find} />;
     default: return (
         <Empty whole icon="search" title={t("shell.unknown")} action={<Link className="button button-primary" to="/">{t("shell.home")}</Link>} />
     );
     }
+}
+
+/** A guest has one list, which takes the place of the overview. */
+function useGuestsList({ account: { guestOf } }: Model, route: Route): void {
+    useLayoutEffect(() => {
+        if (guestOf && route.name === "dashboard") navigate(`/list/${guestOf}`, { replace: true });
+    }, [route]);
 }
 
 /** Moves the focus to the heading when another screen is opened. */

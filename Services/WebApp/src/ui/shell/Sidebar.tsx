@@ -19,16 +19,18 @@ import { SyncBadge } from "./SyncBadge";
 export function Sidebar({ model, accounts, route }: { model: Model; accounts: Accounts; route: Route }) {
     const lists = useStore(model.lists).filter((list) => !list.archived && !list.trashed && !list.template);
     const known = useStore(accounts.known);
-    const { username } = model.account;
+    const { username, guestOf } = model.account;
     return (
         <aside className="sidebar">
             <Link className="brand-link" to="/" aria-label={t("shell.home")}><Brand /></Link>
-            <Button icon="plus" label={t("create.title")} onClick={() => showOverlay({ kind: "create" })} />
+            {!guestOf && <Button icon="plus" label={t("create.title")} onClick={() => showOverlay({ kind: "create" })} />}
             <nav className="sidebar-lists" aria-label={t("dashboard.lists")}>
-                <Link className="side-link" to="/" aria-current={route.name === "dashboard" && route.section !== "today" ? "page" : undefined}>
-                    <Icon name="template" size={20} /><span>{t("shell.overview")}</span>
-                </Link>
-                <DueLink lists={lists} current={route.name === "dashboard" && route.section === "today"} />
+                {!guestOf && <>
+                    <Link className="side-link" to="/" aria-current={route.name === "dashboard" && route.section !== "today" ? "page" : undefined}>
+                        <Icon name="template" size={20} /><span>{t("shell.overview")}</span>
+                    </Link>
+                    <DueLink lists={lists} current={route.name === "dashboard" && route.section === "today"} />
+                </>}
                 {lists.map((list) => <SideList key={list.id} list={list} current={route.name === "list" && route.id === list.id} />)}
             </nav>
             <SyncBadge model={model} />

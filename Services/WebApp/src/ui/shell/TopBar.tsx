@@ -13,10 +13,10 @@ import { SyncBadge } from "./SyncBadge";
 
 export function TopBar({ model, accounts, route }: { model: Model; accounts: Accounts; route: Route }) {
     const known = useStore(accounts.known);
-    const { username } = model.account;
+    const { username, guestOf } = model.account;
     return (
         <header className="top-bar">
-            {route.name === "dashboard"
+            {route.name === "dashboard" || route.name === "list" && route.id === guestOf
                 ? <Brand />
                 : <Link className="back-link" to="/"><Icon name="back" /><span>{t("dashboard.lists")}</span></Link>}
             <span className="spacer" />
