@@ -20,7 +20,7 @@ PROGRAMS=(larderd larder gateway ring-router storage-replica sync-batcher bridge
 BUILD_PACKAGES=(libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)
 RUN_PACKAGES=(redis-server postgresql curl openssl)
 # What the tests need besides.
-TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell webkit2gtk-driver xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji faketime glewlwyd prometheus shellcheck caddy nginx pgbouncer)
+TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell webkit2gtk-driver firefox-esr xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji faketime glewlwyd prometheus shellcheck caddy nginx pgbouncer)
 # What building the list app needs.
 WEB_PACKAGES=(wasi-libc binaryen nodejs esbuild node-typescript node-react node-react-dom node-hash.js node-chart.js node-qrcode-generator terser zopfli)
 

@@ -7,6 +7,7 @@ from playwright.sync_api import Locator, Page, expect
 from api import Person
 from device import ALL_LISTS, Device
 from home import WORDS, Home, furnish
+from links import Link
 from stack import ROOT
 from waiting import eventually
 
@@ -60,6 +61,7 @@ class Tour:
         page = self.page
         self.open(f"/join/{self.other.invite(self.other.create_list(WORDS[self.language].lists[3]))}", ".login-pitch p")
         yield "invitation to a stranger"
+        yield from self.guest()
         self.open("/", ".login-card")
         page.locator(".login-card [type=submit]").click()
         expect(page.locator(".login-card .field-error")).to_be_visible()
@@ -72,6 +74,28 @@ class Tour:
         expect(page.locator(".empty")).to_be_visible()
         yield "no list yet"
         self.home = furnish(self.person, self.other, self.language)
+
+    def guest(self) -> Iterator[str]:
+        page, party = self.page, self.other.create_list(WORDS[self.language].lists[3])
+        self.open("/join#link_", ".notice")
+        yield "wrong link"
+        self.other.add(party, "1")
+        link = Link.make(self.other, party)
+        link.enter("Gil").add(party, "2")
+        self.open(link.path, ".item")
+        page.get_by_role("checkbox").first.click()
+        expect(self.button("guest.continue")).to_be_visible()
+        yield "name of a guest"
+        page.get_by_role("dialog").get_by_role("textbox").fill("Ida")
+        page.keyboard.press("Enter")
+        expect(page.locator("[data-checked]")).to_have_count(1)
+        self.device.expects("status of 401")
+        link.revoke()
+        expect(self.button("common.tryAgain")).to_be_visible()
+        yield "ended link"
+        self.choose(self.account, "lists.leave")
+        self.button("lists.leave", page.get_by_role("dialog")).click()
+        expect(page.locator(".login-card")).to_be_visible()
 
     def dashboard(self) -> Iterator[str]:
         page = self.page
@@ -293,6 +317,12 @@ class Tour:
         dialog.locator(".people .icon-button").last.click()
         yield "question"
         page.keyboard.press("Escape")
+        dialog.locator(".segment").nth(1).click()
+        expect(self.button("anyone.turnOn")).to_be_visible()
+        yield "share with anyone"
+        self.button("anyone.turnOn").click()
+        expect(self.button("share.revoke")).to_be_visible()
+        yield "link for anyone"
         self.close()
 
     def notifications(self) -> Iterator[str]:

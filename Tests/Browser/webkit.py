@@ -64,8 +64,12 @@ class WebKit:
     def __init__(self, driver: webdriver.WebKitGTK) -> None:
         self.driver = driver
 
-    def open(self, url: str) -> None:
+    def open(self, url: str, leads_to: str = "") -> None:
+        """The driver loses the result of a script if the address changes while it runs."""
         self.driver.get(url)
+        eventually(
+            lambda: self.driver.current_url.endswith(leads_to), f"it leads to {leads_to}", 30
+        )
         self.driver.execute_script(NOTE_ERRORS)
 
     def reload(self) -> None:
@@ -105,6 +109,9 @@ class WebKit:
     def type(self, name: str, *keys: str) -> None:
         self.use("input", name, lambda field: field.send_keys(*keys))
 
+    def enter(self, name: str, text: str) -> None:
+        self.type(name, text, Keys.ENTER)
+
     def log_in(self, person: Person) -> None:
         self.wait_for(IS_TAKEN_OVER, "the app has started")
         self.click("Log in")  # a first visit offers to register
@@ -112,7 +119,7 @@ class WebKit:
         self.type("Password", person.password, Keys.ENTER)
 
     def add(self, name: str) -> None:
-        self.type("Add an item", name, Keys.ENTER)
+        self.enter("Add an item", name)
         eventually(lambda: name in self.texts("main .item-name"), f"WebKit shows {name}")
 
     def wait_names(self, *names: str) -> None:

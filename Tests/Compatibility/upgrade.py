@@ -6,6 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 import checks
+import guest_rights
 import releases
 import rolling
 import story
@@ -22,6 +23,7 @@ from web_app import browser_of
 
 # Services of earlier releases do not understand today's.
 FIRST_ROLLING = "4ff584e"
+LAST_WITHOUT_LINKS = "d2f27eb"
 UPDATE = "async () => { await (await navigator.serviceWorker.ready).update(); }"
 
 
@@ -116,6 +118,10 @@ def main(commit: str) -> None:
             except Exception as failure:
                 failure.add_note(servers.log_tails())
                 raise
+    if releases.contains(release, FIRST_ROLLING) and releases.contains(LAST_WITHOUT_LINKS, release):
+        print(f"today's gateway beside {release}")
+        with deployed(old) as servers:
+            guest_rights.release_refuses_guests(servers)
     print(f"{release}: nothing lost, nobody logged out, unsent edits arrived once")
 
 

@@ -1,0 +1,113 @@
+"""Tries everything that a server offers with the token of a guest."""
+
+import json
+import re
+from contextlib import closing
+from dataclasses import replace
+from typing import Any
+
+import websocket
+from api import Person, ask
+from command_line import CommandLine
+from deployment import Deployment
+from links import Link
+from programs import PATIENCE_SECONDS, TODAY
+from rolling import START_SPARE
+
+LIST = "/v1/lists/{list}"
+READING = {
+    "GET /v1/lists": 200,
+    f"GET {LIST}": 200,
+    f"GET {LIST}/history": 200,
+    f"GET {LIST}/members": 200,
+    "POST /v1/sync": 200,
+    "DELETE /v1/sessions": 204,
+}
+EDITING = READING | {
+    f"POST {LIST}/items": 201,
+    f"PATCH {LIST}/items/{{item}}": 200,
+    f"DELETE {LIST}/items/{{item}}": 204,
+}
+EMPTY_CONTEXT = "EQA="
+
+
+def statuses(url: str, guest: Person, owner: Person, list_id: str) -> dict[str, int]:
+    """The status of every operation that needs a token. The others must ignore the guest's."""
+    paths = json.loads(ask(url, "GET", "/v1/openapi.json")[2])["paths"]
+    values = {
+        "list": list_id,
+        "item": owner.add(list_id, "salt")["id"],
+        "user": owner.user,
+        "username": owner.username,
+    }
+    body = {
+        "name": "pepper",
+        "role": "editor",
+        "replica": "0" * 16,
+        "documents": [{"id": list_id, "kind": "list", "context": EMPTY_CONTEXT}],
+    }
+    operations = [(m.upper(), p) for p in paths for m in paths[p] if m != "parameters"]
+    # Removals come late, and the log-out last.
+    operations.sort(key=lambda each: (each[0] == "DELETE", each[1] == "/v1/sessions"))
+    found = {}
+    for method, path in operations:
+        target = re.sub(r"\{(\w+)\}", lambda name: values.get(name[1], "0" * 32), path)
+        request = (url, method, target, None if method in ("GET", "DELETE") else body)
+        status = ask(*request, {"Authorization": f"Bearer {guest.token}"})[0]
+        if paths[path][method.lower()].get("security") == []:
+            assert status == ask(*request)[0], f"{method} {path}"
+        else:
+            found[f"{method} {path}"] = status
+    return found
+
+
+def connect(live: str, token: str) -> websocket.WebSocket:
+    socket = websocket.create_connection(live, timeout=PATIENCE_SECONDS)
+    socket.send(json.dumps({"token": token}))
+    return socket
+
+
+def receive(socket: websocket.WebSocket, event: str) -> Any:
+    """The next frame of this event, or the code and the reason with which the bridge closes."""
+    while True:
+        opcode, data = socket.recv_data()
+        if opcode == websocket.ABNF.OPCODE_CLOSE:
+            return int.from_bytes(data[:2]), data[2:].decode()
+        if event in (frame := json.loads(data)):
+            return frame[event]
+
+
+def release_refuses_guests(servers: Deployment) -> None:
+    """Today's gateway admits guests beside the services of a release that knows none."""
+    old = servers.build
+    servers.up()
+    servers.wait_serving()
+    servers.build = TODAY
+    servers.shell(START_SPARE, "gateway", str(PATIENCE_SECONDS))
+    try:
+        owner = Person.register(servers.address("spare"), "anna", is_unique=True)
+        list_id = owner.create_list("Party")
+        links = [Link.make(owner, list_id, role) for role in ("viewer", "editor", "editor")]
+        guests = [link.enter("Gil") for link in links]
+        links[2].revoke()
+        for guest in guests:
+            found = statuses(servers.url, guest, owner, list_id)
+            assert set(found.values()) == {401}, found
+            with closing(connect(servers.live_url(), guest.token)) as socket:
+                assert receive(socket, "ready") == (1008, "the token is not valid")
+            refresh = {"refreshToken": guest.password}
+            assert ask(servers.url, "POST", "/v1/sessions/refresh", refresh)[0] == 401
+        print(f"ok  its bridge and {len(found)} operations refuse three kinds of guests")
+        for token in links[1].token, links[1].token.removeprefix("link_"):
+            assert ask(servers.url, "GET", f"/v1/invitations/{token}")[0] == 404
+        guests[1].add(list_id, "crisps")
+        larder = CommandLine(old, servers.folder / "anna")
+        larder("login", "anna", "--server", servers.url)
+        larder("add", "Party", "lemonade")
+        larder.sync()
+        assert "crisps" in json.dumps(larder("show", "Party"))
+        assert "lemonade" in guests[1].names(list_id)
+        assert replace(owner, url=servers.url).members(list_id)["anna"] == "owner"
+        print("ok  its gateway and command line go on with a list that has links and guests")
+    finally:
+        servers.stop("spare")
