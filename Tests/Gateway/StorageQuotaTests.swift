@@ -60,6 +60,27 @@ struct StorageQuotaTests {
         }
     }
 
+    @Test("Ticks pass after one push has gone far beyond a small quota")
+    func overshoot() async throws {
+        try await GatewayHarness.run(accountBytes: Self.quota / 4) { gateway in
+            var (token, device, list) = try await gateway.founder()
+            let note = FieldChange.set(.note, .string(String(repeating: "n", count: 9_000)))
+            for number in 0..<100 as Range<UInt64> {
+                let key = EntryKey(.items, EntryID(high: 1, low: number))
+                device.edit(list, key, [.set(.name, .string("Milk")), note], now: 2)
+            }
+            _ = try await gateway.send(
+                "POST", "/v1/sync", token: token, type: SyncFormat.mediaType,
+                bytes: device.request([list]).encoded())
+            let items = "/v1/lists/\(list.hex)/items"
+            #expect(try await gateway.send("POST", items, Self.heavy, token: token).status == 422)
+            let tick = try await gateway.send(
+                "PATCH", "\(items)/\(EntryID(high: 1, low: 0).hex)", #"{"checked":true}"#,
+                token: token)
+            #expect(tick.status == 200)
+        }
+    }
+
     @Test("A full account's device is refused a new item, and can found a list and tick")
     func device() async throws {
         try await GatewayHarness.run(accountBytes: Self.quota) { gateway in

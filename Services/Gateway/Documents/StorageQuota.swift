@@ -11,7 +11,7 @@ internal import Synchronization
 final class StorageQuota: Sendable {
     enum Room: Sendable {
         case plenty
-        /// The limit is reached. A quarter more is kept for ticks and other small changes.
+        /// The limit is reached. `spareBytes` more are kept for ticks and other small changes.
         case spare
         case usedUp
     }
@@ -54,6 +54,9 @@ final class StorageQuota: Sendable {
         documents = UnloggedStore(library: library)
     }
 
+    /// The push that crosses the limit is taken whole, and must not use all of this up.
+    private var spareBytes: Int { max(bytesMax / 4, 8 * GatewayLimits.bodyBytesMax) }
+
     private static func counted(_ bytes: Int) -> Int { max(bytes, listBytesMin) }
 
     /// Whether that is known without a read.
@@ -64,7 +67,7 @@ final class StorageQuota: Sendable {
     func room(of user: UserID) async -> Room {
         if hasPlenty(user) { return .plenty }
         let used = await usage(of: user, isExact: false)
-        return used < bytesMax ? .plenty : used < bytesMax + bytesMax / 4 ? .spare : .usedUp
+        return used < bytesMax ? .plenty : used < bytesMax + spareBytes ? .spare : .usedUp
     }
 
     /// - Parameter isExact: whether to weigh the lists also below the limit.

@@ -34,7 +34,7 @@ package struct SyncEngine: Sendable {
     ///     that the news make it mend is pushed all the same.
     ///   - patience: how long it goes on without any progress.
     ///   - limit: the longest it may take altogether; nil for no limit while there is progress.
-    ///   - progress: called now and then with the number of operations that still wait.
+    ///   - progress: called now and then with the number of operations that still wait, or were refused.
     package func run(
         _ scope: SyncScope, isPull: Bool = false, patience: Duration, limit: Duration? = nil,
         progress: @escaping @Sendable (Int) -> Void = { _ in }
@@ -86,7 +86,7 @@ package struct SyncEngine: Sendable {
                         machine.stored(
                             exchange, edited: settled.changed.sorted(),
                             missing: settled.sought.sorted(), now: now)
-                        progress(try await store.pendingCount())
+                        progress(try await store.pendingCount() + report.refused)
                     case .failed(let exchange, let failure):
                         why = failure.why
                         machine.failed(exchange, failure.kind, now: now)
