@@ -253,6 +253,19 @@ extension Integration {
                     #expect(refused.status == 1 && refused.errors.contains("Mount"), "\(refused)")
                 }
                 #expect(try await stack.larder("backup", folder.path, "--new-folder").status == 0)
+                let away = disk.file("away")
+                try FileManager.default.moveItem(at: folder, to: away)
+                try FileManager.default.createDirectory(
+                    at: folder, withIntermediateDirectories: false)
+                let made =
+                    try FileManager.default.contentsOfDirectory(atPath: away.path).max() ?? ""
+                try await stack.withoutServices {
+                    let restored = try await stack.larder(
+                        "backup", "restore", "\(away.path)/\(made)")
+                    #expect(restored.status == 0, "\(restored)")
+                }
+                let afterwards = try await stack.larder("backup", folder.path)
+                #expect(afterwards.errors.contains("are gone"), "\(afterwards)")
             }
         }
 

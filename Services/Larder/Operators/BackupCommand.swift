@@ -58,8 +58,9 @@ struct BackupMakeCommand: AsyncParsableCommand {
 
     private var known: KnownFolders {
         KnownFolders(
-            name: knownAs.isEmpty ? URL(filePath: folder).standardizedFileURL.path : knownAs,
-            servers.postgres.postgresUrls)
+            mark: KnownFolders.mark(
+                of: knownAs.isEmpty ? URL(filePath: folder).standardizedFileURL.path : knownAs),
+            zones: servers.postgres.postgresUrls)
     }
 
     private struct Report: Encodable {
@@ -79,7 +80,8 @@ struct BackupMakeCommand: AsyncParsableCommand {
         let backups = BackupFolder(URL(filePath: folder))
         // It is not made here: a disk that is not connected would go unnoticed.
         guard FileManager.default.fileExists(atPath: folder) else {
-            throw DeviceError.refused("no_folder", "There is no folder \(folder). Make it first.")
+            throw DeviceError.refused(
+                "no_folder", "There is no folder \(folder). Mount its disk, or make it first.")
         }
         guard
             try backups.url.resolvingSymlinksInPath().resourceValues(forKeys: [.isDirectoryKey])
@@ -154,7 +156,7 @@ struct BackupMakeCommand: AsyncParsableCommand {
         }
         try BackupManifest(
             larder: LarderCommand.configuration.version, table: table,
-            signingKey: .init(key), dumps: dumps
+            signingKey: .init(key), dumps: dumps, folderMark: known.mark
         ).write(to: folder)
         return (table.shards.filter { dumps.map(\.shard).contains($0.id.name) }, silent)
     }

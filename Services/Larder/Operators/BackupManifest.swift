@@ -53,8 +53,14 @@ package struct BackupManifest: Codable, Equatable, Sendable {
     private let placement: Data
     package let signingKey: File
     package let dumps: [Dump]
+    /// For `KnownFolders`, which a restore empties. It is text, because JSON tools round such numbers.
+    let folderMark: String?
 
-    package init(larder: String, table: PlacementTable, signingKey: File, dumps: [Dump]) {
+    package init(
+        larder: String, table: PlacementTable, signingKey: File, dumps: [Dump],
+        folderMark: UInt64? = nil
+    ) {
+        self.folderMark = folderMark.map(String.init)
         self.larder = larder
         placement = Data(table.encoded())
         self.signingKey = signingKey

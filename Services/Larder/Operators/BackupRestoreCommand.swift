@@ -58,6 +58,9 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         for (shard, dump) in dumps {
             let silent = await OpenShard.ask([shard], zones) {
                 try await Self.replace($0, by: dump, in: folder, table)
+                if let mark = manifest.folderMark.flatMap({ UInt64($0) }) {
+                    try await KnownFolders(mark: mark, zones: zones).note(at: $0)
+                }
             }.silent
             if let first = silent.first {
                 throw DeviceError.tryAgain(

@@ -8,13 +8,12 @@ import ShardStore
 struct KnownFolders {
     private static let foldersMax = 16
 
-    private let mark: UInt64
-    private let zones: ZoneList
+    let mark: UInt64
+    let zones: ZoneList
 
     /// - Parameter name: the folder's path on its machine.
-    init(name: String, _ zones: ZoneList) {
-        mark = SHA256.hash(data: Array(name.utf8)).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
-        self.zones = zones
+    static func mark(of name: String) -> UInt64 {
+        SHA256.hash(data: Array(name.utf8)).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 
     /// Shards that do not answer are told of by the backup itself.
