@@ -147,13 +147,15 @@ struct LoginCommand: AsyncParsableCommand {
 struct LogoutCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "logout",
-        abstract: "End the session. The lists stay on this device for the next log-in.")
+        abstract: "End the session. The lists stay on this device for the next log-in.",
+        discussion: "A guest leaves their list, and cannot log in again.")
     @OptionGroup var device: DeviceOptions
+    @Flag(help: "As a guest: leave although edits cannot be sent.") var discard = false
 
     func run() async throws {
         let store = try await device.open()
         let isGuest = ReplicaStore.isGuest(store.username)
-        if isGuest { _ = try await store.sync(.pending, patience: .zero, limit: .seconds(10)) }
+        if isGuest, !discard { try await GuestVisit(folder: store.folder).deliver(store) }
         let pending = try await store.pendingCount()
         let failure = try await store.logOut()
         if isGuest {

@@ -34,13 +34,12 @@ struct LinksCommand: AsyncParsableCommand {
             try await copy.pullAgain([id])
             links.removeAll { $0.id == link.hex }
         }
-        let lines = links.map {
-            "\($0.id.prefix(8))  anyone can \($0.words), \(counted($0.guests, "guest"))"
+        let lines: [TerminalText] = links.map {
+            "\($0.id.prefix(8))  anyone can \($0.words), \(counted($0.guests, "guest")), made \(Terminal.date($0.createdAt.milliseconds))"
         }
         try device.write(
             ["links": links],
-            TerminalText(
-                lines.isEmpty ? "No link leads to this list." : lines.joined(separator: "\n")))
+            lines.isEmpty ? "No link leads to this list." : lines.joined(separator: "\n"))
     }
 }
 

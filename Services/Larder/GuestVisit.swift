@@ -17,14 +17,16 @@ struct GuestVisit {
         let server = link.server ?? known ?? EntryOptions.usualServer
         let pass = try await store?.guestPass()
         if let store, pass == nil { return (store, try await join(link, as: store, at: server)) }
-        let wanted = try await SignIn.visit(link.token, at: server)
-        if let store, let pass, let known {
-            // The pass goes only to the server that has issued it.
-            if let same = try await unlessRefused({ try await SignIn.visit(pass, at: known) }),
-                same.guest?.link == wanted.guest?.link
-            {
-                let visit = name == nil ? same : try await SignIn.visit(pass, at: known, name: name)
-                return try await SignIn.enter(folder, server: known, as: visit)
+        // The pass goes only to the server that has issued it.
+        let earlier = known == GatewayClient(server: server).server ? pass : nil
+        let found = try await SignIn.visit(link.token, at: server, after: earlier)
+        if let store {
+            if found.user?.id == store.user.hex {
+                let visit =
+                    name == nil
+                    ? found
+                    : try await SignIn.visit(link.token, at: server, after: earlier, name: name)
+                return try await SignIn.enter(folder, server: server, as: visit)
             }
             try await deliver(store)
         }
@@ -73,27 +75,21 @@ struct GuestVisit {
 
     /// Gives an account the list that its person had as a guest.
     func takeOver(_ pass: String, as store: ReplicaStore) async throws {
-        if try await unlessRefused({ try await store.join(byLink: pass) }) == nil {
+        do { _ = try await store.join(byLink: pass) } catch let error as DeviceError
+            where error.code.hasPrefix("link")
+        {
             Terminal.err("The link to the list that you had as a guest no longer works.")
         }
     }
 
     /// Nothing leads back to a guest who is not the current account, so nothing may wait there.
-    private func deliver(_ guest: ReplicaStore) async throws {
+    func deliver(_ guest: ReplicaStore) async throws {
         guard try await guest.pendingCount() > 0 else { return }
         let report = try await guest.sync(.pending, patience: .seconds(3), limit: .seconds(15))
         guard try await guest.pendingCount() > 0 else { return }
         throw DeviceError.refused(
             "unsent_edits",
-            "Your edits as a guest have not reached the server. \(report.outcome.words ?? "") To go on without them, copy them with larder export, then: larder logout"
+            "Your edits as a guest have not reached the server. \(report.outcome.words ?? "") A new link to the list sends them. To go on without them, copy them with larder export, then: larder logout --discard"
         )
-    }
-
-    private func unlessRefused<Result>(_ body: () async throws -> Result) async throws -> Result? {
-        do { return try await body() } catch let error as DeviceError
-            where error.code.hasPrefix("link")
-        {
-            return nil
-        }
     }
 }

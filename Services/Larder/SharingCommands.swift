@@ -47,7 +47,7 @@ struct ShareCommand: AsyncParsableCommand {
                 made,
                 """
                 \(made.url ?? "")
-                \(Terminal.dim("Anyone with this link can \(made.words). It is shown only now."))
+                \(Terminal.dim("Anyone with this link can \(made.words). It cannot be shown again."))
                 \(Terminal.dim("To see or revoke links: larder links LIST"))
                 """)
         }
@@ -65,7 +65,9 @@ struct ShareCommand: AsyncParsableCommand {
 struct JoinCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "join", abstract: "Accept an invitation to a list, or use a list by its link.",
-        discussion: "A link for anyone needs no account: who is not logged in becomes a guest.")
+        discussion:
+            "A link for anyone needs no account: who is not logged in becomes a guest. A data folder is the guest of one list at a time; use --data for another."
+    )
     @OptionGroup var device: DeviceOptions
     @Argument(help: "The token, or the address that it came in.") var token: String
     @Option(help: "What others see of you as a guest. (default: it is asked for, or Somebody)")
@@ -83,7 +85,8 @@ struct JoinCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let link = ServerLink(token.trimmingCharacters(in: .whitespacesAndNewlines))
+        let link = ServerLink(
+            token.trimmingCharacters(in: CharacterSet(charactersIn: " \n.,;:!?()<>")))
         let (store, id): (ReplicaStore, DocumentID)
         if link.isForAnyone {
             (store, id) = try await GuestVisit(folder: device.folder()).follow(link, name: name)

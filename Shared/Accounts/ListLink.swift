@@ -86,6 +86,7 @@ extension Document {
     package func role(of user: UserID, guest: Guest?) -> Role? {
         guard let guest else { return role(of: user) }
         guard let link = try? link(guest.link, for: user) else { return nil }
-        return guest.isNamed && (role(of: user) ?? link.role).canEdit ? .editor : .viewer
+        let own = member(user).flatMap { $0.link == link.id ? $0.role : nil }
+        return guest.isNamed && (own ?? link.role).canEdit ? .editor : .viewer
     }
 }

@@ -82,8 +82,8 @@ package struct Sessions: Sendable {
     }
 
     /// Tells gateways and bridges at once that the tokens of a link's guests have ended.
-    package func announceEnd(ofLink link: EntryID) async throws(SessionError) {
-        try await copies.end(link)
+    package func announceEnd(ofLink link: EntryID, now: UInt64) async throws(SessionError) {
+        try await copies.write(.ended(atMilliseconds: now), of: link, over: nil, now: now)
     }
 
     /// Ends all sessions of the person but `kept`.

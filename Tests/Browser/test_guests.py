@@ -157,7 +157,9 @@ def test_a_guest_names_themselves_offline_and_comes_back_with_the_same_link(
     assert list(person.members(groceries)) == [person.username]
 
 
-def test_an_offline_guest_whose_link_was_revoked_is_told_and_copies_the_edits_out(guest, link):
+def test_an_offline_guest_whose_link_was_revoked_is_told_and_copies_the_edits_out(
+    guest, person, groceries, link
+):
     add_as(guest, "Gil", "crisps")
     guest.wait_saved()
     guest.wait_installed()
@@ -174,6 +176,29 @@ def test_an_offline_guest_whose_link_was_revoked_is_told_and_copies_the_edits_ou
     with guest.page.expect_download() as download:
         guest.page.get_by_role("dialog").get_by_role("button", name="Download").click()
     assert "melon" in Path(download.value.path()).read_text()
+
+    guest.open(Link.make(person, groceries).path)
+    eventually(lambda: "melon" in person.names(groceries), "a new link sends it")
+    guest.add("plates")
+    guest.open(Link.make(person, groceries, "viewer").path)
+    guest.add("cups")
+    guest.wait_saved()
+    assert len(profile_copy.rows(guest.page, "larder", "account")) == 1
+
+
+def test_a_guest_in_the_shop_is_told_of_the_trash_and_goes_on_after_it(guest, person, groceries):
+    add_as(guest, "Gil", "crisps")
+    guest.wait_saved()
+    guest.wait_live()
+    guest.page.get_by_role("button", name="Shop with this list").click()
+    guest.expects(REFUSED)
+    person.call("DELETE", f"/lists/{groceries}")
+    expect(guest.page.get_by_text("Your link no longer works")).to_be_in_viewport()
+    expect(guest.page.get_by_role("dialog")).to_have_count(0)
+    person.call("PATCH", f"/lists/{groceries}", {"trashed": False})
+    guest.page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
+    guest.add("melon")
+    guest.wait_saved()
 
 
 @pytest.mark.parametrize("has_account", [True, False], ids=["log-in", "registration"])
@@ -218,6 +243,10 @@ def test_a_viewing_guest_changes_nothing_and_a_wrong_link_gets_a_plain_message(
     guest = open_device(None, link.path[:-2], name="guest")
     guest.expects(REFUSED)
     expect(guest.page.get_by_text("This link is incomplete or no longer works")).to_be_visible()
+    gone = Link.make(person, groceries)
+    gone.revoke()
+    guest.open(gone.path)
+    expect(guest.page.get_by_text("This link is incomplete or no longer works")).to_be_visible()
     guest.open(link.path)
     guest.wait_names(*GROCERIES)
     expect(guest.page.get_by_text("You can look at this list")).to_be_visible()
@@ -225,7 +254,3 @@ def test_a_viewing_guest_changes_nothing_and_a_wrong_link_gets_a_plain_message(
     expect(guest.page.get_by_role("button", name="New list")).to_have_count(0)
     guest.open("/settings")
     expect(guest.page.get_by_role("heading", name="Settings")).to_be_visible()
-    gone = Link.make(person, groceries)
-    gone.revoke()
-    guest.open(gone.path)
-    expect(guest.page.get_by_text("This link is incomplete or no longer works")).to_be_visible()

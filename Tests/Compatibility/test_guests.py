@@ -122,6 +122,8 @@ def test_the_command_line_joins_without_an_account_and_takes_edits_along(today, 
     gil.sync()
     assert gil("status")["troubles"] == []
     assert [link["guests"] for link in anna("links", "Picnic")["links"]] == [1]
+    listed = run(TODAY.bin / "larder", "links", "Picnic", "--data", anna.folder)
+    assert "anyone can edit the list, 1 guest" in output(listed)
     assert "needs an account" in refusal(gil, "new", "Mine")
 
     gil("add", "Picnic", "melon", "--offline")
@@ -145,7 +147,11 @@ def test_the_command_line_keeps_what_a_guest_may_no_longer_send(today, owner, pa
     assert "no longer works" in refusal(gil, "sync")
     assert "have not reached the server" in refusal(gil, "login", owner.username)
     assert "crisps" in json.dumps(gil("show", "Party", "--offline"))
+    assert "--discard" in refusal(gil, "logout")
     assert owner.names(party) == []
+    gil("join", f"{today.url}{Link.make(owner, party).path}.")
+    gil.sync()
+    assert owner.names(party) == ["crisps"]
 
 
 def test_the_secret_is_in_no_log_stream_or_backup(today, owner, party, tmp_path):

@@ -15,7 +15,7 @@ struct GuestTests {
         arguments: [
             ("  Anna \n Lena ", "Anna Lena (guest)"), ("ada", "ada (guest)"),
             ("a\u{202E}b\u{0}\u{1B}", "ab (guest)"), ("👩‍🍳", "👩‍🍳 (guest)"),
-            ("(guest)", "(guest) (guest)"), (" \u{200D}\t", nil),
+            ("(guest)", "(guest) (guest)"), (" \u{200D}\t\u{3164}", nil),
             (String(repeating: "n", count: 41), nil),
         ] as [(String, String?)])
     func names(typed: String, username: String?) {
@@ -77,6 +77,54 @@ struct GuestTests {
         }
     }
 
+    @Test(
+        "A guest stays who they are by any link to the list, and a viewer's link takes nothing away"
+    )
+    func anotherLink() async throws {
+        try await GatewayHarness.run { gateway in
+            var list = try await LinkedList(gateway)
+            let (first, gil) = (list.link.text("id"), try await list.enter("Gil"))
+            list.link = try await list.owner("POST", "/links", #"{"role":"viewer"}"#)
+            func comes(_ status: Int) async throws {
+                let again = try await list.enter(nil, after: gil)
+                #expect(again.id == gil.id && again.username == gil.username)
+                #expect(try await list.add("tea", as: again.token).status == status)
+                #expect(try await list.names() == [gil.username, "ada"])
+            }
+            try await comes(201)
+            try await list.owner("DELETE", "/links/\(first)")
+            try await comes(403)
+            list.link = try await list.owner("POST", "/links", #"{"role":"editor"}"#)
+            try await comes(201)
+            try await list.owner("PUT", "/members/\(gil.id)", #"{"role":"viewer"}"#)
+            try await comes(403)
+            try await list.owner("DELETE", "/members/\(gil.id)")
+            try await comes(201)
+            #expect(try await list.refresh(gil).answer.code == "link_ended")
+            let other = try await gateway.groceries(of: list.ada.token)
+            list.link = try await gateway.send(
+                "POST", "/v1/lists/\(other)/links", #"{"role":"editor"}"#, token: list.ada.token)
+            #expect(try await list.enter(nil, after: gil).username == Guest.mark)
+        }
+    }
+
+    @Test("A viewing guest cannot name the id of an editor's link in their refresh token")
+    func forgedPass() async throws {
+        try await GatewayHarness.run { gateway in
+            var list = try await LinkedList(gateway)
+            let editing = try #require(EntryID(hex: list.link.text("id")))
+            list.link = try await list.owner("POST", "/links", #"{"role":"viewer"}"#)
+            let forger = GuestPasses(.generate())
+            var pass = try #require(forger.read(await list.enter("Gil").pass)).pass
+            pass.link = editing
+            for made in [pass, GuestPass(newFor: editing, of: list.id)] {
+                #expect(
+                    try await list.enter("Gil", with: forger.text(of: made)).answer.code
+                        == "link_ended")
+            }
+        }
+    }
+
     @Test("Guests are not copied to another list, and go with the last member who has an account")
     func noHeirs() async throws {
         try await GatewayHarness.run { gateway in
@@ -87,6 +135,9 @@ struct GuestTests {
                 "POST", "/v1/lists/\(other)/members", #"{"membersOf":"\#(list.id.hex)"}"#,
                 token: list.ada.token)
             #expect(copied.array("members").count == 1)
+            let demotion = try await list.owner(
+                "PUT", "/members/\(list.ada.user.hex)", #"{"role":"editor"}"#)
+            #expect(demotion.code == "last_owner")
             #expect(try await list.owner("DELETE", "/members/\(list.ada.user.hex)").status == 204)
             #expect(gateway.ring.document(list.id)?.list.members.isEmpty == true)
             #expect(try await gateway.send("GET", list.path, token: guest.token).status >= 400)

@@ -35,8 +35,12 @@ struct LinkedList {
         link = try await gateway.send("POST", "/v1/lists/\(list)/links", body, token: ada.token)
     }
 
-    func enter(_ name: String?, with token: String? = nil) async throws -> Guest {
-        let body = ["token": token ?? link.text("token"), "name": name].compactMapValues { $0 }
+    func enter(_ name: String?, with token: String? = nil, after earlier: Guest? = nil) async throws
+        -> Guest
+    {
+        let body = [
+            "token": token ?? link.text("token"), "name": name, "refreshToken": earlier?.pass,
+        ].compactMapValues { $0 }
         let json = String(decoding: try JSONEncoder().encode(body), as: UTF8.self)
         return Guest(answer: try await gateway.send("POST", "/v1/guests", json))
     }

@@ -25,7 +25,7 @@ struct AccountRoutes: Sendable {
 
     private struct NewGuest: Decodable {
         var token: String
-        var name: String?
+        var name, refreshToken: String?
     }
 
     private struct Answer: Encodable {
@@ -130,7 +130,8 @@ struct AccountRoutes: Sendable {
 
     private func admit(_ wanted: NewGuest, _ call: Call) async throws -> Answer {
         let visit = try await guests.enter(
-            with: wanted.token, name: wanted.name, from: Stranger(call, proxies).holder,
+            with: wanted.token, after: wanted.refreshToken, name: wanted.name,
+            from: Stranger(call, proxies).holder,
             trace: call.trace)
         return Answer(
             user: .init(id: visit.caller.user.hex, username: visit.caller.username),

@@ -123,5 +123,6 @@ extension APIError {
         .registrationClosed, "This server takes no new accounts.")
     fileprivate static let invitationNeeded = APIError(
         .invitationNeeded,
-        "A new account needs an invitation: open the link to a list that somebody shares with you.")
+        "A new account needs an invitation: ask the owner of a list for one. A link for anyone is none."
+    )
 }

@@ -17,66 +17,107 @@ struct GuestHandler: Sendable {
     let gate: LinkGate
     let passes: GuestPasses
 
+    /// A guest, and the link that lets them in.
+    struct Admitted: Sendable {
+        var pass: GuestPass
+        let link: ListLink
+        /// The head and the members of the list.
+        let list: Document
+        let host: UserID
+
+        /// Nil unless they are entered as a guest of this link.
+        var member: MemberView? { list.member(pass.user).flatMap { $0.link == link.id ? $0 : nil } }
+        /// What they may do once they have a name.
+        var role: Role { (member?.role ?? link.role).canEdit ? .editor : .viewer }
+    }
+
     /// - Parameters:
     ///   - token: a link's, for a new guest, or a guest's refresh token.
+    ///   - earlier: the refresh token of a guest who comes by a link again.
     ///   - name: what they want to be called from now on.
-    func enter(with token: String, name: String?, from address: String, trace: UInt64) async throws
-        -> Visit
-    {
+    func enter(
+        with token: String, after earlier: String?, name: String?, from address: String,
+        trace: UInt64
+    ) async throws -> Visit {
         let wanted = try name.map(Self.username)
         try await accounts.admit(.linkVisits, address)
-        var (pass, opened, host) = try await open(token, trace: trace)
-        let member = opened.list.member(pass.user)
-        pass.username = wanted ?? member?.name ?? pass.username
-        let guest = Guest(list: pass.list, link: pass.link, host: host, username: pass.username)
+        // What is remembered may not show yet that an earlier guest was removed.
+        var admitted = try await open(token, anew: earlier != nil, trace: trace)
+        let hasLink = LinkToken(text: token) != nil
+        if hasLink, let earlier { admitted = try await resume(earlier, by: admitted, trace: trace) }
+        var pass = admitted.pass
+        pass.username = wanted ?? admitted.list.member(pass.user)?.name ?? pass.username
+        let guest = Guest(
+            list: pass.list, link: pass.link, host: admitted.host, username: pass.username)
         var caller = Caller(
             user: pass.user, username: pass.username, family: pass.link, trace: trace)
         caller.guest = guest
-        if guest.isNamed, member?.name != pass.username {
-            do { try await enter(caller, guest) } catch RateLimitError.limited where wanted == nil {
+        if guest.isNamed, admitted.member?.name != pass.username {
+            do { try await enter(caller, guest, hasLink: hasLink) } catch RateLimitError.limited
+                where wanted == nil && !hasLink
+            {
                 // A crowd must not keep out who was a guest before. A later refresh enters them.
             }
         }
         return Visit(
             caller: caller, guest: guest,
-            listName: opened.list.entries[.head]?.shown[.name]?.text ?? "",
-            role: member?.role ?? opened.link.role,
+            listName: admitted.list.entries[.head]?.shown[.name]?.text ?? "", role: admitted.role,
             accessToken: try await accounts.issuer.issue(
                 user: pass.user, username: pass.username, guest: guest, now: accounts.now()),
             refreshToken: passes.text(of: pass))
     }
 
+    /// Lets an earlier guest of the list take the place of a new one, so that their device can send
+    /// what waits there. One who may still edit is not made a viewer.
+    private func resume(_ earlier: String, by new: Admitted, trace: UInt64) async throws -> Admitted
+    {
+        guard let (pass, isSigned) = passes.read(earlier), pass.list == new.pass.list,
+            isSigned || new.list.member(pass.user)?.link == pass.link
+        else { return new }
+        if !new.link.role.canEdit {
+            do {
+                let before = try await open(pass, trace: trace)
+                if before.role.canEdit { return before }
+            } catch is LinkRefusal {
+                // The new link is all that they have.
+            }
+        }
+        var resumed = new
+        resumed.pass = pass
+        resumed.pass.link = new.link.id
+        return resumed
+    }
+
     private static func username(_ typed: String) throws -> String {
         guard let username = Guest.username(for: typed) else {
             throw APIError(
-                .invalidField, "The field `name` has 1 to \(Guest.nameLengthMax) characters.")
+                .invalidField, "A guest's `name` has 1 to \(Guest.nameLengthMax) characters.")
         }
         return username
     }
 
     /// What a link's token or a guest's refresh token leads to.
-    func open(_ token: String, trace: UInt64) async throws -> (
-        pass: GuestPass, opened: LinkGate.Opened, host: UserID
-    ) {
+    func open(_ token: String, anew: Bool = false, trace: UInt64) async throws -> Admitted {
         if let link = LinkToken(text: token) {
-            return try await open(GuestPass(newFor: link.id, of: link.list), trace: trace)
+            return try await open(
+                GuestPass(newFor: link.id, of: link.list), anew: anew, trace: trace)
         }
         guard token.hasPrefix(GuestPass.prefix) else { throw LinkRefusal.unknown }
         do {
             guard let (pass, isSigned) = passes.read(token) else { throw LinkRefusal.unknown }
             let found = try await open(pass, trace: trace)
             // After a change of the signing key, only the list can tell that the pass was issued.
-            guard isSigned || found.opened.list.member(pass.user)?.link == pass.link else {
+            guard isSigned || found.member != nil else {
                 throw LinkRefusal.unknown
             }
             return found
         } catch let refusal as LinkRefusal { throw APIError.linkEnded(refusal) }
     }
 
-    private func open(_ pass: GuestPass, trace: UInt64) async throws -> (
-        pass: GuestPass, opened: LinkGate.Opened, host: UserID
-    ) {
-        let opened = try await gate.open(pass.link, of: pass.list, for: pass.user, trace: trace)
+    private func open(_ pass: GuestPass, anew: Bool = false, trace: UInt64) async throws -> Admitted
+    {
+        let opened = try await gate.open(
+            pass.link, of: pass.list, for: pass.user, anew: anew, trace: trace)
         let maker = opened.link.maker
         let host =
             opened.list.role(of: maker) == .owner
@@ -84,19 +125,24 @@ struct GuestHandler: Sendable {
         guard let host, try await accounts.listed(host, trace: trace)?.isLocked != true else {
             throw LinkRefusal.unknown
         }
-        return (pass, opened, host)
+        return Admitted(pass: pass, link: opened.link, list: opened.list, host: host)
     }
 
     /// Enters a guest among the members, or renames them there.
-    private func enter(_ caller: Caller, _ guest: Guest) async throws {
+    ///
+    /// - Parameter hasLink: whether they have shown the link itself, which also lets in who was removed.
+    private func enter(_ caller: Caller, _ guest: Guest, hasLink: Bool) async throws {
         try await accounts.admit(.arrivalsPerLink, guest.link.hex)
         let key = EntryKey(.members, caller.user)
         try await edit(guest.list, at: key, by: caller) { edit in
-            guard edit.document.role(of: caller) != nil,
+            guard hasLink || edit.document.role(of: caller) != nil,
                 let link = ListLink(guest.link, in: edit.document)
             else { throw LinkRefusal.unknown }
             let name = FieldChange.set(.memberName, .string(caller.username))
-            guard edit.document.member(caller.user) == nil else { return edit.change(key, [name]) }
+            if edit.document.member(caller.user)?.link == link.id {
+                return edit.change(key, [name])
+            }
+            if edit.document.entries[key] != nil { edit.remove(key) }
             edit.makeRoomForGuest()
             edit.change(
                 key,

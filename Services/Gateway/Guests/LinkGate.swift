@@ -14,7 +14,9 @@ struct LinkGate: Sendable {
     let now: @Sendable () -> UInt64
 
     /// Throws a `LinkRefusal` only after asking the shards: another gateway may just have made the link.
-    func open(_ link: EntryID, of list: DocumentID, for user: UserID?, trace: UInt64) async throws
+    func open(
+        _ link: EntryID, of list: DocumentID, for user: UserID?, anew: Bool = false, trace: UInt64
+    ) async throws
         -> Opened
     {
         func look(anew: Bool) async throws -> Opened {
@@ -24,7 +26,7 @@ struct LinkGate: Sendable {
                 link: try found.link(link, for: user, directory: directory, now: now()), list: found
             )
         }
-        do { return try await look(anew: false) } catch is LinkRefusal {
+        do { return try await look(anew: anew) } catch is LinkRefusal where !anew {
             return try await look(anew: true)
         }
     }

@@ -123,7 +123,7 @@ struct LinkRoutes: Sendable {
         }
         try check(await handler.library.read(list, .list, .access, trace: caller.trace))
         // This comes first, so that a request that fails halfway can be repeated.
-        try await guests.accounts.sessions.announceEnd(ofLink: link)
+        try await guests.accounts.sessions.announceEnd(ofLink: link, now: guests.gate.now())
         try await guests.edit(list, at: EntryKey(.members, link), by: caller) { edit in
             try check(edit.reading)
             edit.endLinks { $0.id == link }
@@ -132,22 +132,21 @@ struct LinkRoutes: Sendable {
 
     /// Makes the caller a member like any other, who stays when the link ends.
     private func join(with token: String, as caller: Caller) async throws -> ListAnswer {
-        let found: (pass: GuestPass, opened: LinkGate.Opened, host: UserID)
+        let found: GuestHandler.Admitted
         do { found = try await guests.open(token, trace: caller.trace) } catch let error as APIError
             where error.code == .linkEnded
         {
             // A 401 would be taken for the end of the caller's own session.
             throw APIError(.linkNotFound, error.message)
         }
-        let (list, link) = (found.pass.list, found.opened.link)
-        if found.opened.list.role(of: caller.user) == nil {
+        let (list, link) = (found.pass.list, found.link)
+        if found.list.role(of: caller.user) == nil {
             try await guests.accounts.admit(.arrivalsPerLink, link.id.hex)
         }
-        let given = found.opened.list.member(found.pass.user)?.role ?? link.role
         defer { guests.gate.access.forget(list) }
         return try await handler.join(list, as: caller) { edit in
             guard ListLink(link.id, in: edit.document) != nil else { throw LinkRefusal.unknown }
-            return given.canEdit ? .editor : .viewer
+            return found.role
         }
     }
 }

@@ -111,7 +111,10 @@ struct MemberRoutes: Sendable {
             guard !isGuest || !role.canManage else {
                 throw APIError(.invalidField, "A guest cannot be an owner. Invite them instead.")
             }
-            if old == .owner { try Self.requireAnotherOwner(beside: user, edit.document) }
+            if old == .owner {
+                let hasLinks = !edit.document.links.isEmpty
+                try Self.requireAnotherOwner(beside: user, edit.document, evenAlone: hasLinks)
+            }
             edit.change(key, [.set(.role, .int(role.rawValue))])
             if role.rawValue > old.rawValue, !isGuest { edit.endInvitations() }
         }
@@ -152,9 +155,13 @@ struct MemberRoutes: Sendable {
     }
 
     /// Throws if `user` is the last owner and other members with an account remain.
-    private static func requireAnotherOwner(beside user: UserID, _ document: Document) throws {
+    ///
+    /// - Parameter evenAlone: for links, which only an owner can revoke.
+    private static func requireAnotherOwner(
+        beside user: UserID, _ document: Document, evenAlone: Bool = false
+    ) throws {
         let others = document.list.accounts.filter { $0.user != user }
-        guard others.isEmpty || others.contains(where: { $0.role == .owner }) else {
+        guard others.isEmpty && !evenAlone || others.contains(where: { $0.role == .owner }) else {
             throw APIError(
                 .lastOwner, "This is the list's last owner. Make another member an owner first.")
         }

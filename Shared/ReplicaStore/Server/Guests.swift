@@ -60,17 +60,17 @@ extension ReplicaStore {
 extension SignIn {
     private struct NewGuest: Encodable {
         var token: String
-        var name: String?
+        var name, refreshToken: String?
     }
 
     /// Asks for a guest's tokens. Without a name, that stores nothing.
     ///
-    /// - Parameter token: a link's, or the refresh token of somebody who is its guest already.
-    package static func visit(_ token: String, at server: String, name: String? = nil) async throws
-        -> SessionAnswer
-    {
+    /// - Parameter pass: of an earlier guest. If it is of the same list, they stay who they are.
+    package static func visit(
+        _ token: String, at server: String, after pass: String? = nil, name: String? = nil
+    ) async throws -> SessionAnswer {
         try await GatewayClient(server: server).json(
-            .POST, "/v1/guests", NewGuest(token: token, name: name))
+            .POST, "/v1/guests", NewGuest(token: token, name: name, refreshToken: pass))
     }
 
     /// Makes a guest the folder's current account, and returns it with their list.

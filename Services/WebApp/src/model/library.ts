@@ -256,7 +256,10 @@ export class Library {
                 members.push({ user, role, name: memberName(view) ?? "", isMe: user === this.device.user, addedBy, link: linkOf(view) });
             }
             if (invited) invitations.push({ id: user, role: invited, expiresMilliseconds });
-            if (offered) links.push({ id: user, role: offered, expiresMilliseconds, url: this.device.linkAddresses?.[user] ?? null });
+            if (offered) {
+                const createdMilliseconds = integer(view, fields.createdMilliseconds) ?? 0;
+                links.push({ id: user, role: offered, createdMilliseconds, expiresMilliseconds, url: this.device.linkAddresses?.[user] ?? null });
+            }
         }
         members.sort((left, right) => left.name.localeCompare(right.name));
         return {

@@ -159,6 +159,7 @@ export class PersonalModel implements Model {
 
     async renewSession(): Promise<void> {
         await this.gateway.token((await this.gateway.load()).accessToken);
+        if (!this.account.signedIn) this.syncer.signedIn();
     }
 
     // Sync and storage

@@ -146,6 +146,7 @@ export interface Invitation {
 
 /** A link with which anyone may use a list. */
 export interface AnyoneLink extends Invitation {
+    createdMilliseconds: number;
     /** Only the device that has made the link knows it. */
     url: string | null;
 }

@@ -30,7 +30,7 @@ function read(): Route {
     }
     if (first === "list" && second && /^[0-9a-f]{32}$/.test(second)) return { name: "list", id: second, item: searchParams.get("item") };
     if (first === "join" && second) return { name: "join", token: decode(second) };
-    if (first === "join") return { name: "link", token: decode(location.hash.slice(1)) };
+    if (first === "join") return { name: "link", token: location.hash.slice(1).replace(/[^\w-].*/, "") };
     if (first === "settings" || first === "people" || first === "reset") return { name: first };
     if (first === "login" || first === "enter") return { name: first, join: searchParams.get("join") };
     return { name: "unknown" };

@@ -16,8 +16,8 @@ interface Known {
     openedAt: number;
     isCurrent: boolean;
     signedIn: boolean;
-    /** Only of a guest: the token of their link, and what its list was called. */
-    link?: string;
+    /** Only of a guest: their list, and what it was called. */
+    list?: ID;
     listName?: string;
     /** The account that is to get this guest's list and edits. */
     heir?: string;
@@ -79,22 +79,25 @@ export class BrowserAccounts implements Accounts {
 
     private async enter(path: string, body: object): Promise<void> {
         const session = await askAnonymously<SessionAnswer>("POST", path, body);
-        const { id: user } = session.user;
         await this.inTurn(async () => {
-            if (this.opened?.model.account.guestOf) await this.amend(this.opened.user, { heir: user });
-            if (this.opened?.user !== user) return this.show(user, session);
-            await this.opened.signIn(session);
-            await this.remember(user, session.user.username, true);
+            if (this.opened?.model.account.guestOf) await this.amend(this.opened.user, { heir: session.user.id });
+            await this.begin(session);
         });
         await this.inherit();
+    }
+
+    private async begin(session: SessionAnswer): Promise<void> {
+        const { id: user } = session.user;
+        if (this.opened?.user !== user) return this.show(user, session);
+        await this.opened.signIn(session);
+        await this.remember(user, session.user.username, true);
     }
 
     // Guests
 
     async openLink(token: string): Promise<ID> {
-        const { isLinkRefusal, listOfLink } = await replica();
-        const list = listOfLink(token);
-        const known = (await this.inTurn(() => this.loadKnown())).find(({ link }) => link === token);
+        const list = (await replica()).listOfLink(token);
+        const known = (await this.inTurn(() => this.loadKnown())).find((row) => row.list === list);
         const { account, lists } = this.opened?.model ?? {};
         if (account && !account.guestOf) {
             const isHere = lists!.get().some(({ id, role, trouble }) => id === list && role && trouble !== "forbidden");
@@ -108,19 +111,19 @@ export class BrowserAccounts implements Accounts {
         }
         if (!known) return this.visit(token);
         await this.open(known.user);
-        // One who was removed may be a guest anew. If that fails too, the list's banner tells it.
-        this.opened!.model.renewSession().catch(async (error: unknown) => {
-            if (isLinkRefusal(error)) await this.visit(token);
-        }).catch((error: unknown) => console.info("The link does not work:", error));
+        // The list shows at once. If the guest's earlier link has ended and this one fails too, the banner tells it.
+        this.opened!.gateway.load().then(({ refreshToken }) => this.visit(token, refreshToken))
+            .catch((error: unknown) => console.info("The link has changed nothing:", error));
         return list;
     }
 
-    private async visit(token: string): Promise<ID> {
-        const session = await askAnonymously<SessionAnswer>("POST", "/v1/guests", { token });
+    /** With the refresh token of an earlier guest of the list, that guest goes on. */
+    private async visit(token: string, refreshToken?: string | null): Promise<ID> {
+        const session = await askAnonymously<SessionAnswer>("POST", "/v1/guests", { token, refreshToken });
         const { list, listName } = session.guest!;
         await this.inTurn(async () => {
-            await this.show(session.user.id, session);
-            await this.amend(session.user.id, { link: token, listName });
+            await this.begin(session);
+            await this.amend(session.user.id, { list, listName });
         });
         return list;
     }
@@ -170,6 +173,12 @@ export class BrowserAccounts implements Accounts {
         await this.showNobody();
     }
 
+    /** Another tab has removed the account. If it has logged a guest in, this tab goes along. */
+    private async followLeft(user: ID): Promise<void> {
+        const [current] = this.opened?.model.account.guestOf ? await this.loadKnown() : [];
+        return current?.isCurrent && current.user !== user ? this.show(current.user, null) : this.showNobody();
+    }
+
     private async showNobody(): Promise<void> {
         this.close();
         await this.loadKnown();
@@ -186,7 +195,7 @@ export class BrowserAccounts implements Accounts {
         const { OpenAccount } = await replica();
         const next = await OpenAccount.open(user, session, {
             onSignedOut: () => void this.amend(user, { signedIn: false }),
-            onLeft: () => void this.inTurn(() => this.showNobody()),
+            onLeft: () => void this.inTurn(() => this.followLeft(user)),
             onOutdated: () => this.updateReady.set(true),
         });
         this.close();

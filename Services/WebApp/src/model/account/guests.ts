@@ -3,7 +3,7 @@ import { fromBase64, toHex } from "../../core/bytes";
 import { ModelError, type ID } from "../types";
 import type { OpenAccount } from "./openAccount";
 
-export const isLinkRefusal = (error: unknown): boolean => error instanceof ModelError && error.code.startsWith("link");
+const isLinkRefusal = (error: unknown): boolean => error instanceof ModelError && error.code.startsWith("link");
 
 /** The list that a link's token names; see LinkToken.swift. */
 export function listOfLink(token: string): ID {

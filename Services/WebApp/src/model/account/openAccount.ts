@@ -17,7 +17,7 @@ import type { DeviceRow } from "../storage/rows";
 import { Syncer } from "../sync/syncer";
 import { ModelError, type ID } from "../types";
 
-export { handOver, isLinkRefusal, listOfLink } from "./guests";
+export { handOver, listOfLink } from "./guests";
 
 interface Listeners {
     onSignedOut(): void;

@@ -172,7 +172,7 @@ export interface Model {
     // These commands need the server. Without it they throw a ModelError with the code `offline`.
     /** Any request of the HTTP API, for screens that show only what the server knows. */
     ask<Answer>(method: string, path: string, body?: object): Promise<Answer>;
-    /** Gets new tokens, with which the server tells the name that the account has by now. */
+    /** Gets new tokens, with which the server tells the name that the account has by now. A guest whose link works again syncs again. */
     renewSession(): Promise<void>;
     /**
      * The link with which to share a list. There is one at a time: it is made when it is first asked

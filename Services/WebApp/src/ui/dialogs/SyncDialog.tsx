@@ -82,13 +82,14 @@ function useFullQuota(model: Model, isSuspected: boolean): number | null {
 
 function SetAside({ model }: { model: Model }) {
     const { setAside } = useStore(model.sync);
-    const quota = useFullQuota(model, setAside.some(({ reason }) => reason === "invalid"));
+    const mayBeFull = setAside.some(({ reason }) => reason === "invalid");
+    const quota = useFullQuota(model, mayBeFull);
     if (!setAside.length) return null;
     return (
         <section className="set-aside">
             <h3>{t("sync.setAside", { count: setAside.length })}</h3>
             {quota ? <p className="field-error">{t("sync.accountFull", { quota: formatBytes(quota) })}</p>
-                : <p className="field-hint">{t("sync.setAsideText")}</p>}
+                : <p className="field-hint">{t("sync.setAsideText")} {mayBeFull && t("sync.mayBeFull")}</p>}
             <ul>
                 {setAside.map((change, index) => (
                     <li key={index}>

@@ -25,7 +25,8 @@ export function AnyoneLinks(props: LinksProps): ReactElement {
         // If this cannot be told now, as of a list that is not synced yet, making a link tells it.
         if (!isAway) model.ask<{ allowed: boolean }>("GET", `/v1/lists/${content.id}/links`).then(({ allowed }) => setAllowed(allowed), () => setAllowed(true));
     }, [isAway]);
-    const links = content.links.filter(({ expiresMilliseconds }) => (expiresMilliseconds ?? Infinity) > Date.now());
+    const links = content.links.filter(({ expiresMilliseconds }) => (expiresMilliseconds ?? Infinity) > Date.now())
+        .sort((left, right) => left.createdMilliseconds - right.createdMilliseconds);
     return (
         <section>
             {!isAllowed && <p className="field-error">{t("error.links_off")}</p>}
@@ -40,12 +41,15 @@ export function AnyoneLinks(props: LinksProps): ReactElement {
     );
 }
 
-function OneLink({ model, content, isAway, link: { id, role, url, expiresMilliseconds } }: LinksProps & { link: AnyoneLink }): ReactElement {
+function OneLink({ model, content, isAway, link: { id, role, url, createdMilliseconds, expiresMilliseconds } }: LinksProps & { link: AnyoneLink }): ReactElement {
     const revoke = async (): Promise<void> => {
         const question = { title: t("anyone.revokeTitle"), text: t("anyone.revokeText"), confirm: t("share.revoke"), danger: true };
         if (await confirmDialog(question)) await run(model.revokeLink(content.id, id));
     };
-    const end = expiresMilliseconds === null ? t("share.noEnd") : t("share.until", { date: formatDate(expiresMilliseconds) });
+    const facts = [
+        t("anyone.made", { date: formatDate(createdMilliseconds) }), expiresMilliseconds && t("share.until", { date: formatDate(expiresMilliseconds) }),
+        t("anyone.guests", { count: content.members.filter(({ link }) => link === id).length }),
+    ];
     return (
         <>
             <ul className="people">
@@ -53,7 +57,7 @@ function OneLink({ model, content, isAway, link: { id, role, url, expiresMillise
                     <span className="people-icon"><Icon name="link" size={20} /></span>
                     <span className="people-name">
                         {t(`anyone.${role}`)}
-                        <small>{end} · {t("anyone.guests", { count: content.members.filter(({ link }) => link === id).length })}</small>
+                        <small>{facts.filter(Boolean).join(" · ")}</small>
                     </span>
                     <Button kind="ghost" label={t("share.revoke")} disabled={isAway} onClick={() => void revoke()} />
                 </li>

@@ -11,7 +11,8 @@ export function GuestNameDialog({ answer }: { answer: (name: string | null) => v
     const [name, setName] = useState("");
     const [isWrong, setWrong] = useState(false);
     // The server may hear of the name much later, so it has to be one that it takes.
-    const submit = (): void => /[\p{L}\p{N}\p{S}\p{P}]/u.test(name) ? answer(name.trim().slice(0, lengthMax).replace(/\p{Cs}/gu, "")) : setWrong(true);
+    const submit = (): void => /[\p{L}\p{N}\p{S}\p{P}]/u.test(name.replace(/\p{DI}/gu, ""))
+        ? answer(name.trim().slice(0, lengthMax).replace(/\p{Cs}/gu, "")) : setWrong(true);
     return (
         <Dialog title={t("guest.nameTitle")} onClose={() => answer(null)} onSubmit={submit} footer={<>
             <Button label={t("common.cancel")} onClick={() => answer(null)} />

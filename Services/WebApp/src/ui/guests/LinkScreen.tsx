@@ -5,10 +5,9 @@ import type { FormEvent, ReactElement } from "react";
 import { t } from "../../i18n/i18n";
 import { ModelError } from "../../model/types";
 import type { Accounts } from "../../model/types";
-import { Button, Field, Notice } from "../kit";
+import { Button, Field, Icon, Notice } from "../kit";
 import { currentRoute, Link, navigate, useRoute } from "../router";
 import { errorText } from "../run";
-import { Brand } from "../shell/Brand";
 import { pastedLink } from "./pastedLink";
 
 export function LinkScreen({ accounts }: { accounts: Accounts }): ReactElement {
@@ -26,7 +25,7 @@ export function LinkScreen({ accounts }: { accounts: Accounts }): ReactElement {
     const isFinal = failure?.error instanceof ModelError && failure.error.code.startsWith("link");
     return (
         <div className="login">
-            <header className="login-top"><Link className="brand-link" to="/" aria-label={t("shell.home")}><Brand /></Link></header>
+            <header className="login-top"><Link className="back-link" to="/"><Icon name="back" /><span>{t("dashboard.lists")}</span></Link></header>
             {token && !failure ? <div className="list-waiting" role="status" aria-label={t("list.loading")}><span className="spinner" /></div> : (
                 <main className="login-main">
                     <section className="login-pitch"><h1>{t("guest.openLink")}</h1></section>

@@ -110,6 +110,10 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
         selection.end();
         setShopping(true);
     };
+    // The notice that says why is behind the shopping mode.
+    useEffect(() => {
+        if (readOnly && model.account.guestOf) setShopping(false);
+    }, [readOnly]);
     const leaveAddBox = () => document.querySelector<HTMLElement>(".rows [tabindex='0']")?.focus();
     useHotkey("/", () => setFilter(filter ?? ""));
     useHotkey("a", () => addInput.current?.focus());

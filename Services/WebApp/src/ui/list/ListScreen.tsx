@@ -46,7 +46,7 @@ function State({ model, content }: { model: Model; content: ListContent }) {
             {trouble && (
                 <Notice icon="alert" kind="warning"><strong>{t(`trouble.${trouble}`)}</strong><br />{t(`trouble.${trouble}.text`)}</Notice>
             )}
-            {content.trashed && (
+            {content.trashed && !model.account.guestOf && (
                 <Notice icon="trash" action={content.role === "owner" && (
                     <Button icon="restore" label={t("lists.restore")} onClick={() => void run(model.setTrashed(content.id, false))} />
                 )}>{t("list.trashed")}</Notice>

@@ -19,7 +19,7 @@ import { LoginForm } from "./LoginForm";
 export function LoginScreen({ accounts }: { accounts: Accounts }) {
     const known = useStore(accounts.known);
     const current = useStore(accounts.current);
-    const [registering, setRegistering] = useState(known.length === 0 && !current);
+    const [registering, setRegistering] = useState(known.length === 0 && !current || Boolean(current?.account.guestOf && invitation()));
     /** The identity provider, and whether it is the only way in. */
     const [provider, setProvider] = useState<{ name?: string; only?: boolean }>({});
     const [proxyAsks, setProxyAsks] = useState(false);
@@ -59,7 +59,8 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
                     {provider.name && (
                         <a className="button button-plain" href={addressOf(`/v1/oidc?join=${invitation() ?? ""}`)}>{t("login.with", { name: provider.name })}</a>
                     )}
-                    {!invited && !current && <p className="login-other"><Link className="text-button" to="/join">{t("guest.openLink")}</Link></p>}
+                    {/* The address is relative, because the build draws this screen without knowing the server's. */}
+                    {!invited && !current && <p className="login-other"><Link className="text-button" to="/join" href="join">{t("guest.openLink")}</Link></p>}
                     <KnownAccounts accounts={accounts} known={known.filter(({ user }) => user !== current?.account.user)} />
                 </section>
             </main>

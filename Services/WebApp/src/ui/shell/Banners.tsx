@@ -1,10 +1,12 @@
 // Notices above the screen about what needs the person's attention: data at risk, a session that
 // has ended, changes that were refused, or that the server had lost.
+import { useEffect, useRef } from "react";
 import { t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Notice } from "../kit/Show";
 import { useStore } from "../kit/store";
+import { toast } from "../kit/Toasts";
 import { PlainHttpNotice } from "./PlainHttpNotice";
 import { ReturnedNotice } from "./ReturnedNotice";
 import { onDemand } from "../onDemand";
@@ -19,6 +21,7 @@ export function Banners({ model }: { model: Model }) {
     const { failure } = useStore(model.storage);
     const { phase, problem, setAside, returned, syncedMilliseconds } = useStore(model.sync);
     const { guestOf } = model.account;
+    useToldBelow(setAside.length);
     const details = <Button label={t("sync.details")} onClick={() => showOverlay({ kind: "sync" })} />;
     return (
         <div className="banners">
@@ -43,4 +46,14 @@ export function Banners({ model }: { model: Model }) {
             <PlainHttpNotice />
         </div>
     );
+}
+
+/** Who has scrolled down does not see the banner about refused changes. */
+function useToldBelow(count: number): void {
+    const told = useRef(count);
+    useEffect(() => {
+        const action = { label: t("sync.details"), onSelect: () => showOverlay({ kind: "sync" }) };
+        if (count > told.current && scrollY > 0) toast({ text: t("sync.setAside", { count }), kind: "error", action });
+        told.current = count;
+    }, [count]);
 }
