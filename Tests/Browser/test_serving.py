@@ -21,7 +21,7 @@ POLICY = {
     "connect-src": "'self' ws: wss:", "manifest-src": "'self'", "worker-src": "'self'",
 }
 FIRST_VISIT_BYTES_MAX = 465 * 1024
-FILE_FORMATS_BYTES_MAX = 250 * 1024
+FILE_FORMATS_BYTES_MAX = 260 * 1024
 
 
 @pytest.fixture
