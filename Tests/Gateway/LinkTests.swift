@@ -98,6 +98,22 @@ struct LinkTests {
         }
     }
 
+    @Test(
+        "A guest who gives a name while another gateway revokes the link is told that it has ended")
+    func revokedMeanwhile() async throws {
+        let time = wallClockMilliseconds()
+        try await GatewayHarness.run(now: { time }) { first in
+            let list = try await LinkedList(first)
+            let visitor = try await list.enter(nil)
+            try await GatewayHarness.run(key: first.key, ring: first.ring) { second in
+                let path = "\(list.path)/links/\(list.link.text("id"))"
+                let revoked = try await second.send("DELETE", path, token: list.ada.token)
+                #expect(revoked.status == 204)
+            }
+            #expect(try await list.enter("Gil", with: visitor.pass).answer.code == "link_ended")
+        }
+    }
+
     @Test("A guest comes back after a year, and after a change of the signing key")
     func comesBack() async throws {
         try await GatewayHarness.run { first in

@@ -137,7 +137,7 @@ struct GuestHandler: Sendable {
         try await edit(guest.list, at: key, by: caller) { edit in
             guard hasLink || edit.document.role(of: caller) != nil,
                 let link = ListLink(guest.link, in: edit.document)
-            else { throw LinkRefusal.unknown }
+            else { throw hasLink ? APIError(LinkRefusal.unknown) : .linkEnded(.unknown) }
             let name = FieldChange.set(.memberName, .string(caller.username))
             if edit.document.member(caller.user)?.link == link.id {
                 return edit.change(key, [name])
