@@ -154,6 +154,12 @@ def test_the_command_line_keeps_what_a_guest_may_no_longer_send(today, owner, pa
     assert owner.names(party) == ["crisps"]
 
 
+def test_the_command_line_says_that_a_cut_link_is_incomplete(today, owner, party, tmp_path):
+    url = today.url + Link.make(owner, party).path
+    for missing in 1, 5, 48:
+        assert "incomplete" in refusal(CommandLine(TODAY, tmp_path), "join", url[:-missing])
+
+
 def test_the_secret_is_in_no_log_stream_or_backup(today, owner, party, tmp_path):
     link = Link.make(owner, party)
     guest = link.enter("Gil")

@@ -121,11 +121,12 @@ package struct ServerLink: Sendable, Hashable {
     /// Nil if only the token is known.
     package let server: String?
     package let token: String
-
-    /// Whether it needs no account. An invitation's token has 43 characters, and may begin alike.
-    package var isForAnyone: Bool { token.hasPrefix("link_") && token.utf8.count != 43 }
+    /// Whether it needs no account.
+    package let isForAnyone: Bool
 
     package init(_ text: String) {
+        // An invitation's token has 43 characters, and may begin like that of a link.
+        isForAnyone = text.contains("/join#") || text.hasPrefix("link_") && text.utf8.count != 43
         for part in ["/join/", "/join#", "/reset#"] {
             guard let place = text.firstRange(of: part) else { continue }
             server = String(text[..<place.lowerBound])
