@@ -4,6 +4,7 @@ import os
 import statistics
 from pathlib import Path
 
+import menus
 import pytest
 from api import Person
 from device import Device
@@ -66,7 +67,7 @@ def fill(browser, stack):
     page, long_list = device.page, person.create_list("Everything")
     device.open_list(long_list)
     page.get_by_role("button", name="More for this list").click()
-    page.get_by_role("menuitem", name="Import into this list").click()
+    menus.entry(page, "Import into this list").click()
     dialog = page.get_by_role("dialog", name="Import")
     lines = "\n".join(f"item {number:04}" for number in range(LONG_ITEMS))
     file = {"name": "items.txt", "mimeType": "text/plain", "buffer": lines.encode()}

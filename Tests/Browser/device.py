@@ -3,6 +3,7 @@ by their roles and accessible names."""
 import re
 from contextlib import contextmanager
 
+import menus
 from playwright.sync_api import BrowserContext, Error, Locator, Page, expect
 
 import profile_copy
@@ -290,7 +291,7 @@ class Device:
 
     def taken(self, name: str, page: Page | None = None) -> Locator:
         """Opens the sheet that counts how much of an item was taken so far."""
-        self.amount(name, page).get_by_role("button").nth(1).click()
+        self.amount(name, page).locator("[data-col=amount]").click()
         return (page or self.page).get_by_role("dialog", name=words(f"Taken so far: {name}"))
 
     def take(self, name: str, page: Page | None = None) -> None:
@@ -314,7 +315,7 @@ class Device:
     def choose(self, command: str) -> None:
         """Chooses a command from the menu of the open list."""
         self.page.get_by_role("button", name="More for this list").click()
-        self.page.get_by_role("menuitem", name=command, exact=True).click()
+        menus.entry(self.page, command).click()
 
     # Crashes
 

@@ -51,6 +51,7 @@ def test_pictures(stack, open_device):
     # What somebody did in the app bears their name; what came by the API does not.
     for name in "Eggs", "Lemons":
         phone.check(name)
+    phone.amount("Oat milk").tap()
     phone.take("Oat milk")
     for device in desktop, phone:
         device.wait_saved()

@@ -2,13 +2,13 @@
 import json
 from typing import Iterator
 
+import menus
 from playwright.sync_api import Locator, Page, expect
 
 from api import Person
 from device import ALL_LISTS, Device
 from home import WORDS, Home, furnish
 from links import Link
-from stack import ROOT
 from waiting import eventually
 
 
@@ -19,9 +19,7 @@ class Tour:
 
     def __init__(self, device: Device, person: Person, other: Person, language: str):
         self.device, self.page, self.person, self.other, self.language = device, device.page, person, other, language
-        messages = ROOT / "Services/WebApp/messages"
-        self.words = {key: text for folder in (messages, messages / "later", messages / "rare")
-                      for key, text in json.loads((folder / f"{language}.json").read_text()).items()}
+        self.words = menus.texts(language)
 
     def button(self, key: str, inside: Page | Locator | None = None) -> Locator:
         return (inside or self.page).get_by_role("button", name=self.words[key], exact=True).first
@@ -33,7 +31,7 @@ class Tour:
 
     def choose(self, menu: Locator, key: str) -> None:
         menu.click()
-        self.page.get_by_role("menuitem", name=self.words[key], exact=True).click()
+        menus.entry(self.page, self.words[key], self.language).click()
 
     @property
     def account(self) -> Locator:
@@ -199,6 +197,8 @@ class Tour:
         page.locator(".completed-toggle").click()
         self.list_menu.click()
         yield "menu of the open list"
+        menus.entry(page, self.words["list.print"], self.language)
+        yield "group of a menu"
         self.close()
         box = page.get_by_role("combobox", name=self.words["list.addLabel"])
         box.fill("2 kg e")
@@ -212,11 +212,17 @@ class Tour:
         expect(page.get_by_role("dialog")).to_be_visible()
         yield "editing"
         self.close()
+        for folded in page.locator("[data-folded]").all()[:1]:
+            folded.click()
+        yield "minus and plus"
         page.locator(".item-stepper [data-col=amount]").first.click()
         expect(page.get_by_role("dialog")).to_be_visible()
         yield "what was taken"
         self.close()
         wish = self.other.add(self.home.shopping, WORDS[self.language].items[3][0], target=2, unit="l")
+        expect(page.locator(".item-sum")).to_be_visible()
+        for folded in page.locator("[data-folded] .item-sum").all():
+            folded.click()
         page.locator(".item-sum").click()
         expect(page.locator(".wishes li")).to_have_count(2)
         yield "who wanted what"
@@ -250,10 +256,16 @@ class Tour:
         page = self.page
         self.choose(self.list_menu, "aisles.title")
         yield "aisles"
+        self.close()
+        self.choose(self.list_menu, "shops.title")
         self.button("aisles.addShop").click()
         name = page.get_by_role("dialog").get_by_role("textbox")
         name.fill(WORDS[self.language].shop)
+        yield "new shop"
         name.press("Enter")
+        expect(page.locator("dialog .people li")).to_have_count(2)
+        yield "shops"
+        self.button("aisles.title", page.get_by_role("dialog")).click()
         expect(page.get_by_role("dialog").locator(".shops")).to_be_visible()
         yield "aisles of a second shop"
         self.close()

@@ -65,10 +65,13 @@ def test_the_order_of_a_shop_is_arranged_once_then_learnt_and_each_shop_has_its_
     for one in device, other:
         equals(lambda: aisles(one), learnt, "the bread comes first, as on the trip")
 
-    sheet = arrange(device)
+    device.choose("Shops")
+    sheet = device.page.get_by_role("dialog")
     sheet.get_by_role("button", name="Add a shop").click()
     sheet.get_by_label("Name of the shop").fill("Corner shop")
     sheet.get_by_label("Name of the shop").press("Enter")
+    expect(sheet.get_by_role("listitem")).to_have_text(["Usual shop", "Corner shop"])
+    sheet.get_by_role("button", name="Arrange aisles").click()
     expect(sheet.get_by_role("radio", name="Corner shop")).to_be_checked()
     sheet.get_by_role("button", name=words("Move Household")).focus()
     for key in "Space", "ArrowUp", "ArrowUp", "ArrowUp", "Space":
@@ -76,7 +79,7 @@ def test_the_order_of_a_shop_is_arranged_once_then_learnt_and_each_shop_has_its_
     equals(lambda: aisles(device), ["Household", "Bakery", "Drinks", "Dairy"], "the corner shop has the soap at the door")
     close(sheet)
     shops = other.page.get_by_role("radiogroup", name="Shop")
-    expect(shops.get_by_role("radio", name="Usual shop")).to_be_checked()
+    expect(shops.get_by_role("radio", name="All")).to_be_checked()
     assert aisles(other) == learnt
     shops.get_by_text("Corner shop").click()
     equals(lambda: aisles(other), ["Household", "Bakery", "Drinks", "Dairy"], "the other person goes there too")

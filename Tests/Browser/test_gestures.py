@@ -157,12 +157,13 @@ def test_what_another_person_does_during_a_drag_does_not_end_it(device, person, 
 
 
 def test_an_item_is_dragged_by_its_handle_with_a_finger(open_device, person, groceries, motion):
-    """The handle drags at once, without a long press, and the page does not scroll."""
+    """The handle shows while selecting. It drags at once, without a long press, and the page does not scroll."""
     device = open_device(person, **FINGERS, **motion)
     for number in range(20):  # more than fit on the screen
         person.add(groceries, f"part {number:02}")
     device.open_list(groceries)
     equals(lambda: device.names()[:3], ["milk", "bread", "apples"], "the list is there")
+    device.choose("Select several")
     finger, by = Finger(device), distance(device, "milk", "apples")
     finger.press(*middle(handle(device, "milk")))
     finger.move(y=by * 1.1)
@@ -198,8 +199,8 @@ def test_an_item_that_was_held_and_let_go_is_selected(touched):
 
 
 def test_an_amount_that_was_held_tells_what_was_taken_of_it(touched):
-    """A tap on the amount opens the item's sheet instead, as a tap on its name does."""
-    amount = touched.amount("apples").get_by_role("button").nth(1)
+    """A tap on the amount shows minus and plus instead, and a second one opens the item's sheet."""
+    amount = touched.amount("apples").get_by_role("button", name="3")
     finger = Finger(touched)
     finger.press(*middle(amount))
     expect(touched.page.locator(".item-held")).to_have_count(1)
@@ -208,6 +209,7 @@ def test_an_amount_that_was_held_tells_what_was_taken_of_it(touched):
     sheet.get_by_role("button", name="More", exact=True).tap()
     expect(sheet).to_contain_text(words("1 of 3"))
     sheet.get_by_role("button", name="Close").tap()
+    amount.tap()
     amount.tap()
     expect(touched.page.get_by_role("dialog", name="Edit apples")).to_be_visible()
 

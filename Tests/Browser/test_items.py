@@ -1,5 +1,6 @@
 """Items of a list: typing them with amounts, suggestions, counting, categories, order, completed
 items, selection and search."""
+import menus
 import pytest
 from device import Device, words
 from playwright.sync_api import Locator, expect
@@ -282,7 +283,7 @@ def test_all_are_unchecked_and_one_undo_checks_them_again(shopping, person, groc
     menu = shopping.page.get_by_role("button", name="More for this list")
     menu.click()
     for command in "Uncheck all", "Clear completed":
-        expect(shopping.page.get_by_role("menuitem", name=command)).to_be_disabled()
+        expect(menus.entry(shopping.page, command)).to_be_disabled()
     shopping.page.keyboard.press("Escape")
     for name in "milk", "bread":
         shopping.check(name)

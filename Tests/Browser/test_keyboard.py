@@ -1,6 +1,7 @@
 """Everything can be done with the keyboard alone, from registration to the settings."""
 import re
 
+import menus
 import pytest
 from device import words
 from playwright.sync_api import Page, expect
@@ -226,7 +227,7 @@ def test_menus_and_settings(typed, person):
     page.keyboard.press("h")
     expect(page.get_by_role("menuitem", name="History")).to_be_focused()
     page.keyboard.press("End")
-    expect(page.get_by_role("menuitem", name="Move to trash")).to_be_focused()
+    expect(page.get_by_role("menuitem", name="Manage list")).to_be_focused()
     page.keyboard.press("Escape")
     equals(lambda: focused(page), "More for this list", "the focus is back on the button")
     tab_to(page, f"{person.username}: account and more", "Shift+Tab")
@@ -266,7 +267,7 @@ def test_what_was_done_to_a_list_is_told_in_its_words_and_taken_back(device, per
     def do(command: str, told: str) -> None:
         device.open_list(list_id)
         page.get_by_role("button", name="More for this list").press("Enter")
-        page.get_by_role("menuitem", name=command, exact=True).press("Enter")
+        menus.entry(page, command).press("Enter")
         device.undo(told)
         page.get_by_role("button", name="Redo", exact=True).press("Enter")
         expect(device.told(f"Redone: {told}")).to_be_visible()

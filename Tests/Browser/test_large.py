@@ -4,6 +4,7 @@ import statistics
 import threading
 import time
 
+import menus
 import profile_copy as profile
 import pytest
 from playwright.sync_api import expect
@@ -50,7 +51,7 @@ def large_list(device, person) -> str:
     device.wait_saved()
     page = device.page
     page.get_by_role("button", name="More for this list").click()
-    page.get_by_role("menuitem", name="Import into this list").click()
+    menus.entry(page, "Import into this list").click()
     dialog = page.get_by_role("dialog", name="Import")
     lines = "\n".join(f"item {number:04}" for number in range(ITEMS))
     dialog.get_by_label("Choose or drop a file").set_input_files({"name": "items.txt", "mimeType": "text/plain", "buffer": lines.encode()})

@@ -2,6 +2,7 @@
 dashboard shows."""
 import re
 
+import menus
 import pytest
 from conftest import PHONE
 from device import Device, words
@@ -29,7 +30,7 @@ def open_section(device: Device, name: str) -> None:
 def choose_of(device: Device, name: str, command: str) -> None:
     """Chooses a command from the menu of the list's card."""
     card(device, name).get_by_role("button", name=re.compile("^Actions for ")).click()
-    device.page.get_by_role("menuitem", name=command, exact=True).click()
+    menus.entry(device.page, command).click()
 
 
 def give_name(device: Device, dialog: str, name: str | None, action: str = "Create") -> str:

@@ -2,6 +2,7 @@
 in their own way, or tap where a notice might appear."""
 import re
 
+import menus
 import pytest
 from device import words
 from playwright.sync_api import expect
@@ -96,7 +97,7 @@ def test_a_notice_of_a_removal_covers_no_menu_and_no_editor(phone):
     phone.remove("milk")
     expect(phone.told("Removed milk")).to_be_visible()
     phone.page.get_by_role("button", name="More for this list").tap()
-    expect(phone.page.get_by_role("menuitem", name="Move to trash")).to_be_visible()
+    expect(menus.entry(phone.page, "Move to trash")).to_be_visible()
     assert phone.page.evaluate(COVERED) == []
     phone.page.keyboard.press("Escape")
     with phone.editor("apples") as form:

@@ -163,6 +163,7 @@ def test_several_accounts_on_one_device_stay_apart(device, person, other, grocer
     expect(main.get_by_role("link", name="Tools")).to_be_visible()
     expect(main.get_by_role("link", name="Groceries")).to_have_count(0)
     page.get_by_role("button", name="account and more").click()
+    page.get_by_role("menuitem", name="Switch account").click()
     page.get_by_role("menuitem", name=f"Switch to {person.username}").click()
     expect(main.get_by_role("link", name="Groceries")).to_be_visible()
     expect(main.get_by_role("link", name="Tools")).to_have_count(0)

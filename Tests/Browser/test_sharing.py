@@ -3,6 +3,7 @@ import re
 from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
+import menus
 from device import words
 from playwright.sync_api import expect
 from share_sheet import link_in, open_sheet
@@ -277,7 +278,7 @@ def test_what_the_server_refuses_takes_nothing_else_with_it(shared, person, othe
     _, others = shared
     more = others.page.get_by_role("button", name="More for this list")
     more.click()
-    expect(others.page.get_by_role("menuitem", name="Move to trash")).to_be_visible()
+    expect(menus.entry(others.page, "Move to trash")).to_be_visible()
     others.page.keyboard.press("Escape")
     others.wait_saved()
     others.go_offline()
@@ -285,7 +286,7 @@ def test_what_the_server_refuses_takes_nothing_else_with_it(shared, person, othe
     others.check("milk")
     others.add("coffee", "tea")
     more.click()
-    others.page.get_by_role("menuitem", name="Move to trash").click()
+    menus.entry(others.page, "Move to trash").click()
     others.page.get_by_role("dialog").get_by_role("button", name="Move to trash").click()
     others.undo("Moved Groceries to the trash")
     others.open_list(groceries)

@@ -15,13 +15,13 @@ USUAL = "0" * 32
 
 
 def add_shops(device: Device, *names: str) -> None:
-    device.choose("Arrange aisles")
+    device.choose("Shops")
     sheet = device.page.get_by_role("dialog")
     for name in names:
         sheet.get_by_role("button", name="Add a shop").click()
         sheet.get_by_role("textbox").fill(name)
         sheet.get_by_role("textbox").press("Enter")
-        expect(sheet.get_by_role("radio", name=name)).to_be_checked()
+        expect(sheet.get_by_role("listitem").filter(has_text=name)).to_be_visible()
     sheet.get_by_role("button", name="Close").click()
 
 
@@ -69,12 +69,45 @@ def test_shopping_mode_shows_what_is_for_this_shop_and_the_rest_on_request(
     # Bought and wanted again, it keeps its shop. Without the shop it is for every one.
     device.add("bread")
     expect(device.row("bread")).to_contain_text("Bakery")
-    device.choose("Arrange aisles")
-    page.get_by_role("dialog").get_by_role("button", name="Remove").click()
+    device.choose("Shops")
+    page.get_by_role("dialog").get_by_role("button", name="Remove Bakery").click()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
     page.get_by_role("button", name="Shop with this list").click()
     # The apples that were added have no amount, so they show beside the three.
     expect(names).to_have_text(["apples", "bread", "apples", "milk"])
+
+
+def test_the_tab_of_a_shop_hides_what_is_for_elsewhere(device, groceries):
+    page = device.open_list(groceries).page
+    add_shops(device, "Bakery")
+    choose_shops(device, "bread", "Bakery")
+    choose_shops(device, "apples", "Usual shop")
+    tabs, names = page.get_by_role("radiogroup", name="Shop"), device.rows().locator(".item-name")
+    for tab, shown in (
+        ("Usual shop", ["milk", "apples"]),
+        ("All", ["milk", "bread", "apples"]),
+        ("Bakery", ["milk", "bread"]),
+    ):
+        tabs.get_by_text(tab, exact=True).click()
+        expect(names).to_have_text(shown)
+    page.reload()
+    expect(names).to_have_text(["milk", "bread"])
+
+    # What is sought or added does not vanish among the hidden.
+    page.get_by_role("button", name="Find in this list").click()
+    page.get_by_role("searchbox", name="Find in this list").fill("app")
+    expect(names).to_have_text(["apples"])
+    page.keyboard.press("Escape")
+    expect(names).to_have_text(["milk", "bread"])
+    device.add_box().fill("2 apples")
+    device.add_box().press("Enter")
+    expect(tabs.get_by_role("radio", name="All")).to_be_checked()
+
+    page.get_by_role("button", name="Shops", exact=True).click()
+    page.get_by_role("button", name="Rename Bakery").click()
+    page.get_by_label("Name of the shop").fill("Baker")
+    page.keyboard.press("Enter")
+    expect(device.row("bread").locator(".item-shops")).to_have_text("Baker")
 
 
 def test_scripts_name_shops_and_two_choices_at_once_are_both_offered(device, person, groceries):

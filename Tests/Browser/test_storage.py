@@ -4,6 +4,7 @@ import json
 import re
 from pathlib import Path
 
+import menus
 import pytest
 from playwright.sync_api import expect
 from waiting import equals
@@ -220,7 +221,7 @@ def test_an_import_beyond_the_browsers_own_quota_is_refused_whole_and_its_text_i
     device.wait_names("milk", "bread", "apples")
     page = device.page
     page.get_by_role("button", name="More for this list").click()
-    page.get_by_role("menuitem", name="Import into this list").click()
+    menus.entry(page, "Import into this list").click()
     dialog = page.get_by_role("dialog", name="Import")
     text = "\n".join(f"item {number} {'of a long name ' * 30}" for number in range(1_000))
     dialog.get_by_label("Choose or drop a file").set_input_files({"name": "items.txt", "mimeType": "text/plain", "buffer": text.encode()})

@@ -39,10 +39,11 @@ def test_an_item_is_ticked_by_one_tap(phone, person, groceries):
         equals(lambda: person.item(groceries, "milk")["checked"], True, "the server has it")
 
 
-def test_one_more_is_bought_by_one_tap_and_quick_taps_add_up(phone, person, groceries):
-    """The second and third tap come before the first is on disk."""
+def test_one_more_is_bought_by_two_taps_and_quick_taps_add_up(phone, person, groceries):
+    """The first tap shows minus and plus. Quick ones come before the one before is on disk."""
     more = phone.amount("apples").get_by_role("button", name="More", exact=True)
-    with taps(phone, 1):
+    with taps(phone, 2):
+        phone.amount("apples").tap()
         more.tap()
         expect(phone.amount("apples")).to_have_text("4")
     more.evaluate("button => { for (let press = 0; press < 3; press++) button.click(); }")

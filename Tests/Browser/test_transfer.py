@@ -201,12 +201,12 @@ def test_shops_go_by_name_and_an_undo_that_is_refused_loses_nothing(
     laptop: Device, person: Person, groceries: str, party: str
 ) -> None:
     for list_id, name in (party, "market"), (groceries, "Market"):
-        laptop.open_list(list_id).choose("Arrange aisles")
+        laptop.open_list(list_id).choose("Shops")
         dialog = laptop.page.get_by_role("dialog")
         dialog.get_by_role("button", name="Add a shop").click()
         dialog.get_by_role("textbox").fill(name)
         dialog.get_by_role("textbox").press("Enter")
-        expect(dialog.locator(".shops")).to_be_visible()
+        expect(dialog.get_by_role("listitem")).to_have_count(2)
         dialog.get_by_role("button", name="Close").click()
     with laptop.editor("milk") as sheet:
         sheet.get_by_role("button", name="Market").click()

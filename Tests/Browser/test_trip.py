@@ -126,6 +126,7 @@ def test_a_whole_trip_with_a_partner_a_stretch_offline_and_a_reload(
     with thumb.steady(rows[0]):
         if not trip.is_shopping:
             thumb.tap(rows[1], PLUS_X)
+            thumb.tap(rows[1], PLUS_X)
             expect(trip.device.amount(rows[1].name)).to_have_text("3")
         trip.tap(rows[4])
         trip.tap(rows[2])
@@ -235,6 +236,7 @@ def test_counting_swiping_and_ticking_amounts_stay_with_their_rows(
 ) -> None:
     trip = start(20)
     thumb, partner = trip.thumb, trip.partner
+    thumb.tap(thumb.look()[2], PLUS_X)
     row, began = thumb.look()[2], time.time()
     thumb.tap_at(row, PLUS_X, began - 0.5)
     trip.partner_adds("candles")
@@ -251,7 +253,9 @@ def test_counting_swiping_and_ticking_amounts_stay_with_their_rows(
     assert len(partner.names(trip.id)) == 21
 
     # A long amount has a line of its own. The finger never rests, so the row keeps its place.
-    partner.edit(trip.id, partner.item(trip.id, thing(0))["id"], unit="large bottles")
+    partner.edit(
+        trip.id, partner.item(trip.id, thing(0))["id"], unit="large bottles with a screw cap"
+    )
     expect(trip.device.amount(thing(0))).to_contain_text("bottles")
     trip.page.evaluate(RESTLESS)
     rows = thumb.look()

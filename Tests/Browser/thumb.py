@@ -16,7 +16,13 @@ PHONE = {
     "reduced_motion": "no-preference",
 }
 CHECKBOX_X = 28
-PLUS_X = 320
+# Where an amount is, and its plus button after a tap on it.
+PLUS_X = 356
+# Keeps a slow machine from turning a stroke into a long press, which takes 420 ms.
+NEVER_HOLDS = """() => {
+    window.usualTimeout = setTimeout;
+    window.setTimeout = (fire, delay, ...rest) => delay === 420 ? 0 : usualTimeout(fire, delay, ...rest);
+}"""
 
 # The rows that nothing covers, once they have stood still for some frames.
 LOOK = """async (list) => {
@@ -93,13 +99,14 @@ class Thumb:
         return self.look()
 
     def _stroke(self, y: float, distance: int) -> None:
-        """It begins on a plus button, where a slow machine cannot turn it into a long press. By its
-        timestamps the finger rests before it lifts, so the list does not fling."""
+        """By its timestamps the finger rests before it lifts, so the list does not fling."""
+        self.page.evaluate(NEVER_HOLDS)
         began = time.time() - 1
         moves = [("touchMove", part) for part in (0.1, 0.5, 1)]
         for step, (kind, part) in enumerate([("touchStart", 0), *moves, ("touchEnd", 1)]):
             touch = {"type": kind, "touchPoints": [{"x": PLUS_X, "y": y - distance * part}]}
             self._session.send("Input.dispatchTouchEvent", {**touch, "timestamp": began + step / 4})
+        self.page.evaluate("() => { window.setTimeout = usualTimeout; }")
 
     def tap(self, row: Seen, x: float = CHECKBOX_X) -> None:
         self.page.touchscreen.tap(x, row.y)
@@ -113,7 +120,7 @@ class Thumb:
             )
 
     def swipe(self, row: Seen) -> None:
-        """From the plus button to the left, which removes the row."""
+        """From the amount to the left, which removes the row."""
         for kind, part in (
             ("touchStart", 1),
             ("touchMove", 0.8),

@@ -13,5 +13,6 @@ export { AnyoneLinks } from "./guests/AnyoneLinks";
 export { GuestNameDialog } from "./guests/GuestNameDialog";
 export { LinkEnded } from "./guests/LinkEnded";
 export { LinkScreen } from "./guests/LinkScreen";
+export { ShopsDialog } from "./list/ShopsDialog";
 export { People } from "./settings/PeopleScreen";
 export { TokensDialog } from "./settings/TokensDialog";

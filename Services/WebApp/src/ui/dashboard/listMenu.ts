@@ -2,38 +2,63 @@
 import { t } from "../../i18n/i18n";
 import type { ID, ListSummary, Model } from "../../model/types";
 import { confirmDialog } from "../kit/Confirm";
+import { menuGroup } from "../kit/Menu";
 import type { MenuItem } from "../kit/Menu";
 import { showOverlay } from "../overlay";
 import { currentRoute, navigate } from "../router";
 import { done, run } from "../run";
 
-export function listMenu(model: Model, summary: ListSummary): MenuItem[] {
+type Entry = MenuItem | false;
+
+/** What this person can do with a list, by kind. */
+interface ListCommands {
+    /** What a template or a list in the trash is there for. */
+    first: Entry;
+    share: Entry;
+    naming: Entry[];
+    copying: Entry[];
+    puttingAway: Entry[];
+}
+
+export function listMenu(model: Model, summary: ListSummary): Entry[] {
+    const { first, share, naming, copying, puttingAway } = listCommands(model, summary);
+    return [first, share, ...naming, menuGroup(t("menu.copying"), "copy", copying), ...puttingAway];
+}
+
+export const noCommands: ListCommands = { first: false, share: false, naming: [], copying: [], puttingAway: [] };
+
+export function listCommands(model: Model, summary: ListSummary): ListCommands {
     const { id: list, role, pinned, archived, template, trashed } = summary;
     const owner = role === "owner";
     const ending: MenuItem = owner
         ? { label: t("lists.trash"), icon: "trash", danger: true, divided: true, onSelect: () => void trash(model, summary) }
         : { label: t("lists.leave"), icon: "leave", danger: true, divided: true, onSelect: () => void leave(model, summary) };
     const exporting: MenuItem = { label: t("export.title"), icon: "download", onSelect: () => showOverlay({ kind: "export", list }) };
-    if (model.account.guestOf) return [exporting];
+    if (model.account.guestOf) return { ...noCommands, copying: [exporting] };
     if (trashed) {
         const restore: MenuItem = { label: t("lists.restore"), icon: "restore", onSelect: () => void run(model.setTrashed(list, false)) };
-        return owner ? [restore, exporting] : [exporting, ending];
+        return { ...noCommands, first: owner && restore, copying: [exporting], puttingAway: [!owner && ending] };
     }
-    const all: (MenuItem | false)[] = [
-        template && { label: t("lists.useTemplate"), icon: "plus", onSelect: () => showOverlay({ kind: "useTemplate", list }) },
-        { label: t("lists.share"), icon: "share", onSelect: () => showOverlay({ kind: "share", list }) },
-        { label: t(pinned ? "lists.unpin" : "lists.pin"), icon: "pin", onSelect: () => void run(model.setPinned(list, !pinned)) },
-        role !== "viewer" && { label: t("lists.rename"), icon: "edit", onSelect: () => showOverlay({ kind: "rename", list }) },
-        { label: t("lists.duplicate"), icon: "copy", onSelect: () => showOverlay({ kind: "copy", list }) },
-        template
-            ? { label: t("lists.noTemplate"), icon: "template", onSelect: () => void run(model.setTemplate(list, false)) }
-            : { label: t("lists.makeTemplate"), icon: "template", onSelect: () => showOverlay({ kind: "saveTemplate", list }) },
-        role !== "viewer" && { label: t("import.into"), icon: "upload", onSelect: () => showOverlay({ kind: "import", list }) },
-        exporting,
-        { label: t(archived ? "lists.unarchive" : "lists.archive"), icon: "archive", onSelect: () => void run(model.setArchived(list, !archived)) },
-        ending,
-    ];
-    return all.filter((item): item is MenuItem => item !== false);
+    return {
+        first: template && { label: t("lists.useTemplate"), icon: "plus", onSelect: () => showOverlay({ kind: "useTemplate", list }) },
+        share: { label: t("lists.share"), icon: "share", onSelect: () => showOverlay({ kind: "share", list }) },
+        naming: [
+            { label: t(pinned ? "lists.unpin" : "lists.pin"), icon: "pin", onSelect: () => void run(model.setPinned(list, !pinned)) },
+            role !== "viewer" && { label: t("lists.rename"), icon: "edit", onSelect: () => showOverlay({ kind: "rename", list }) },
+        ],
+        copying: [
+            { label: t("lists.duplicate"), icon: "copy", onSelect: () => showOverlay({ kind: "copy", list }) },
+            template
+                ? { label: t("lists.noTemplate"), icon: "template", onSelect: () => void run(model.setTemplate(list, false)) }
+                : { label: t("lists.makeTemplate"), icon: "template", onSelect: () => showOverlay({ kind: "saveTemplate", list }) },
+            role !== "viewer" && { label: t("import.into"), icon: "upload", onSelect: () => showOverlay({ kind: "import", list }) },
+            exporting,
+        ],
+        puttingAway: [
+            { label: t(archived ? "lists.unarchive" : "lists.archive"), icon: "archive", onSelect: () => void run(model.setArchived(list, !archived)) },
+            ending,
+        ],
+    };
 }
 
 async function trash(model: Model, { id, memberCount, name }: ListSummary): Promise<void> {

@@ -12,6 +12,7 @@ import { onDemand } from "../onDemand";
 import { closeOverlay, overlay } from "../overlay";
 
 const NotificationsDialog = onDemand("NotificationsDialog");
+const ShopsDialog = onDemand("ShopsDialog");
 const ExportDialog = onDemand("ExportDialog");
 const ImportDialog = onDemand("ImportDialog");
 
@@ -26,6 +27,7 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "share": return <ShareDialog model={model} id={shown.list} onClose={closeOverlay} />;
     case "notifications": return <NotificationsDialog model={model} list={shown.list} />;
     case "aisles": return <AislesDialog model={model} list={shown.list} />;
+    case "shops": return <ShopsDialog model={model} list={shown.list} />;
     case "transfer": return <TransferDialog model={model} {...shown} />;
     case "export": return <ExportDialog model={model} list={shown.list} />;
     case "import": return <ImportDialog model={model} list={shown.list} />;

@@ -1,8 +1,9 @@
 // A button that opens a menu. Arrows, Home, End and first letters move within it, Escape
-// and Tab close it.
+// and Tab close it. A group's entries take the place of the menu, with a way back.
 import { useId, useLayoutEffect, useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { createPortal } from "react-dom";
+import { t } from "../../i18n/i18n";
 import { Icon } from "./Icon";
 import type { IconName } from "./Icon";
 import { useLayer } from "./layers";
@@ -10,13 +11,24 @@ import { useLayer } from "./layers";
 export interface MenuItem {
     label: string;
     icon?: IconName;
-    onSelect: () => void;
+    onSelect?: () => void;
+    /** Makes the entry a group of these. */
+    items?: readonly MenuItem[];
     danger?: boolean;
     disabled?: boolean;
     /** For one of several options: whether it is the chosen one. */
     checked?: boolean;
     /** Draws a line above the entry. */
     divided?: boolean;
+}
+
+/** A menu shows at most so many entries at once, a group's way back included. */
+export const menuEntriesMax = 8;
+
+/** An entry that leads to others. A single one stands for itself, and none leave no entry. */
+export function menuGroup(label: string, icon: IconName, entries: readonly (MenuItem | false)[]): MenuItem | false {
+    const items = entries.filter((item): item is MenuItem => item !== false);
+    return items.length > 1 ? { label, icon, items } : items[0] ?? false;
 }
 
 export interface MenuProps {
@@ -58,9 +70,17 @@ function MenuList({ id, label, items, anchor, onClose }: { id: string; label: st
     const ref = useRef<HTMLDivElement>(null);
     const host = anchor.closest("dialog") ?? document.body;
     useLayer(onClose);
+    /** The labels of the groups that were entered, and of the one that was just left. */
+    const [{ path, left }, go] = useState<{ path: readonly string[]; left?: string }>({ path: [] });
+    const entries = path.reduce<readonly MenuItem[]>((within, group) => within.find((item) => item.label === group)?.items ?? [], items);
+    const back: MenuItem = { label: t("menu.back"), icon: "back" };
+    const shown = path.length > 0 ? [back, ...entries.map((item, index) => ({ ...item, divided: item.divided || index === 0 }))] : entries;
     useLayoutEffect(() => {
         place(ref.current!, anchor);
-        choices(ref.current!)[0]?.focus();
+        const all = choices(ref.current!);
+        (all.find((choice) => choice.textContent === left) ?? all[path.length > 0 ? 1 : 0] ?? all[0])?.focus();
+    }, [path]);
+    useLayoutEffect(() => {
         const outside = (event: Event) => {
             if (!ref.current!.contains(event.target as Node) && !anchor.contains(event.target as Node)) onClose();
         };
@@ -72,19 +92,22 @@ function MenuList({ id, label, items, anchor, onClose }: { id: string; label: st
         };
     }, []);
     const select = (item: MenuItem) => {
+        if (item === back) return go({ path: path.slice(0, -1), left: path.at(-1) });
+        if (item.items) return go({ path: [...path, item.label] });
         onClose();
-        item.onSelect();
+        item.onSelect?.();
     };
     return createPortal(
-        <div ref={ref} id={id} className="menu" role="menu" aria-label={label} onKeyDown={(event) => moveInMenu(event, ref.current!, onClose)}>
-            {items.map((item) => (
-                <button key={item.label} type="button" disabled={item.disabled}
+        <div ref={ref} id={id} className="menu" role="menu" aria-label={path.at(-1) ?? label} onKeyDown={(event) => moveInMenu(event, ref.current!, onClose)}>
+            {shown.map((item) => (
+                <button key={item.label} type="button" disabled={item.disabled} aria-haspopup={item.items && "menu"} data-back={item === back || undefined}
                     className={`menu-item${item.danger ? " menu-danger" : ""}${item.divided ? " menu-divided" : ""}`}
                     role={item.checked === undefined ? "menuitem" : "menuitemradio"} aria-checked={item.checked}
-                    onPointerEnter={(event) => event.currentTarget.focus()} onClick={() => select(item)}>
+                    onPointerMove={(event) => event.currentTarget.focus()} onClick={() => select(item)}>
                     {item.icon && <Icon name={item.icon} size={20} />}
                     <span>{item.label}</span>
                     {item.checked && <Icon name="check" size={20} />}
+                    {item.items && <Icon name="chevron" size={16} />}
                 </button>
             ))}
         </div>,
@@ -100,7 +123,10 @@ function moveInMenu(event: KeyboardEvent, menu: HTMLElement, onClose: () => void
     const all = choices(menu);
     const at = all.indexOf(document.activeElement as HTMLButtonElement);
     const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    const [inwards, outwards] = document.dir === "rtl" ? ["ArrowLeft", "ArrowRight"] : ["ArrowRight", "ArrowLeft"];
     if (next !== undefined) all.at(next % all.length)?.focus();
+    else if (event.key === inwards) menu.querySelector<HTMLElement>("[aria-haspopup]:focus")?.click();
+    else if (event.key === outwards) menu.querySelector<HTMLElement>("[data-back]")?.click();
     else if (event.key === "Escape" || event.key === "Tab") onClose();
     else if (event.key.length === 1 && event.key !== " ") {
         const letter = event.key.toLocaleLowerCase();

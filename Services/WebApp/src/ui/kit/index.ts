@@ -6,7 +6,7 @@ export { Checkbox, Field, Segmented, Select } from "./Field";
 export { isTyping, useHotkey, useMedia, useMinute } from "./hooks";
 export { Icon } from "./Icon";
 export type { IconName } from "./Icon";
-export { Menu } from "./Menu";
+export { Menu, menuGroup } from "./Menu";
 export type { MenuItem } from "./Menu";
 export { Avatar, Empty, Notice, Progress } from "./Show";
 export { createStore, useStore } from "./store";

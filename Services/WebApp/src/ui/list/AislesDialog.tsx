@@ -1,12 +1,11 @@
-// The sheet in which the categories of a list are put into the order that they have in the shop. It
-// is also where a list gets more shops than one.
-import { useLayoutEffect, useMemo, useRef, useState } from "react";
+// The sheet in which the categories of a list are put into the order that they have in the shop.
+import { useLayoutEffect, useMemo, useRef } from "react";
 import type { KeyboardEvent } from "react";
 import { t } from "../../i18n/i18n";
-import type { ID, ListContent, Model } from "../../model/types";
-import { announce, Button, Dialog, Field, Icon, useStore } from "../kit";
+import type { ID, Model } from "../../model/types";
+import { announce, Dialog, Icon, useStore } from "../kit";
 import { closeOverlay } from "../overlay";
-import { done, run } from "../run";
+import { run } from "../run";
 import { aislesOf, rearranged } from "./aisles";
 import { Category } from "./Category";
 import { pressedWhileDragging } from "./rowKeys";
@@ -32,7 +31,6 @@ export function AislesDialog({ model, list }: { model: Model; list: ID }) {
                 <p className="field-hint">{t(shown.length > 1 ? "aisles.hint" : "aisles.none")}</p>
                 <AisleList key={content.shop.id} aisles={shown}
                     onMove={(order, place) => run(model.arrangeAisles(list, rearranged(all, order, place)))} />
-                <ShopCommands key={`${content.shop.id} commands`} model={model} content={content} />
             </div>
         </Dialog>
     );
@@ -84,32 +82,3 @@ function AisleList({ aisles, onMove }: AisleListProps) {
 }
 
 const nameOf = (row: Row): string[] => row.kind === "group" && row.category !== null ? [row.category] : [];
-
-/** Adds a shop, and renames or removes the one that is chosen. */
-function ShopCommands({ model, content: { id: list, shops, shop } }: { model: Model; content: ListContent }) {
-    const [naming, setNaming] = useState<"add" | "rename" | null>(null);
-    const [name, setName] = useState("");
-    const begin = (what: "add" | "rename") => {
-        setNaming(what);
-        setName(what === "rename" ? shop.name ?? "" : "");
-    };
-    const save = async () => {
-        if (await done(naming === "add" ? model.addShop(list, name) : model.renameShop(list, shop.id, name))) setNaming(null);
-    };
-    if (naming) {
-        return (
-            <form onSubmit={(event) => { event.preventDefault(); void save(); }}>
-                <Field label={t("aisles.shopName")} placeholder={t("aisles.shopExample")} value={name} maxLength={100} autoFocus autoComplete="off"
-                    onChange={(event) => setName(event.target.value)}
-                    after={<Button kind="primary" type="submit" label={t("common.save")} disabled={!name.trim()} />} />
-            </form>
-        );
-    }
-    return (
-        <div className="shop-commands">
-            <Button kind="ghost" icon="plus" label={t("aisles.addShop")} onClick={() => begin("add")} />
-            {shops.length > 1 && <Button kind="ghost" icon="edit" label={t("lists.rename")} onClick={() => begin("rename")} />}
-            {shop !== shops[0] && <Button kind="ghost" icon="trash" label={t("list.remove")} onClick={() => void run(model.removeShop(list, shop.id))} />}
-        </div>
-    );
-}

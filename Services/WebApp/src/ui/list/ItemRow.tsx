@@ -1,9 +1,9 @@
 // One item of the list. It renders again only when something that it shows has changed.
-import { memo } from "react";
+import { memo, useEffect, useRef, useState } from "react";
 import { formatRelative, t } from "../../i18n/i18n";
 import { isGuestName } from "../../model/guestNames";
 import type { Conflict, Item, Shop } from "../../model/types";
-import { Avatar, Icon } from "../kit";
+import { Avatar, Icon, useMedia } from "../kit";
 import { isPlanned, PlanNote } from "../plan/PlanNote";
 import { Category } from "./Category";
 import { ConflictNote } from "./ConflictNote";
@@ -114,8 +114,8 @@ function Face(props: ItemRowProps) {
                     ? <Sum item={item} text={quantity} tabIndex={tabIndex} actions={actions} />
                     : <span className="item-quantity"><bdi>{quantity}</bdi></span>)}
             </div>
-            {!readOnly && !selecting && !draggable && <span className="item-handle" />}
-            {draggable && !selecting && (
+            {!readOnly && !draggable && <span className="item-handle" />}
+            {draggable && (
                 <button type="button" className="item-handle" data-handle="" data-col="handle" tabIndex={tabIndex}
                     aria-label={t("list.moveItem", { name: item.name })}
                     aria-description={t("list.moveHint")} aria-pressed={props.dragged} onKeyDown={(event) => {
@@ -161,19 +161,35 @@ function Sum({ item, text, tabIndex, actions }: AmountProps) {
     );
 }
 
+/** On a phone the name needs the room, so minus and plus show from a press on the amount until one elsewhere. */
 function Stepper({ item, text, tabIndex, actions }: AmountProps) {
     const isSum = item.wishes.length > 1;
+    const isNarrow = useMedia("(width < 37.5em)");
+    const [isOpen, setOpen] = useState(false);
+    const isFolded = isNarrow && !isOpen;
+    const group = useRef<HTMLDivElement>(null);
+    useEffect(() => {
+        if (!isOpen) return;
+        const stopped = new AbortController();
+        const fold = (event: Event) => event.composedPath().includes(group.current!) || setOpen(false);
+        for (const kind of ["click", "keyup"]) document.addEventListener(kind, fold, { signal: stopped.signal });
+        return () => stopped.abort();
+    }, [isOpen]);
     // A finger opens what was taken by a long press (see gestures.ts). A mouse, the keyboard and
     // screen readers have none.
-    const press = (event: React.MouseEvent) =>
-        (event.nativeEvent as PointerEvent).pointerType === "touch" && !isSum ? actions.edit(item) : actions.count(item);
+    const press = (event: React.MouseEvent) => {
+        if (isFolded && !item.checked) setOpen(true);
+        else if ((event.nativeEvent as PointerEvent).pointerType === "touch" && !isSum) actions.edit(item);
+        else actions.count(item);
+    };
     return (
-        <div className="item-stepper" role="group" aria-label={t("list.amountOf", { name: item.name })}>
+        <div ref={group} className="item-stepper" data-folded={isFolded || undefined} role="group" aria-label={t("list.amountOf", { name: item.name })}>
             <button type="button" data-col="minus" tabIndex={tabIndex} aria-label={t("list.less")} onClick={() => actions.step(item, -1)}>
                 <Icon name="minus" size={18} />
             </button>
-            <button type="button" data-col="amount" tabIndex={tabIndex} aria-haspopup="dialog" className={isSum ? "item-sum" : undefined}
-                aria-description={t(isSum ? "list.wishesHint" : "list.takenHint")} onClick={press}><bdi>{text}</bdi></button>
+            <button type="button" data-col="amount" tabIndex={tabIndex} className={isSum ? "item-sum" : undefined} onClick={press}
+                aria-haspopup={isFolded ? undefined : "dialog"} aria-expanded={isNarrow ? isOpen : undefined}
+                aria-description={t(isFolded ? "list.stepHint" : isSum ? "list.wishesHint" : "list.takenHint")}><bdi>{text}</bdi></button>
             <button type="button" data-col="plus" tabIndex={tabIndex} aria-label={t("list.more")} onClick={() => actions.step(item, 1)}>
                 <Icon name="plus" size={18} />
             </button>

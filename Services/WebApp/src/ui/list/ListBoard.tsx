@@ -25,7 +25,7 @@ import { usePictures } from "./Picture";
 import { RowList } from "./RowList";
 import type { Added } from "./RowList";
 import type { Row, View } from "./rows";
-import { ShopChoice } from "./ShopChoice";
+import { ShopTabs, useShopFilter } from "./ShopTabs";
 import { useEditing } from "./useEditing";
 import { useKeyboardInset } from "./useKeyboardInset";
 import { useLiveMarks } from "./useLiveMarks";
@@ -69,10 +69,12 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const sought = useDeferredValue(filter ?? "");
     const pictures = usePictures(content.items);
     const expanded = completed === "expanded" || isShopping;
-    const base = useRows(items, () => ({
+    const all = useRows(items, () => ({
         view, filter: sought, expanded, wanted, completedAt, aisles: aislesOf(content, content.shop, usualOrder),
         isPlacedCompleted: (item) => isCompleted(item) && (isShopping || !comesBack(item)),
     }), [content.shop.aisles.join("\n"), view, sought, expanded, isCompleted, isShopping, wanted]);
+    const shopFilter = useShopFilter(content, all, sought !== "", added?.id);
+    const base = shopFilter.rows;
     const selection = useSelection(base);
     useLayer(selection.end, Boolean(selection.ids));
     const live = useLiveMarks(model, content);
@@ -122,13 +124,13 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     useHotkey(selection.ids || filter !== null ? "Escape" : "", () => (selection.ids ? selection.end() : setFilter(null)));
 
     const isEmpty = content.items.length === 0;
-    const isDone = base[0]?.kind === "completed" && sought === "";
+    const isDone = (base[0]?.kind === "completed" || shopFilter.hides && base.length === 0) && sought === "";
     return (
         <div className={`list${selection.ids ? " list-selecting" : ""}${pictures ? " list-pictured" : ""}`}>
             <ListHeader model={model} content={content} view={view} onView={setView} filter={filter} onFilter={setFilter} readOnly={readOnly}
                 onSelect={selection.begin} onHistory={() => setHistory({})} onShop={shop} />
             <div className="list-banner">{banner}</div>
-            {view === "category" && <ShopChoice model={model} content={content} />}
+            <ShopTabs model={model} content={content} filter={shopFilter} readOnly={readOnly} />
             {!readOnly && (
                 <AddBox model={model} list={id} items={content.items} shops={pictures} inputRef={addInput} onAdded={show} onLeave={leaveAddBox} />
             )}
@@ -136,13 +138,13 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
                 action={!readOnly && t("list.empty.examples").split("\n").map((example) => (
                     <Button key={example} icon="plus" label={example} onClick={() => tryOut(example)} />
                 ))} />}
-            {!isEmpty && base.length === 0 && <Empty icon="search" title={t("list.noMatch.title")} text={t("list.noMatch.text")} />}
-            {isDone && <Empty icon="check" title={t("dashboard.done")} />}
+            {!isEmpty && all.length === 0 && <Empty icon="search" title={t("list.noMatch.title")} text={t("list.noMatch.text")} />}
+            {isDone && <Empty icon="check" title={t(shopFilter.hides ? "shopping.doneHere" : "dashboard.done")} />}
             <RowList model={model} content={content} view={view} readOnly={readOnly} live={live} selection={selection} reorder={reorder}
                 actions={actions} expanded={expanded || sought !== ""}
                 onExpand={(expanded) => setCompleted(expanded ? "expanded" : "collapsed")} added={added} />
             {selection.ids && <SelectionBar model={model} content={content} selection={selection} ids={selection.ids} />}
-            {isShopping && <ShoppingMode model={model} content={content} rows={base} live={live} readOnly={readOnly} pictures={pictures}
+            {isShopping && <ShoppingMode model={model} content={content} rows={all} live={live} readOnly={readOnly} pictures={pictures}
                 added={added} onAdded={show} onClose={() => setShopping(false)} />}
             {counted && <TakenDialog model={model} content={content} opened={counted} readOnly={readOnly} onClose={() => setCounted(null)} />}
             {editing.item && <ItemEditor key={editing.key} item={editing.item} gone={editing.gone} context={actions.editor}

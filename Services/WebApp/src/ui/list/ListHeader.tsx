@@ -64,7 +64,9 @@ function ListState({ content: { items, present }, readOnly, filter, onFilter, vi
                 ? <Segmented label={t("list.order")} value={view} onChange={onView}
                     options={(["category", "hand"] as const).map((value) => ({ value, label: t(`list.view.${value}`) }))} />
                 : <IconButton icon={view === "category" ? "category" : "list"} label={t(`list.switchTo.${other}`)} onClick={() => onView(other)} />}
-            {!readOnly && items.length > 0 && <IconButton icon="cart" label={t("list.shop")} onClick={onShop} />}
+            {!readOnly && items.length > 0 && (
+                <Button kind="ghost" className="list-shop" icon="cart" label={t("list.shopShort")} aria-label={t("list.shop")} onClick={onShop} />
+            )}
         </div>
     );
 }

@@ -60,7 +60,7 @@ export function RowList(props: RowListProps) {
             if (item) actions.count(item);
             else selection.toggle(key, false);
         },
-        onDragStart: (key, y) => selection.ids === null && reorder.begin(key, y),
+        onDragStart: reorder.begin,
         onDragMove: reorder.point,
         onDragEnd: reorder.finish,
     });

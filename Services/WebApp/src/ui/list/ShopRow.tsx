@@ -4,6 +4,7 @@ import type { Item } from "../../model/types";
 import { formatQuantity } from "./format";
 import { Mark } from "./ItemRow";
 import { ShopNote } from "./ItemShops";
+import { Picture } from "./Picture";
 
 interface ShopRowProps {
     item: Item;
@@ -14,10 +15,11 @@ interface ShopRowProps {
     live: boolean;
     /** The names of its shops, if this one is not among them. */
     elsewhere: string;
+    pictured: boolean;
     onTick: () => void;
 }
 
-export function ShopRow({ item, position, count, current, live, elsewhere, onTick }: ShopRowProps): ReactElement {
+export function ShopRow({ item, position, count, current, live, elsewhere, pictured, onTick }: ShopRowProps): ReactElement {
     const quantity = formatQuantity(item);
     return (
         <div role="listitem" className={live ? "shop-item item-live" : "shop-item"} data-key={item.id} data-item="" data-checked={item.checked || undefined}
@@ -25,6 +27,7 @@ export function ShopRow({ item, position, count, current, live, elsewhere, onTic
             <button type="button" role="checkbox" aria-checked={item.checked} data-col="check" tabIndex={current ? 0 : -1} onClick={onTick}
                 aria-label={[item.name, quantity].filter(Boolean).join(", ")} aria-description={[elsewhere, item.note].filter(Boolean).join(", ") || undefined}>
                 <Mark />
+                {pictured && <Picture name={item.name} />}
                 <span className="shop-words">
                     <span className="item-name" dir="auto">{item.name}</span>
                     {item.note && <span className="item-note" dir="auto">{item.note}</span>}

@@ -83,7 +83,7 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
         }
         return (
             <ShopRow key={row.key} item={row.item} {...place} current={focus.current === row.key} live={live.has(row.key) || row.key === added?.id}
-                elsewhere={isForElsewhere(row.item, content) ? shopNames(row.item.shops, content.shops) : ""}
+                elsewhere={isForElsewhere(row.item, content) ? shopNames(row.item.shops, content.shops) : ""} pictured={pictures}
                 onTick={() => void run(model.setChecked(content.id, [row.key], !row.item.checked))} />
         );
     };

@@ -2,8 +2,8 @@
 import { t } from "../../i18n/i18n";
 import { isClearable } from "../../model/types";
 import type { ID, ListContent, ListSummary, Model } from "../../model/types";
-import { listMenu } from "../dashboard/listMenu";
-import { toast } from "../kit";
+import { listCommands, noCommands } from "../dashboard/listMenu";
+import { menuGroup, toast } from "../kit";
 import type { MenuItem } from "../kit";
 import { showOverlay } from "../overlay";
 import { done, run } from "../run";
@@ -16,23 +16,28 @@ interface Commands {
 export function boardMenu(
     model: Model, content: ListContent, summary: ListSummary | undefined, edits: boolean, { select, history }: Commands,
 ): (MenuItem | false)[] {
-    const { id: list, items } = content;
-    const whole = summary ? listMenu(model, summary) : [];
+    const { first, share, naming, copying, puttingAway } = summary ? listCommands(model, summary) : noCommands;
+    const printing: MenuItem = { label: t("list.print"), icon: "print", onSelect: () => print() };
+    return [
+        edits && { label: t("list.select"), icon: "select", disabled: content.items.length === 0, onSelect: select },
+        edits && menuGroup(t("menu.tidying"), "check", tidying(model, content)),
+        edits && { label: t("shops.title"), icon: "shop", onSelect: () => showOverlay({ kind: "shops", list: content.id }) },
+        menuGroup(t("menu.sharing"), "people", [share, ...notifying(model, content)]),
+        { label: t("history.title"), icon: "history", onSelect: history },
+        menuGroup(t("menu.copying"), "copy", [...copying, printing]),
+        menuGroup(t("menu.managing"), "settings", [first, ...naming, ...puttingAway]),
+    ];
+}
+
+function tidying(model: Model, { id: list, items }: ListContent): MenuItem[] {
     const completed = items.filter((item) => item.checked).map((item) => item.id);
     return [
-        edits && { label: t("list.select"), icon: "select", disabled: items.length === 0, onSelect: select },
-        edits && { label: t("aisles.title"), icon: "category", onSelect: () => showOverlay({ kind: "aisles", list }) },
-        edits && {
-            label: t("list.clearCompleted"), icon: "check", disabled: !items.some(isClearable), onSelect: () => void run(model.clearCompleted(list)),
-        },
-        edits && {
+        { label: t("aisles.title"), icon: "category", onSelect: () => showOverlay({ kind: "aisles", list }) },
+        { label: t("list.clearCompleted"), icon: "check", disabled: !items.some(isClearable), onSelect: () => void run(model.clearCompleted(list)) },
+        {
             label: t("list.uncheckAll"), icon: "restore", disabled: completed.length === 0,
             onSelect: () => void run(model.setChecked(list, completed, false)),
         },
-        ...[...notifying(model, content), ...whole.slice(0, -1)].map((item, index) => ({ ...item, divided: edits && index === 0 })),
-        { label: t("history.title"), icon: "history", onSelect: history },
-        { label: t("list.print"), icon: "print", onSelect: () => print() },
-        ...whole.slice(-1),
     ];
 }
 

@@ -82,8 +82,9 @@ export function useRowFocus(container: RefObject<HTMLElement>, rows: readonly Ro
 
 function focusIn(list: HTMLElement | null, key: string, column: string, options: FocusOptions): boolean {
     const row = list?.querySelector(`[data-key="${CSS.escape(key)}"]`);
-    const control = row?.querySelector<HTMLElement>(`[data-col="${column}"]:not(:disabled)`)
-        ?? row?.querySelector<HTMLElement>("[data-col]:not(:disabled), input");
+    const same = row?.querySelector<HTMLElement>(`[data-col="${column}"]:not(:disabled)`);
+    // A phone hides handles, minus and plus.
+    const control = same?.offsetParent ? same : row?.querySelector<HTMLElement>("[data-col]:not(:disabled), input");
     control?.focus(options);
     return control != null;
 }
