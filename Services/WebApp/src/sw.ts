@@ -3,6 +3,7 @@
 // answers requests to the API.
 import { addressOf, ownName, pathOf, throughProxy } from "./base";
 import { handleNotifications } from "./swNotifications";
+import { receiveShared } from "./swShared";
 
 declare const ASSETS: string[];
 declare const VERSION: string;
@@ -76,6 +77,7 @@ worker.addEventListener("fetch", (event) => {
     const { request } = event;
     const url = new URL(request.url);
     const path = pathOf(url);
+    if (request.method === "POST" && request.mode === "navigate" && path === "/") return event.respondWith(receiveShared(request));
     if (request.method !== "GET" || url.searchParams.has(throughProxy) && navigator.onLine) return;
     if (request.mode === "navigate" && pages.test(path)) event.respondWith(answer("/", request));
     else if (assets.has(path)) event.respondWith(answer(path, request));

@@ -15,4 +15,5 @@ export { LinkEnded } from "./guests/LinkEnded";
 export { LinkScreen } from "./guests/LinkScreen";
 export { ShopsDialog } from "./list/ShopsDialog";
 export { People } from "./settings/PeopleScreen";
+export { SharedDialog } from "./shared/SharedDialog";
 export { TokensDialog } from "./settings/TokensDialog";

@@ -20,7 +20,7 @@ let lastChosen: ID | null = null;
 /** Closing the dialog cancels nothing, so the next one must not begin the same again. */
 const running = createStore<"copy" | "move" | null>(null);
 
-const takesItems = ({ role, trashed, archived, trouble }: ListSummary): boolean =>
+export const takesItems = ({ role, trashed, archived, trouble }: ListSummary): boolean =>
     (role === "owner" || role === "editor") && !trashed && !archived && trouble !== "forbidden";
 
 export function TransferDialog({ model, list, items, onDone }: TransferDialogProps) {

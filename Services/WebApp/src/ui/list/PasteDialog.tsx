@@ -1,6 +1,6 @@
 // Shows pasted lines before they are added, so that what is at home can be left out.
 import { useMemo, useState } from "react";
-import type { KeyboardEvent } from "react";
+import type { KeyboardEvent, ReactNode } from "react";
 import { createPortal } from "react-dom";
 import { rules } from "../../core/rules";
 import { plural, t } from "../../i18n/i18n";
@@ -16,9 +16,11 @@ interface PasteDialogProps {
     drafts: readonly ItemDraft[];
     onAdd: (chosen: readonly ItemDraft[]) => void;
     onClose: () => void;
+    /** Shown above the lines. */
+    children?: ReactNode;
 }
 
-export function PasteDialog({ drafts, onAdd, onClose }: PasteDialogProps) {
+export function PasteDialog({ drafts, onAdd, onClose, children }: PasteDialogProps) {
     const [leftOut, setLeftOut] = useState<ReadonlySet<ItemDraft>>(new Set());
     const [start, setStart] = useState(0);
     const lines = useMemo(() => drafts.slice(start, start + pageLines).map((draft) => ({ draft, ...rules.said(draft) })), [drafts, start]);
@@ -44,6 +46,7 @@ export function PasteDialog({ drafts, onAdd, onClose }: PasteDialogProps) {
             <Button label={t("common.cancel")} onClick={onClose} />
             <Button kind="primary" label={t("list.add")} type="submit" disabled={chosen.length === 0} data-autofocus />
         </>}>
+            {children}
             <p>{t("list.pasteText")}</p>
             {pages.length > 1 && <Select label={t("list.pasteLines")} value={String(start)} options={pages} onChange={(first) => setStart(Number(first))} />}
             {lines.map(({ draft, name, amount }, index) => (

@@ -19,6 +19,7 @@ import { onDemand } from "../onDemand";
 import { showOverlay } from "../overlay";
 import { Link, navigate, useRoute } from "../router";
 import type { Route } from "../router";
+import { sharedText } from "../shared/sharedText";
 import { Banners } from "./Banners";
 import { useLastList } from "./lastList";
 import { PrintSheet } from "./PrintSheet";
@@ -29,12 +30,14 @@ import { useUpdateToast } from "./update";
 
 const GuestNameDialog = onDemand("GuestNameDialog");
 const People = onDemand("People");
+const SharedDialog = onDemand("SharedDialog");
 const Subscriber = onDemand("Subscriber");
 
 export function Shell({ model, accounts }: { model: Model; accounts: Accounts }) {
     const route = useRoute();
     const wide = useMedia("(width >= 56.25em)");
     const nameAnswer = useStore(model.nameQuestion);
+    const shared = useStore(sharedText);
     const main = useRef<HTMLElement>(null);
     useHotkey("mod+z", () => void undo(model));
     useHotkey("mod+shift+z", () => void redo(model));
@@ -57,6 +60,7 @@ export function Shell({ model, accounts }: { model: Model; accounts: Accounts })
                 <main id="main" ref={main} tabIndex={-1}><Screen model={model} accounts={accounts} route={route} /></main>
             </div>
             <Overlays model={model} accounts={accounts} />
+            {shared && <SharedDialog model={model} text={shared} />}
             {nameAnswer && <GuestNameDialog answer={nameAnswer} />}
             {hasChoices(model.account.user) && <Subscriber model={model} />}
             {route.name === "list" && <PrintSheet model={model} list={route.id} />}

@@ -14,16 +14,20 @@ import type { Route } from "../router";
 let isBeginning = pathOf(location) + location.search === "/"
     && (performance.getEntriesByType("navigation")[0] as PerformanceNavigationTiming | undefined)?.type === "navigate";
 
+const keyOf = (model: Model): string => `last.${model.account.user}`;
+
+/** The id of the list that was open last on this device. */
+export const lastList = (model: Model): string | null => remembered(keyOf(model));
+
 export function useLastList(model: Model, route: Route): void {
-    const key = `last.${model.account.user}`;
     useLayoutEffect(() => {
-        const last = model.lists.get().find(({ id }) => id === remembered(key));
+        const last = model.lists.get().find(({ id }) => id === lastList(model));
         const isWide = matchMedia("(width >= 56.25em)").matches;
         if (isBeginning && isWide && last && last.role !== null && sectionOf(last) === "lists") navigate(`/list/${last.id}`);
         isBeginning = false;
     }, []);
     const open = route.name === "list" ? route.id : null;
     useEffect(() => {
-        if (open) remember(key, open);
+        if (open) remember(keyOf(model), open);
     }, [open]);
 }
