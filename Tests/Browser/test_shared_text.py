@@ -13,10 +13,11 @@ NAMES = ["flour", "<b>salt</b> & 100% #rye", "eggs"]
 # Does what a browser does for a share target: it sends a form as the manifest describes it.
 SHARE = """async (data) => {
     const address = document.querySelector("link[rel=manifest]").href;
-    const { share_target: { action, method, enctype, params } } = await (await fetch(address)).json();
-    const form = Object.assign(document.createElement("form"), { action: new URL(action, address), method, enctype });
+    const { action, method, enctype, params } = (await (await fetch(address)).json()).share_target;
+    const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+    const form = make("form", { action: new URL(action, address), method, enctype });
     for (const [member, value] of Object.entries(data)) {
-        form.append(Object.assign(document.createElement("textarea"), { name: params[member], value }));
+        form.append(make("textarea", { name: params[member], value }));
     }
     document.body.appendChild(form).submit();
 }"""

@@ -21,7 +21,8 @@ PLUS_X = 356
 # Keeps a slow machine from turning a stroke into a long press, which takes 420 ms.
 NEVER_HOLDS = """() => {
     window.usualTimeout = setTimeout;
-    window.setTimeout = (fire, delay, ...rest) => delay === 420 ? 0 : usualTimeout(fire, delay, ...rest);
+    window.setTimeout = (fire, delay, ...rest) =>
+        delay === 420 ? 0 : usualTimeout(fire, delay, ...rest);
 }"""
 
 # The rows that nothing covers, once they have stood still for some frames.

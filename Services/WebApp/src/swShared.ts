@@ -9,7 +9,7 @@ const charactersMax = 200_000;
 /** Apps put a subject into the title, so that counts only without a text. */
 export async function receiveShared(request: Request): Promise<Response> {
     const form = new URLSearchParams(await request.text());
-    const whole = form.get("text")?.trim() || `${form.get("title") ?? ""}\n${form.get("url") ?? ""}`.trim();
+    const whole = form.get("text")?.replaceAll("\r\n", "\n").trim() || `${form.get("title") ?? ""}\n${form.get("url") ?? ""}`.trim();
     const lastBreak = whole.lastIndexOf("\n", charactersMax);
     const shared = whole.length > charactersMax ? whole.slice(0, lastBreak > 0 ? lastBreak : charactersMax) : whole;
     return Response.redirect(addressOf(`/#${new URLSearchParams({ shared })}`), 303);
