@@ -85,6 +85,26 @@ function shakeReact() {
     }
 }
 
+/** One block of the guide's Markdown, as src/ui/guide/pages.d.ts has it. */
+function guideBlock(text) {
+    const [, alt, path] = text.match(/^!\[(.*)\]\((.*)\)$/) ?? [];
+    if (path) {
+        const png = readFileSync(join(app, "guide", path));
+        const file = `${basename(path, ".png")}-${hash(png)}.png`;
+        cpSync(join(app, "guide", path), join(out, "assets", file));
+        return { kind: "picture", text: alt, picture: { file, width: png.readUInt32BE(16), height: png.readUInt32BE(20) } };
+    }
+    const kind = { "#": "title", "##": "heading", "-": "list" }[text.split(" ")[0]] ?? "paragraph";
+    return { kind, text: text.replace(/^(##?|-) /gm, "") };
+}
+
+function writeGuide() {
+    const pages = readdirSync(join(app, "guide")).filter((name) => name.endsWith(".md")).map((name) => (
+        [basename(name, ".md"), readFileSync(join(app, "guide", name), "utf8").trim().split(/\n\n+/).map(guideBlock)]
+    ));
+    writeFileSync(join(work, "src/ui/guide/pages.js"), `export default ${JSON.stringify(Object.fromEntries(pages))};`);
+}
+
 /**
  * Fills the working folder with what esbuild reads: the sources and the files generated for them.
  */
@@ -92,6 +112,7 @@ function prepare() {
     for (const name of ["src", "studio", "react.mjs"]) cpSync(join(app, name), join(work, name), { recursive: true });
     cpSync(join(app, "public"), out, { recursive: true });
     for (const path of ["core/listcrdt.wasm", "core/rules.wasm", "io/files.wasm"]) cpSync(join(wasm, basename(path)), join(work, "src", path));
+    writeGuide();
     shakeReact();
     esbuild("react.mjs", "--outfile=react.js");
     const paths = Object.fromEntries(["react", "react-dom", "react-dom/client", "react/jsx-runtime"].map((name) => [name, ["./react.js"]]));
@@ -148,8 +169,8 @@ try {
     writeFileSync(join(out, "index.html"), page);
 
     // What the service worker keeps from the first visit on, so that the app works without a
-    // network. Not among it: texts (only those of the person's language are fetched) and large
-    // icons (only needed to install the app).
+    // network. Not among it: texts (only those of the person's language are fetched), large
+    // icons (only needed to install the app) and the guide's pictures.
     const kept = ["/", ...files(out).filter((path) => path !== "index.html" && !/\.(json|png)$/.test(path)).map((path) => `/${path}`)].sort();
     const version = hash(files(out).sort().map((path) => path + hash(readFileSync(join(out, path)))).join("\n"));
     bundle(["src/sw.ts"], "--entry-names=[name]", `--define:ASSETS=${JSON.stringify(kept)}`, `--define:VERSION=${JSON.stringify(version)}`);

@@ -1,5 +1,4 @@
 """Goes through every screen and dialog of the app, with some content in each."""
-import json
 from typing import Iterator
 
 import menus
@@ -9,6 +8,7 @@ from api import Person
 from device import ALL_LISTS, Device
 from home import WORDS, Home, furnish
 from links import Link
+from screens_in_trouble import history, notifications, trouble
 from waiting import eventually
 
 
@@ -52,8 +52,10 @@ class Tour:
     def everything(self) -> Iterator[str]:
         """Goes through all states. Yields the name of each while the app is in it."""
         for part in (self.arrival, self.dashboard, self.dialogs, self.settings, self.people, self.list, self.aisles, self.plans,
-                     self.sharing, self.notifications, self.history, self.trouble):
+                     self.sharing):
             yield from part()
+        for part in notifications, history, trouble:
+            yield from part(self)
 
     def arrival(self) -> Iterator[str]:
         page = self.page
@@ -66,6 +68,10 @@ class Tour:
         yield "new account without a name"
         page.locator(".login-other button").click()
         yield "log-in"
+        self.button("guide.forgotten").click()
+        expect(page.locator(".guide")).to_be_visible()
+        yield "guide"
+        self.close()
         page.locator("[name=username]").fill(self.person.username)
         page.locator("[name=password]").fill(self.person.password)
         page.keyboard.press("Enter")
@@ -122,6 +128,10 @@ class Tour:
         self.button("create.title").click()
         self.button("create.action").click()
         yield "new list without a name"
+        self.close()
+        page.goto(f"{self.device.url}/#shared=2+kg+apples")
+        page.get_by_label(self.words["template.into"]).select_option("new")
+        yield "text from another app"
         self.close()
         self.choose(self.account, "keys.title")
         yield "keys"
@@ -336,65 +346,3 @@ class Tour:
         expect(self.button("share.revoke")).to_be_visible()
         yield "link for anyone"
         self.close()
-
-    def notifications(self) -> Iterator[str]:
-        self.choose(self.list_menu, "common.notifications")
-        expect(self.button("notify.turnOn")).to_be_visible()
-        yield "notifications"
-        self.close()
-
-    def history(self) -> Iterator[str]:
-        page = self.page
-        self.choose(self.list_menu, "history.title")
-        expect(page.locator(".change").first).to_be_visible()
-        yield "history"
-        self.close()
-        page.locator(".item-name").first.click()
-        self.button("list.itemHistory").click()
-        expect(page.locator(".change").first).to_be_visible()
-        yield "history of an item"
-        self.close()
-        page.keyboard.press("Escape")
-
-    def trouble(self) -> Iterator[str]:
-        """Offline, a conflict, a server that does not confirm changes, and a session
-        that has ended."""
-        device, page, home = self.device, self.page, self.home
-        self.open(f"/list/{home.shopping}", ".item")
-        first = page.locator(".item-name").first.inner_text()
-        theirs = next(item for item in home.other.items(home.shopping) if item["name"] == first)
-        device.expects_no_server()
-        device.context.set_offline(True)
-        expect(page.locator(".sync-offline")).to_be_visible()
-        page.locator(".item-name").first.click()
-        form = page.get_by_role("dialog")
-        form.get_by_role("textbox").first.fill("Something of mine")
-        form.get_by_role("textbox").first.press("Enter")
-        expect(page.locator(".item-pending")).to_be_visible()
-        self.button("list.shop").click()
-        expect(page.locator("dialog .sync-offline")).to_be_visible()
-        yield "shopping offline"
-        self.close()
-        yield "offline"
-        self.choose(self.list_menu, "history.title")
-        expect(page.locator("dialog .empty")).to_be_visible()
-        yield "history offline"
-        self.close()
-        home.other.edit(home.shopping, theirs["id"], name="Something of theirs")
-        device.context.set_offline(False)
-        expect(page.locator(".conflict")).to_be_visible()
-        yield "conflict"
-        device.expects(r"status of 503", r"status of 401")
-        body = json.dumps({"error": {"code": "not_confirmed", "message": "Two of three shards did not answer.", "retryable": True}})
-        page.route("**/v1/sync", lambda route: route.fulfill(status=503, content_type="application/json", body=body))
-        page.locator(".item-check").first.click()
-        expect(page.locator(".sync-unconfirmed")).to_be_visible()
-        page.locator(".sync-badge").click()
-        yield "not confirmed"
-        self.close()
-        ended = json.dumps({"error": {"code": "session_ended", "message": ""}})
-        for path in "**/v1/sync", "**/v1/sessions/refresh":
-            page.route(path, lambda route: route.fulfill(status=401, content_type="application/json", body=ended))
-        page.reload()
-        expect(page.locator(".sync-signed-out")).to_be_visible()
-        yield "signed out"

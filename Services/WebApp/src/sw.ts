@@ -1,5 +1,5 @@
 // The service worker. It keeps all files of one version of the app, so that the app opens without a
-// network, and further files (other languages, large icons) once they were asked for. It never
+// network, and further files (other languages, pictures) once they were asked for. It never
 // answers requests to the API.
 import { addressOf, ownName, pathOf, throughProxy } from "./base";
 import { handleNotifications } from "./swNotifications";
@@ -25,7 +25,7 @@ const worker = self as unknown as Worker;
 const prefix = ownName("larder-");
 const name = prefix + VERSION;
 const assets = new Set(ASSETS);
-const kept = /^\/(assets\/.+\.json|icon-.+\.png)$/;
+const kept = /^\/(assets\/.+\.(json|png)|icon-.+\.png)$/;
 const pages = /^\/($|list\/|join(\/|$)|settings$|people$|reset$|login$|enter$)/;
 
 worker.addEventListener("install", (event) => event.waitUntil(Promise.all([bypassForApi(event), install()])));

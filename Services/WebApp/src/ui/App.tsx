@@ -5,9 +5,15 @@ import { FailureBoundary } from "./Failure";
 import { Confirm } from "./kit/Confirm";
 import { useStore } from "./kit/store";
 import { Toasts } from "./kit/Toasts";
-import { EnterScreen, LinkScreen, ResetScreen, Shell } from "./later";
+import { EnterScreen, Guide, LinkScreen, ResetScreen, Shell } from "./later";
 import { LoginScreen } from "./login/LoginScreen";
+import { overlay } from "./overlay";
 import { useRoute } from "./router";
+
+function Help() {
+    const shown = useStore(overlay);
+    return shown?.kind === "guide" ? <Guide atPassword={shown.atPassword} /> : null;
+}
 
 export function App({ accounts }: { accounts: Accounts }) {
     useStore(language);
@@ -19,6 +25,7 @@ export function App({ accounts }: { accounts: Accounts }) {
                 : name === "enter" ? <EnterScreen accounts={accounts} />
                 : name === "link" ? <LinkScreen accounts={accounts} />
                 : model ? <Shell key={model.account.user} model={model} accounts={accounts} /> : <LoginScreen accounts={accounts} />}
+            <Help />
             <Confirm />
             <Toasts />
         </FailureBoundary>

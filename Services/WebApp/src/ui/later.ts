@@ -17,6 +17,7 @@ function applyStyles(): Promise<unknown> {
 }
 
 export const EnterScreen = parts.component("EnterScreen");
+export const Guide = parts.component("Guide");
 export const LinkScreen = parts.component("LinkScreen");
 export const ResetScreen = parts.component("ResetScreen");
 export const Shell = parts.component("Shell");

@@ -15,6 +15,8 @@ export type Overlay =
     | { kind: "export"; list?: ID }
     /** Imports into the given list. Without one the person chooses. */
     | { kind: "import"; list?: ID }
+    /** The only one that also opens before the log-in. */
+    | { kind: "guide"; atPassword?: boolean }
     | { kind: "sync" }
     | { kind: "logout" }
     | { kind: "keys" };

@@ -10,6 +10,7 @@ addWords(words);
 followLanguage();
 keepFilesWithoutWorker();
 
+export const Guide = onDemand("Guide");
 export const LinkScreen = onDemand("LinkScreen");
 export { EnterScreen } from "./login/EnterScreen";
 export { ResetScreen } from "./settings/ResetScreen";

@@ -9,6 +9,7 @@ export { NotificationsDialog } from "./notifications/NotificationsDialog";
 export { Subscriber } from "./notifications/subscription";
 export { ExportDialog } from "./dialogs/ExportDialog";
 export { ImportDialog } from "./dialogs/ImportDialog";
+export { Guide } from "./guide/Guide";
 export { AnyoneLinks } from "./guests/AnyoneLinks";
 export { GuestNameDialog } from "./guests/GuestNameDialog";
 export { LinkEnded } from "./guests/LinkEnded";

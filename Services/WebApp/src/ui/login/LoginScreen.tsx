@@ -9,6 +9,7 @@ import { Icon } from "../kit/Icon";
 import { Menu } from "../kit/Menu";
 import { Avatar } from "../kit/Show";
 import { useStore } from "../kit/store";
+import { showOverlay } from "../overlay";
 import { invitation, Link } from "../router";
 import { run } from "../run";
 import { Brand } from "../shell/Brand";
@@ -61,10 +62,21 @@ export function LoginScreen({ accounts }: { accounts: Accounts }) {
                     )}
                     {/* The address is relative, because the build draws this screen without knowing the server's. */}
                     {!invited && !current && <p className="login-other"><Link className="text-button" to="/join" href="join">{t("guest.openLink")}</Link></p>}
+                    <HelpButton atPassword={!registering && !provider.only} />
                     <KnownAccounts accounts={accounts} known={known.filter(({ user }) => user !== current?.account.user)} />
                 </section>
             </main>
         </div>
+    );
+}
+
+function HelpButton({ atPassword }: { atPassword: boolean }) {
+    return (
+        <p>
+            <button type="button" className="text-button" onClick={() => showOverlay({ kind: "guide", atPassword })}>
+                {t(atPassword ? "guide.forgotten" : "guide.help")}
+            </button>
+        </p>
     );
 }
 

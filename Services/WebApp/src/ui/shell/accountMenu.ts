@@ -20,6 +20,7 @@ export function accountMenu(accounts: Accounts, model: Model, known: readonly Ac
         !guestOf && { label: t("import.title"), icon: "upload", onSelect: () => showOverlay({ kind: "import" }) },
         { label: t("storage.export"), icon: "download", onSelect: () => showOverlay({ kind: "export" }) },
         { label: t("keys.title"), icon: "keyboard", onSelect: () => showOverlay({ kind: "keys" }) },
+        { label: t("guide.help"), icon: "info", onSelect: () => showOverlay({ kind: "guide" }) },
         ...guestOf ? [switching(others), adding] : [switching([...others, adding])],
         guestOf ? { label: t("lists.leave"), icon: "leave", onSelect: () => void leaveAsGuest(accounts, model) }
             : { label: t("account.logOut"), icon: "leave", onSelect: () => showOverlay({ kind: "logout" }) },
