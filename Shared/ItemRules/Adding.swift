@@ -27,6 +27,7 @@ package struct Adding: Sendable {
     package private(set) var results: [(outcome: Outcome, place: Place)] = []
 
     private var table: RowTable
+    private let products: Products
     private let hand: Hand
     /// Stands for the device in the ids of fresh wishes, which count their index.
     private static let unborn = UInt64.max
@@ -35,8 +36,11 @@ package struct Adding: Sendable {
 
     /// - Parameter drafts: one with an `origin` is a template's line, which asks for at least so much.
     /// - Parameter wishes: at least those of the list that are for the same things as the drafts.
-    package init(_ drafts: [ItemDraft], to wishes: [Wish], by hand: Hand) {
-        (table, self.hand) = (RowTable(wishes, today: hand.today), hand)
+    package init(
+        _ drafts: [ItemDraft], to wishes: [Wish], knowing products: Products = Products([]),
+        by hand: Hand
+    ) {
+        (table, self.hand, self.products) = (RowTable(wishes, today: hand.today), hand, products)
         for draft in drafts { results.append(add(draft)) }
     }
 
@@ -64,18 +68,26 @@ package struct Adding: Sendable {
                 second(host, in: index, with: draft)
             )
         }
+        let product = products.named(name)
         guard let first = open.first else {
             guard let old = Recall(draft, from: ticked, by: hand) else {
-                return (.added, make(draft))
+                return (.added, make(product?.recalled(for: draft) ?? draft))
             }
-            return (.reopened, make(old.draft, inPlaceOf: old.place))
+            let wish = product?.completing(old.draft) ?? old.draft
+            return (.reopened, make(wish, inPlaceOf: old.place))
         }
         var wish = draft
         wish.category = table.rows[first].details.category ?? draft.category
         if let amount {
+            // More of the usual belongs in its row.
+            if draft.note.isBlank, let note = product?.details.note.words,
+                open.contains(where: { table.rows[$0].details.note.words == note })
+            {
+                wish.note = note.string
+            }
             for row in open.map({ table.rows[$0] })
             where draft.origin != nil && row.id.high != Self.unborn {
-                if let more = row.lacking(amount, for: draft) { wish.say(name, more) }
+                if let more = row.lacking(amount, for: wish) { wish.say(name, more) }
             }
             // It is no twin of an earlier use, but of one that another device makes meanwhile.
             while let origin = wish.origin,
@@ -104,7 +116,7 @@ package struct Adding: Sendable {
             // The date of what is done says nothing. What repeats is the same on any of its dates.
             let isOtherDay =
                 draft.repetition?.unit == .week && draft.due?.weekday != row.details.due?.weekday
-                && draft.due != nil && draft.due != hand.today
+                && draft.due != nil && draft.due != hand.today && draft.repetition?.days == 0
             if state == .checked && !draft.checked || row.details.repetition != nil && !isOtherDay {
                 asked.due = nil
             }

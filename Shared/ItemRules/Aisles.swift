@@ -2,10 +2,19 @@ package import PlainText
 
 /// Which category an item gets by itself. Aisles are numbered in the usual order of a shop.
 package enum Aisles {
-    package static func sorting(_ drafts: [ItemDraft], beside wishes: [Wish]) -> [ItemDraft] {
-        sorting(
-            drafts,
+    package static func sorting(
+        _ drafts: [ItemDraft], beside wishes: [Wish], knowing products: Products = Products([])
+    ) -> [ItemDraft] {
+        let chosen = drafts.map { $0.category ?? products.named($0.said.name)?.details.category }
+        var known = drafts
+        for index in known.indices { known[index].category = chosen[index] }
+        var sorted = sorting(
+            known,
             among: wishes.map { (name: $0.draft.said.name, category: $0.draft.category.words) })
+        for index in sorted.indices where chosen[index]?.isEmpty == true {
+            sorted[index].category = drafts[index].category
+        }
+        return sorted
     }
 
     package typealias Listed = (name: Text, category: Text?)

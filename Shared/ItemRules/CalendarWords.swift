@@ -11,6 +11,33 @@ package enum CalendarWords {
     /// From 0, which is Monday.
     package static func weekday(_ word: Text) -> Int? { weekdays.firstIndex { $0.has(word) } }
 
+    private static let workdays: Vocabulary = """
+        weekday weekdays workday workdays werktag werktags wochentag wochentags dia_útil dias_úteis
+        """
+    private static let shortDays: Vocabulary = "mon tue wed thu fri sat sun"
+    private static let and: Vocabulary = "and & und e و"
+    private static let until: Vocabulary = "to through bis a إلى"
+
+    /// Reads “weekday”, “Monday, Wednesday and Friday” and “Monday to Thursday”.
+    static func days(_ text: Text) -> Repetition? {
+        if workdays.has(text) { return Repetition(days: 0b11111) }
+        let words = text.replacing(",", with: " ").replacing("،", with: " ").words
+        var (days, last, isRange, isOpen): (UInt8, Int?, Bool, Bool) = (0, nil, false, true)
+        for word in words {
+            let short = words.count > 1 ? shortDays.rank(word) : nil
+            if let day = weekday(word) ?? word.after("و").flatMap(weekday) ?? short {
+                let first = isRange ? last ?? day : day
+                for step in 0...(day - first + 7) % 7 { days |= 1 << UInt8((first + step) % 7) }
+                (last, isRange, isOpen) = (day, false, false)
+            } else if !isOpen, and.has(word) || until.has(word) {
+                (isRange, isOpen) = (until.has(word), true)
+            } else {
+                return nil
+            }
+        }
+        return isOpen ? nil : Repetition(days: days)
+    }
+
     static func span(_ word: Text) -> Repetition.Unit? {
         spans.first { $0.words.has(word) }?.unit
     }
@@ -44,11 +71,6 @@ package enum CalendarWords {
 }
 
 extension CivilDate {
-    /// From 0, which is Monday. 1 January 1970 was a Thursday.
-    var weekday: Int { (daysSince1970 % 7 + 10) % 7 }
-
-    package func adding(days: Int) -> CivilDate { CivilDate(daysSince1970: daysSince1970 + days) }
-
     /// This day or one of the next six.
     package func next(weekday: Int) -> CivilDate { adding(days: (weekday - self.weekday + 7) % 7) }
 }

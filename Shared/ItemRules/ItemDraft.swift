@@ -14,6 +14,7 @@ package struct ItemDraft: Hashable, Sendable {
     package var due: CivilDate?
     package var repetition: Repetition?
     package var shops: ShopSet?
+    package var photo: Identifier?
     /// See `Series`.
     package var series: String?
     /// The wish that this one asks for again. Wishes with one origin are *twins*, and count once.
@@ -89,12 +90,13 @@ package struct ItemDraft: Hashable, Sendable {
         (target, unit) = whole?.target == 0 ? (nil, nil) : (whole?.target, whole?.unit)
     }
 
-    /// Takes the note, category, shops, person and dates that it lacks.
+    /// Takes the note, category, shops, photo, person and dates that it lacks.
     mutating func complete(with other: ItemDraft) {
         if note.isBlank { note = other.note }
         if category.isBlank { category = other.category }
         (assignee, due) = (assignee ?? other.assignee, due ?? other.due)
         if shops == nil { shops = other.shops }
+        if photo == nil { photo = other.photo }
         if repetition == nil { (repetition, series) = (other.repetition, other.series) }
     }
 
@@ -113,6 +115,7 @@ package struct ItemDraft: Hashable, Sendable {
             (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
             (.repetition, repetition?.text), (.series, series), (.origin, origin?.hex),
             (.shops, shops?.text), (.within, within?.hex), (.author, author?.hex),
+            (.weekdays, repetition?.weekdays), (.photo, photo?.hex),
         ]
     }
 

@@ -69,7 +69,11 @@ extension ItemRow {
             var draft = draft
             if draft.said.amount != wish.draft.said.amount { draft.sign(hand) }
             let restarts = anew && (wishes.count == 1 || draft.acquired != 0)
-            let changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + details
+            // An item that never had days gets no field for them.
+            let own = details.filter {
+                $0 != .set(.weekdays, .null) || draft.repetition?.weekdays != nil
+            }
+            let changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
             return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
         }
     }

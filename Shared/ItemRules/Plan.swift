@@ -15,15 +15,19 @@ package struct Plan: Sendable {
     private static let every: Vocabulary = """
         every jede jeden jedes alle toda todo toda_a todo_o todas_as todos_os cada a_cada كل كل_يوم
         """
+    /// The first words of `every`.
+    private static let begins: Vocabulary = "every jede jeden toda todo todas todos cada كل"
     /// A line that breaks off so says something else: “a paper for every day”, “jeden morgen”.
     private static let dangling: Vocabulary =
         "for of from the für von am jeden guten heute para de do da"
     private static let wordsMax = 4
+    /// Of a list of days.
+    private static let dayWordsMax = 9
 
     /// Nil if the words mean anything else, or may.
     package init?(_ text: Text, today: CivilDate) {
         let words = text.words
-        guard let first = words.first, let last = words.last, words.count <= Self.wordsMax else {
+        guard let first = words.first, let last = words.last, words.count <= Self.dayWordsMax else {
             return nil
         }
         let day = Self.by.has(first) ? Array(words.dropFirst()).phrase : words.phrase
@@ -38,18 +42,20 @@ package struct Plan: Sendable {
         } else if let weekday = CalendarWords.weekday(last), Self.every.has(lead) {
             (due, repetition) = (today.next(weekday: weekday), Repetition(every: 1, .week))
         } else {
-            let spans = (1..<words.count).filter { Self.every.has(Array(words[..<$0]).phrase) }
+            let spans = (1..<min(3, words.count))
+                .filter { Self.every.has(Array(words[..<$0]).phrase) }
                 .compactMap { Repetition(span: Array(words[$0...]).phrase) }
             guard let span = spans.first else { return nil }
-            (due, repetition) = (today, span)
+            (due, repetition) = (span.first(from: today), span)
         }
     }
 
     /// Takes the plan off the end of a line.
     static func ending(_ line: Text, today: CivilDate) -> (plan: Plan, rest: Text)? {
         let words = line.words
-        for start in words.indices.suffix(wordsMax) where start > 0 {
-            guard !dangling.has(words[start - 1]),
+        for start in words.indices.suffix(dayWordsMax) where start > 0 {
+            guard words.count - start <= wordsMax || begins.has(words[start]),
+                !dangling.has(words[start - 1]),
                 let plan = Plan(Array(words[start...]).phrase, today: today)
             else { continue }
             return (plan, Array(words[..<start]).phrase)
@@ -69,8 +75,24 @@ extension Repetition {
         يوميا أسبوعيا شهريا سنويا
         """
 
-    /// Reads “week” and “2 weeks”.
+    private static let dayNames: Text = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday"
+
+    /// The day itself, or the first after it that is one of its `days`.
+    package func first(from day: CivilDate) -> CivilDate {
+        days == 0 ? day : next(after: day.adding(days: -1), from: nil)
+    }
+
+    /// What an item is given to repeat so, or not at all.
+    package static func changes(to repetition: Repetition?) -> [FieldChange] {
+        [.text(.repetition, repetition?.text), .text(.weekdays, repetition?.weekdays)]
+    }
+
+    /// Reads “week”, “2 weeks” and “Monday and Thursday”.
     init?(span text: Text) {
+        if let named = CalendarWords.days(text) {
+            self = named
+            return
+        }
         if let index = Self.pairs.rank(text) {
             self.init(every: 2, Self.units[index])
             return
@@ -86,12 +108,20 @@ extension Repetition {
     package init?(typed text: String) {
         let words = Text(text).squeezed
         let adverb = Self.adverbs.rank(words).flatMap { Repetition(every: 1, Self.units[$0 % 4]) }
-        guard let found = Repetition(text) ?? adverb ?? Repetition(span: words) else { return nil }
+        guard let found = Repetition(rule: text) ?? adverb ?? Repetition(span: words) else {
+            return nil
+        }
         self = found
     }
 
-    /// “every week”, “every 2 weeks”
+    /// “every week”, “every 2 weeks”, “every Monday and Thursday”
     package var words: String {
+        if days == 0b11111 { return "every weekday" }
+        let named = (0..<7).filter(has).map { Self.dayNames.words[$0] }
+        if let last = named.last {
+            let others = Array(named.dropLast()).joined(", ")
+            return ["every", others, others.isEmpty ? "" : "and", last].phrase.string
+        }
         let name = Self.names[Self.units.firstIndex(of: unit) ?? 0]
         return ["every", count == 1 ? name : Text(number: Int64(count)) + " " + name + "s"].phrase
             .string

@@ -35,7 +35,7 @@ struct Recall {
             && (isBought(draft) || draft.said.amount == nil && !draft.note.isBlank)
     }
 
-    private static func isBought(_ draft: ItemDraft) -> Bool {
+    static func isBought(_ draft: ItemDraft) -> Bool {
         draft.target ?? 0 > 0 && !draft.storedUnit.isKitchenMeasure
     }
 }

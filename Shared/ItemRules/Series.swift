@@ -19,7 +19,7 @@ struct Series {
 extension ItemDraft {
     private var lastTick: Series? {
         let words = Text(series ?? "").words.map({ $0.string })
-        guard words.count == 4, let repetition, Repetition(words[0]) == repetition,
+        guard words.count == 4, let repetition, Text(words[0]) == Text(repetition.text),
             let start = CivilDate(words[1]), let previous = CivilDate(words[2]),
             let next = CivilDate(words[3]), due == next || due == previous
         else { return nil }

@@ -19,6 +19,7 @@ package struct Wish: Sendable {
         (draft.acquired, draft.checked) = (item.quantity?.acquired ?? 0, item.checked)
         (draft.assignee, draft.due, draft.repetition) = (item.assignee, item.due, item.repetition)
         (draft.series, draft.shops, draft.amendedBy) = (item.series, item.shops, item.amendedBy)
+        draft.photo = item.photo
         draft.origin = item.origin.flatMap { EntryID(hex: $0) }
         draft.within = item.within.flatMap { EntryID(hex: $0) }
         draft.author = item.author.flatMap { ReplicaID(hex: $0) }

@@ -20,8 +20,11 @@ package struct DocumentCollection: RawRepresentable, Hashable, Comparable, Senda
     /// removed or replaced, and where moved ones went. See `Mending` in ItemRules.
     package static let retired = DocumentCollection(rawValue: 4)
     package static let moved = DocumentCollection(rawValue: 5)
+    /// What was bought from a list. See `Products` in ItemRules.
+    package static let products = DocumentCollection(rawValue: 6)
 
-    package var isBookkeeping: Bool { self == .retired || self == .moved }
+    /// Whether a change of it is no news, and nobody is told if it is refused.
+    package var isBookkeeping: Bool { self == .retired || self == .moved || self == .products }
 
     package let rawValue: UInt8
 
@@ -61,7 +64,7 @@ package struct EntryKey: Hashable, Comparable, Sendable {
 
 extension EntryKey {
     /// The indices by ascending key. Each type that is sorted would add its own code to WebAssembly.
-    @inline(never) static func order(of keys: [EntryKey]) -> [Int] {
+    @inline(never) package static func order(of keys: [EntryKey]) -> [Int] {
         keys.indices.sorted { keys[$0] < keys[$1] }
     }
 }

@@ -84,6 +84,18 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// The role that a link gives to anyone who has it. It is stored like an invitation.
     package static let linkRole = Field(rawValue: 44)
 
+    /// The text of a photo's id. The photo is a document of its own.
+    package static let photo = Field(rawValue: 45)
+    /// The days of a weekly `Repetition`: “MO,TH”.
+    package static let weekdays = Field(rawValue: 46)
+
+    /// Set on a `Product` of ItemRules, like the next four.
+    package static let usual = Field(rawValue: 65)
+    package static let uses = Field(rawValue: 66)
+    package static let lastUsed = Field(rawValue: 67)
+    package static let hidden = Field(rawValue: 68)
+    package static let mergedInto = Field(rawValue: 69)
+
     package static let username = Field(rawValue: 48)
     package static let passwordVerifier = Field(rawValue: 49)
     package static let userID = Field(rawValue: 50)
@@ -119,6 +131,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let storedBytes = Field(rawValue: 81)
     /// Set on a job that has to outlast Redis: its data.
     package static let jobData = Field(rawValue: 82)
+    /// Set on a part of a photo: its bytes.
+    package static let content = Field(rawValue: 83)
 
     package let rawValue: UInt16
 
@@ -147,6 +161,8 @@ extension Field {
         case .assignee: "assignee"
         case .due: "due"
         case .repetition: "repeat"
+        case .weekdays: "weekdays"
+        case .photo: "photo"
         case .shops: "shops"
         case .aisles: "aisles"
         case .series: "series"

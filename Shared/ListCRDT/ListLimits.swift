@@ -23,4 +23,8 @@ package enum ListLimits {
     package static let valueBytes = 65_536
     /// Enough for a thousand insertions, each between the two items that were placed last.
     package static let positionBytes = 4_096
+    package static let photoBytes = 256 << 10
+    /// The photos of a list, and their bytes. With these its export can still be imported.
+    package static let photos = 1_000
+    package static let albumBytes = 36 << 20
 }

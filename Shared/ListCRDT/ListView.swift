@@ -42,6 +42,7 @@ package struct ItemView: Hashable, Sendable {
     package let due: CivilDate?
     package let repetition: Repetition?
     package let shops: ShopSet?
+    package let photo: Identifier?
     package let series, origin, within, author, amendedBy: String?
     /// The time of the stamp of `Field.arrived`, or 0.
     package let arrived: UInt64
@@ -158,7 +159,8 @@ extension ItemView {
         (unit, scale) = (fields[.unit]?.text, fields[.scale]?.integer ?? 1)
         assignee = fields[.assignee]?.user
         due = fields[.due]?.text.flatMap(CivilDate.init)
-        repetition = fields[.repetition]?.text.flatMap(Repetition.init(_:))
+        repetition = fields[.repetition]?.text.flatMap { Repetition($0, fields[.weekdays]?.text) }
+        photo = fields[.photo]?.text.flatMap { Identifier(hex: $0) }
         shops = fields[.shops]?.text.flatMap { ShopSet($0) }
         (series, origin) = (fields[.series]?.text, fields[.origin]?.text)
         (within, author) = (fields[.within]?.text, fields[.author]?.text)

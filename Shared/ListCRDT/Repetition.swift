@@ -1,5 +1,5 @@
 /// How often an item comes back. Its text is an ISO 8601 duration of one unit, such as `P2W`, as in
-/// `Field.repetition`.
+/// `Field.repetition`. Its `weekdays` are stored apart, so that releases up to 0.3.0 repeat it weekly.
 package struct Repetition: Hashable, Sendable {
     /// The numbers are the letters that stand for the units.
     package enum Unit: UInt8, Sendable {
@@ -13,6 +13,62 @@ package struct Repetition: Hashable, Sendable {
 
     package let count: Int
     package let unit: Unit
+    /// A bit for each day on which it comes back, from Monday. 0 unless it is weekly and names days.
+    package private(set) var days: UInt8 = 0
+
+    /// As in iCalendar.
+    package static let dayCodes = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"]
+
+    /// Nil without a day.
+    package init?(days: UInt8) {
+        guard 1..<128 ~= days else { return nil }
+        (count, unit, self.days) = (1, .week, days)
+    }
+
+    /// Nil unless each is one of `dayCodes`.
+    package init?(dayCodes codes: [String]) {
+        var days: UInt8 = 0
+        for code in codes {
+            guard let day = Self.dayCodes.firstIndex(where: { $0.utf8.elementsEqual(code.utf8) })
+            else { return nil }
+            days |= 1 << UInt8(day)
+        }
+        self.init(days: days)
+    }
+
+    /// Days count only beside “P1W”, since an older device changes the text and leaves them.
+    package init?(_ text: String, _ weekdays: String?) {
+        self.init(text)
+        guard count == 1, unit == .week, let weekdays else { return }
+        self = Repetition(dayCodes: Self.parts(of: weekdays, between: 0x2C)) ?? self
+    }
+
+    /// Reads `rule`.
+    package init?(rule: String) {
+        let parts = Self.parts(of: rule, between: 0x3A)
+        self.init(parts[0], parts.last)
+        guard self.rule.utf8.count == rule.utf8.count else { return nil }
+    }
+
+    private static func parts(of text: String, between separator: UInt8) -> [String] {
+        var parts: [[UInt8]] = [[]]
+        for byte in text.utf8 {
+            if byte == separator { parts.append([]) } else { parts[parts.count - 1].append(byte) }
+        }
+        return parts.map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    package func has(weekday: Int) -> Bool { days >> UInt8(weekday) & 1 == 1 }
+
+    package var dayCodes: [String] { (0..<7).filter(has).map { Self.dayCodes[$0] } }
+
+    /// As in `Field.weekdays`.
+    package var weekdays: String? {
+        days == 0 ? nil : dayCodes.reduce("") { $0 + ($0.isEmpty ? "" : ",") + $1 }
+    }
+
+    /// All of it in one word: “P2W”, “P1W:MO,TH”.
+    package var rule: String { text + (weekdays.map { ":" + $0 } ?? "") }
 
     package init?(every count: Int, _ unit: Unit) {
         guard Self.counts ~= count else { return nil }
@@ -44,6 +100,10 @@ package struct Repetition: Hashable, Sendable {
     /// next occurrence is over as well.
     package func next(after today: CivilDate, from due: CivilDate?) -> CivilDate {
         let start = due ?? today
+        for day in days == 0 ? [] : (1...7).map(max(start, today).adding(days:))
+        where has(weekday: day.weekday) {
+            return day
+        }
         switch unit {
         case .day, .week:
             let step = unit == .week ? 7 * count : count
@@ -56,4 +116,11 @@ package struct Repetition: Hashable, Sendable {
             return next > today ? next : start.adding(months: (steps + 1) * step)
         }
     }
+}
+
+extension CivilDate {
+    /// From 0, which is Monday. 1 January 1970 was a Thursday.
+    package var weekday: Int { (daysSince1970 % 7 + 10) % 7 }
+
+    package func adding(days: Int) -> CivilDate { CivilDate(daysSince1970: daysSince1970 + days) }
 }

@@ -1,5 +1,6 @@
 package import ItemRules
 package import ListCRDT
+package import PlainText
 
 /// A list as a file has it.
 package struct FileList: Sendable {
@@ -17,6 +18,9 @@ package struct FileList: Sendable {
     /// The ids of those that were read are zero.
     package var wishes: [Wish]
     package var shops: [ShopView] = []
+    /// Only JSON has these two. A photo is a JPEG in base64.
+    package var products: [(product: Product, aliases: [String])] = []
+    package var photos: [(id: Identifier, base64: Text)] = []
     /// Where the person keeps it.
     package var (template, archived, pinned, trashed) = (false, false, false, false)
     /// In a file with a list on each line: the number of the line, and its items as they stand there.
@@ -28,4 +32,11 @@ package struct FileList: Sendable {
     package init(name: String?, wishes: [Wish] = []) { (self.name, self.wishes) = (name, wishes) }
 
     package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
+
+    /// What a new list has to be given for its `products`.
+    package var productEdits: [EntryEdit] {
+        var made = Products([])
+        for (product, aliases) in products { made.adopt(product, aliases: aliases) }
+        return made.edits
+    }
 }

@@ -76,20 +76,32 @@ extension FileReader {
     /// - Parameter isWhole: false afterwards if the rule says more than the result does.
     private static func repetition(_ rule: Text, isWhole: inout Bool) -> Repetition? {
         var (once, count): (Repetition?, Int64?) = (nil, 1)
+        var days: [Text] = []
         for part in rule.folded.split(";") {
             let (key, value) = part.cut(at: "=") ?? (part, "")
             switch key {
             case "freq": once = Repetition(typed: value.string)
             case "interval": count = value.integer
             case "wkst", "": break
-            case "byday": isWhole = isWhole && value.count == 2
+            case "byday": days = value.split(",")
             case "bymonthday", "bymonth": isWhole = isWhole && value.integer ?? 0 > 0
             default: isWhole = false
             }
         }
         let found = once.flatMap { Repetition(every: Int(clamping: count ?? 0), $0.unit) }
-        if found == nil { isWhole = false }
+        if days.count > 1, found?.count == 1, found?.unit == .week || found?.unit == .day,
+            let named = Repetition(dayCodes: days.map(Self.capitals))
+        {
+            return named
+        }
+        if found == nil || days.count > 1 || days.contains(where: { $0.count != 2 }) {
+            isWhole = false
+        }
         return found
+    }
+
+    private static func capitals(_ code: Text) -> String {
+        Repetition.dayCodes.first { Text($0).folded == code } ?? ""
     }
 
     /// A line that begins with white space goes on with the one before.

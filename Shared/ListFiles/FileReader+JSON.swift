@@ -65,7 +65,7 @@ extension FileReader {
 
     private static let ourKeys: Vocabulary = """
         name checked quantity unit category note assignee due repeat series id updatedAt lastEditor wishes
-        shops
+        shops weekdays photo
         """
 
     private static func isOurs(_ item: JSON) -> Bool {
@@ -97,7 +97,10 @@ extension FileReader {
             (draft.checked, draft.series) = (item["checked"].isTrue, item["series"].string)
             draft.assignee = UserID(hex: item["assignee"].string ?? "")
             draft.due = CivilDate(item["due"].string ?? "")
-            draft.repetition = Repetition(item["repeat"].string ?? "")
+            draft.repetition = Repetition(
+                item["repeat"].string ?? "",
+                item["weekdays"].elements?.compactMap({ $0.text }).joined(",").string)
+            draft.photo = Identifier(hex: item["photo"].string ?? "")
             let shops = Self.shops(of: item) ?? []
             guard shops.count <= ShopSet.countMax else { throw Remark(.tooComplex) }
             draft.shops = ShopSet(shops)
@@ -111,6 +114,7 @@ extension FileReader {
                 ShopView(id: $0, name: shop["name"].string, aisles: aisles)
             }
         }
+        try read(productsOf: value, into: &list)
         if name != nil || !items.isEmpty { lists.append(list) }
     }
 

@@ -56,7 +56,8 @@ package struct FileWriter: Sendable {
             ("trashed", style == .app ? JSON(flag: list.trashed) : .bool(list.trashed)),
             ("members", .array(list.members.map { Self.json($0) })),
             ("items", .array(ItemRow.all(list.wishes, today: today).flatMap { json($0) })),
-            ("shops", shops.isEmpty ? .null : .array(shops)),
+            ("shops", shops.isEmpty ? .null : .array(shops)), ("products", list.productsJSON),
+            ("photos", list.photosJSON),
         ])
     }
 
@@ -86,10 +87,16 @@ package struct FileWriter: Sendable {
                 ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
                 ("repeat", JSON(draft.repetition?.text)), ("series", JSON(draft.series)),
                 ("shops", draft.shops.map { .array($0.ids.map { JSON($0.hex) }) } ?? .null),
+                ("weekdays", draft.repetition.flatMap(Self.days) ?? .null),
+                ("photo", JSON(draft.photo?.hex)),
                 ("updatedAt", own(JSON(number: Int64(clamping: wish.updatedMilliseconds)))),
                 ("wishes", own(wishes)),
             ])
         }
+    }
+
+    private static func days(of repetition: Repetition) -> JSON? {
+        repetition.days == 0 ? nil : .array(repetition.dayCodes.map { JSON($0) })
     }
 
     // MARK: CSV
@@ -103,7 +110,7 @@ package struct FileWriter: Sendable {
                 let amounts = [item.target, item.target.map { _ in item.acquired }]
                 let details = [
                     item.unit, item.category, item.note, item.assignee?.hex, item.due?.text,
-                    item.repetition?.text,
+                    item.repetition?.rule,
                 ]
                 let cells =
                     [guarded(list.name), guarded(item.name), item.checked ? "true" : "false"]

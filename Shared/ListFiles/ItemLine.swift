@@ -66,7 +66,7 @@ package enum ItemLine {
             let amount = Counted(draft.target ?? 0, draft.unit, acquired: draft.acquired).fine
             return [
                 draft.name, amount.unit, draft.note, draft.category, draft.due?.text,
-                draft.repetition?.text,
+                draft.repetition?.rule,
                 String(amount.target), String(amount.acquired),
             ].map { Text($0 ?? "") }
         }

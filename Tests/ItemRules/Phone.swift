@@ -19,6 +19,7 @@ struct Phone {
 
     var hand: Hand { Hand(replica, on: today) }
     var wishes: [Wish] { document.list.items.map(Wish.init) }
+    var products: Products { Products(of: document) }
     var rows: [ItemRow] { ItemRow.all(wishes, today: today) }
     var shown: [String] { rows.map { ($0.state == .open ? "" : "✓ ") + $0.words.string } }
 
@@ -26,20 +27,30 @@ struct Phone {
     mutating func add(_ text: String, category: String? = nil) -> [Adding.Outcome] {
         var drafts = ItemDraft.all(typed: Text(text), today: today)
         for index in drafts.indices { drafts[index].category = category }
-        let adding = Adding(drafts, to: wishes, by: hand)
+        let wishes = wishes
+        let adding = Adding(drafts, to: wishes, knowing: products, by: hand)
         for (draft, _) in adding.fresh {
             let dot = Dot(replica, counter + 1)
             let position = Position.between(document.list.items.last?.position, nil, dot: dot)
             edit(EntryID(dot: dot), draft.changes + [.set(.position, .bytes(position))])
         }
         apply(adding.edits)
+        remember { [today] in $0.learn(from: adding.edits, to: wishes, today: today) }
         return adding.results.map(\.outcome)
     }
 
     mutating func tick(_ row: Int = 0) { act(.tick, on: row) }
 
     mutating func act(_ action: RowAction, on row: Int = 0) {
-        apply(rows[row].edits(action, by: hand))
+        let row = rows[row]
+        apply(row.edits(action, by: hand))
+        remember { [today] in $0.note(action, on: row, today: today) }
+    }
+
+    mutating func remember(_ change: (inout Products) -> Void) {
+        var products = products
+        change(&products)
+        apply(products.edits)
     }
 
     mutating func apply(_ edits: [EntryEdit]) {

@@ -187,6 +187,8 @@ struct WishTests {
         anna.add(first)
         anna.tick()
         for _ in 1...50 { anna.add("milk") }
-        #expect(anna.rows.map(\.state) == [.open] && anna.document.entries.count <= 3)
+        let products = anna.document.entries.count { $0.key.collection == .products }
+        #expect(anna.rows.map(\.state) == [.open] && products <= 1)
+        #expect(anna.document.entries.count - products <= 3)
     }
 }

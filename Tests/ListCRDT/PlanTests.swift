@@ -21,7 +21,7 @@ struct PlanTests {
         for (claim, cases) in cases {
             for one in cases {
                 let today = try #require(CivilDate(one.today))
-                let next = one.repeat.flatMap(Repetition.init)?
+                let next = one.repeat.flatMap(Repetition.init(_:))?
                     .next(after: today, from: one.due.flatMap(CivilDate.init))
                 #expect(next?.text == one.next, "\(claim): \(one)")
             }
@@ -45,7 +45,7 @@ struct PlanTests {
         }
         #expect(before.text == "2199-12-31" && CivilDate("1970-01-01")?.daysSince1970 == 0)
         #expect(CivilDate(daysSince1970: .max) == last && CivilDate(daysSince1970: .min) == first)
-        for repetition in ["P999D", "P999W", "P999M", "P999Y"].compactMap(Repetition.init) {
+        for repetition in ["P999D", "P999W", "P999M", "P999Y"].compactMap(Repetition.init(_:)) {
             #expect(repetition.next(after: last, from: last) == last)
         }
     }

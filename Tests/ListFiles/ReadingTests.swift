@@ -146,6 +146,14 @@ struct ReadingTests {
                 "BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VEVENT\nBEGIN:VTODO\nSUMMARY:bi\n ns\nRRULE:FREQ=WEEKLY;INTERVAL=2\nEND:VTODO\nEND:VCALENDAR",
                 "bins, every 2 weeks !row_left_out"
             ),
+            (
+                "BEGIN:VCALENDAR\nBEGIN:VTODO\nSUMMARY:bins\nRRULE:FREQ=WEEKLY;BYDAY=TH,MO\nEND:VTODO\nBEGIN:VTODO\nSUMMARY:post\nRRULE:FREQ=DAILY;BYDAY=MO,TU,WE,TH,FR\nEND:VTODO\nEND:VCALENDAR",
+                "bins, every Monday and Thursday; post, every weekday"
+            ),
+            (
+                "BEGIN:VCALENDAR\nBEGIN:VTODO\nSUMMARY:bins\nRRULE:FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,TH\nEND:VTODO\nEND:VCALENDAR",
+                "bins, every 2 weeks – RRULE: FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,TH !kept_in_note"
+            ),
             ("BEGIN:VCALENDAR\nBEGIN:VTODO\nSUMMARY:a", "cut_off 0"),
             ("[\"2 eggs\", \"\\ud83c\\udf4e\"]", "eggs (0 of 2); 🍎"),
             (

@@ -18,6 +18,12 @@ package struct Campaign: Sendable {
             ]
         ),
     ]
+    /// Not for long histories, whose seeds choose among `starts`.
+    package static let bought: (name: String, moves: [Move]) = (
+        "bought",
+        [.act(0, .addSix), .act(0, .note), .act(0, .photo), .act(0, .tick), .act(0, .clear)]
+    )
+    package static let shortStarts = starts + [bought]
     private static let shrunkMax = 20
 
     /// More do not fit into a `Path`.
@@ -113,7 +119,9 @@ package struct Campaign: Sendable {
     // MARK: Long ones
 
     /// Three people whose clocks differ a little, with 8 to 16 actions.
-    package mutating func draw(using random: inout some RandomNumberGenerator) {
+    package mutating func draw(
+        using random: inout some RandomNumberGenerator, among actions: [Action] = Action.allCases
+    ) {
         func below(_ count: Int) -> Int { Int.random(in: 0..<count, using: &random) }
         var story = Story(
             Self.starts[below(Self.starts.count)].moves + [.meet],
@@ -127,7 +135,7 @@ package struct Campaign: Sendable {
                 if left == 0 {
                     left = -1
                 } else if below(10) >= syncs {
-                    (move, left) = (household.randomAct(of: who, below), left - 1)
+                    (move, left) = (household.randomAct(of: who, among: actions, below), left - 1)
                 }
                 story.moves.append(move)
                 try household.play(move)
@@ -142,6 +150,10 @@ package struct Campaign: Sendable {
     /// Every routine of three steps, after which all is bought, must be the same in weeks three and five.
     /// Staples are copied from the other list.
     package mutating func repeatRoutines() {
+        for isCleared in [false, true] { repeatRoutines(clearing: isCleared) }
+    }
+
+    private mutating func repeatRoutines(clearing: Bool) {
         let steps = [Action.addPlain, .addSix, .paste, .useTemplate, .copy, .note].flatMap {
             [(0, $0), (1, $0)]
         }
@@ -171,6 +183,7 @@ package struct Campaign: Sendable {
                     }) {
                         try play(.act(0, .tick, row: row))
                     }
+                    if clearing { try play(.act(1, .clear)) }
                 }
                 try Law.nextWeekIsAlike.require(
                     weeks[2] == weeks[4], "the same steps give another list")

@@ -38,20 +38,34 @@ extension Device {
         case .useTemplate: add(Self.templateLines)
         case .nextDay: day += 1
         case .clear:
-            for (list, row) in rows where row.state == .checked {
-                apply(row.edits(.remove, by: hand), to: list)
+            let done = rows.filter { $0.row.state == .checked }
+            for (list, row) in done { apply(row.edits(.remove, by: hand), to: list) }
+            for list in lists.indices {
+                let wishes = done.filter { $0.list == list }.flatMap { $0.row.wishes }
+                remember(on: list) { [hand] in $0.learn(from: wishes, today: hand.today) }
             }
+        case .forget: remember(on: 0) { $0.forget("eggs") }
+        case .merge: remember(on: 0) { $0.rename("eggs", to: "pepper") }
         case .move, .copy: if let row { transfer(row.row, from: row.list, isCopy: action == .copy) }
         default:
             guard let (list, row) = row, let rule = rule(for: action, row) else { return }
             // As an editor does, it writes only what is different.
             var edits = row.edits(rule, by: hand)
-            for index in edits.indices where action == .note || action == .repeatDaily {
+            for index in edits.indices where [.note, .repeatDaily, .photo].contains(action) {
                 let has = row.wishes.first { $0.id == edits[index].id }?.draft.changes ?? []
                 edits[index].changes?.removeAll(where: has.contains)
             }
             apply(edits.filter { $0.changes?.isEmpty != true || $0.source != nil }, to: list)
+            if Products.follow(rule, on: row) {
+                remember(on: list) { [hand] in $0.note(rule, on: row, today: hand.today) }
+            }
         }
+    }
+
+    private mutating func remember(on list: Int, _ change: (inout Products) -> Void) {
+        var products = Products(of: lists[list])
+        change(&products)
+        apply(products.edits, to: list)
     }
 
     private func rule(for action: Action, _ row: ItemRow) -> RowAction? {
@@ -69,26 +83,31 @@ extension Device {
             .change(details: [
                 .set(.repetition, .string("P1D")), .set(.due, .string(hand.today.text)),
             ])
+        case .photo:
+            .change(details: [.set(.photo, .string(Identifier(high: 0, low: UInt64(person)).hex))])
         case .remove: .remove
-        case .addPlain, .addSix, .paste, .useTemplate, .clear, .undo, .redo, .nextDay, .move, .copy:
+        case .addPlain, .addSix, .paste, .useTemplate, .clear, .undo, .redo, .nextDay, .move, .copy,
+            .forget, .merge:
             nil
         }
     }
 
     private mutating func add(_ drafts: [ItemDraft]) {
-        let adding = Adding(drafts, to: wishes(0), by: hand)
+        let wishes = wishes(0)
+        let adding = Adding(drafts, to: wishes, knowing: Products(of: lists[0]), by: hand)
         if fault == .addsOnce, adding.results[0].outcome == .there { return }
         for (draft, old) in adding.fresh { create(draft, on: 0, inPlaceOf: old) }
         apply(adding.edits, to: 0)
+        remember(on: 0) { [hand] in $0.learn(from: adding.edits, to: wishes, today: hand.today) }
     }
 
     private mutating func transfer(_ row: ItemRow, from list: Int, isCopy: Bool) {
         let transfer = transfer(from: ids[list], to: 1 - list)
         if fault != .keepsTickedCopies {
-            apply(
-                transfer.makingRoom(
-                    for: row.wishes, among: wishes(1 - list), isCopy: isCopy, by: hand),
-                to: 1 - list)
+            let there = wishes(1 - list)
+            let room = transfer.makingRoom(for: row.wishes, among: there, isCopy: isCopy, by: hand)
+            apply(room, to: 1 - list)
+            remember(on: 1 - list) { [hand] in $0.learn(from: room, to: there, today: hand.today) }
         }
         if isCopy {
             for draft in transfer.copies(of: row) { create(draft, on: 1 - list) }
@@ -114,6 +133,13 @@ extension Device {
             }
             for edit in Undo.edits(items, isRedo: isRedo) {
                 write(list, edit.key, edit.changes { key in here.first { $0.key == key }?.before })
+            }
+            for made in here where made.key.collection == .products {
+                let (id, now) = (made.key.id, lists[list].entries[made.key])
+                apply(
+                    Product.undoing(
+                        before: Product(id, made.before), after: Product(id, made.after),
+                        now: Product(id, now)), to: list)
             }
         }
     }

@@ -30,10 +30,13 @@ extension Device {
                     whole.amount.pieces + more.pieces, spoons: whole.amount.spoons + more.spoons)
             }
             if whole.amount.isMixed || whole.amount.isPlain { whole.taken = 0 }
+            func key(_ id: EntryID) -> UInt64 {
+                (id.high ^ transfer(from: ids[list], to: 0).id(of: id).low) << 1
+            }
             let wishes = row.wishes.map {
                 SeenWish(
-                    key: ($0.id.high ^ transfer(from: ids[list], to: 0).id(of: $0.id).low)
-                        << 1 | UInt64(list), author: Int($0.author.rawValue >> 32) - 1,
+                    key: key($0.id) | UInt64(list), identity: key($0.draft.origin ?? $0.id),
+                    author: Int($0.author.rawValue >> 32) - 1,
                     Self.line($0.draft, list, state))
             }
             return SeenRow(whole, wishes)
@@ -50,6 +53,7 @@ extension Device {
         (line.note, line.due) = (
             draft.note.flatMap { Int($0) }, draft.due.flatMap(dates.firstIndex)
         )
+        line.photo = draft.photo.map { Int($0.low) }
         return line
     }
 

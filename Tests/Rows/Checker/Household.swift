@@ -1,5 +1,6 @@
 import ItemRules
 import ListCRDT
+import PlainText
 package import RowLaws
 
 package enum Move: Equatable, Sendable {
@@ -31,6 +32,7 @@ package struct Household {
             case .undo: !undos.isEmpty
             case .redo: !redos.isEmpty
             case .clear: sight.contains { $0.line.state == .done }
+            case .forget, .merge: Products(of: device.lists[0]).named("eggs") != nil
             case .nextDay: sight.contains { $0.line.repeats }
             default: !action.needsRow || row < sight.count && action.applies(to: sight[row].line)
             }
@@ -60,9 +62,13 @@ package struct Household {
     }
 
     /// Faults are where people act on the same row, and undo.
-    package func randomAct(of who: Int, _ below: (Int) -> Int) -> Move {
+    package func randomAct(
+        of who: Int, among actions: [Action] = Action.allCases, _ below: (Int) -> Int
+    ) -> Move {
         let row = below(2) * below(max(1, people[who].sight.count))
-        let choices = choices(of: who).filter { !$0.action.needsRow || $0.row == row }
+        let choices = choices(of: who).filter {
+            actions.contains($0.action) && (!$0.action.needsRow || $0.row == row)
+        }
         let undoes = below(12) == 0 && people[who].can(.undo, row: 0)
         return .act(who, undoes ? .undo : choices[below(choices.count)].action, row: row)
     }

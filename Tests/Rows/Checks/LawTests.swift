@@ -7,7 +7,7 @@ import Testing
 struct LawTests {
     @Test(
         "They hold in all histories of two actions, and of three from an empty list",
-        arguments: Campaign.starts.map(\.moves))
+        arguments: Campaign.shortStarts.map(\.moves))
     func short(start: [Move]) {
         var campaign = Campaign()
         campaign.enumerate(actions: start.isEmpty ? 3 : 2, from: start)
@@ -31,7 +31,7 @@ struct LawTests {
         ] as [UInt64])
     func rare(seed: UInt64) {
         var (campaign, random) = (Campaign(), SeededRandom(seed: seed))
-        campaign.draw(using: &random)
+        campaign.draw(using: &random, among: Action.basic)
         #expect(campaign.findings.isEmpty, "\(campaign.report)")
     }
 
@@ -53,6 +53,7 @@ struct LawTests {
     }
 
     static let six: [Move] = [.act(0, .addSix), .meet]
+    static let bought = Campaign.bought.moves + [.meet]
     static let stories: [([Move], [String])] = [
         (six + [.act(1, .addSix), .act(1, .plus), .meet, .act(0, .undo)], ["7 eggs"]),
         ([.act(0, .addSix), .act(1, .addSix), .meet, .act(0, .plus), .act(1, .undo)], ["7 eggs"]),
@@ -75,6 +76,12 @@ struct LawTests {
             ["6 eggs (1 taken)"]
         ),
         ([.act(0, .useTemplate), .act(1, .useTemplate)], ["5 eggs"]),
+        (bought + [.act(0, .addPlain), .act(1, .addPlain)], ["6 eggs (note 0, photo 0)"]),
+        (bought + [.act(1, .forget), .meet, .act(0, .addPlain)], ["eggs"]),
+        (
+            bought + [.act(1, .forget), .act(1, .undo), .act(1, .addPlain)],
+            ["6 eggs (note 0, photo 0)"]
+        ),
         (
             [
                 .act(0, .useTemplate), .act(0, .take), .meet, .act(0, .useTemplate),

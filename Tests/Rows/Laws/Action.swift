@@ -1,11 +1,14 @@
 /// All that a person can do. Things are added to the first list.
 package enum Action: Int, CaseIterable, Sendable {
-    case addPlain, addSix, paste, useTemplate, clear, undo, redo, nextDay
+    case addPlain, addSix, paste, useTemplate, clear, undo, redo, nextDay, forget, merge
     case plus, minus, typeFour, typeTwenty, take, putBack, tick, untick
-    case rename, note, repeatDaily, remove, move, copy
+    case rename, note, repeatDaily, remove, move, copy, photo
 
     package static let pasted = Measure(3, spoons: 2)
     package static let template = Measure(5)
+
+    /// Without those about products and photos. Seeds that were noted with these draw the same steps.
+    package static let basic = allCases.filter { ![.forget, .merge, .photo].contains($0) }
 
     package var needsRow: Bool { rawValue >= Action.plus.rawValue }
     package var typed: Int? { self == .typeFour ? 4 : self == .typeTwenty ? 20 : nil }

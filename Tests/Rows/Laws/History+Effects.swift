@@ -10,7 +10,7 @@ extension History {
         }
         let made = done.compactMap { $0.before == nil ? $0.after : nil }
         guard let row = step.row else {
-            return try checkListEffect(step.action, made, before, after)
+            return try checkListEffect(step, made, before, after)
         }
         let now = after.flatMap { $0.wishes }.filter { reached.contains(number($0) ?? -1) }
         var wanted = row.line.amount
@@ -20,7 +20,10 @@ extension History {
             try expect(made.reduce(Measure()) { $0.combined($1.amount, +) }, wanted)
             try Law.nothingDisappears.require(
                 !made.isEmpty
-                    && made.allSatisfy { $0.hasDetails(of: row.line) && $0.list != row.line.list },
+                    && made.allSatisfy {
+                        $0.hasDetails(of: row.line) && $0.photo == row.line.photo
+                            && $0.list != row.line.list
+                    },
                 "a copy differs")
         case .plus, .minus:
             // A row that was lowered to no amount keeps its unit.
@@ -78,6 +81,7 @@ extension History {
         case .take, .putBack: wanted.taken = now.taken
         case .rename: wanted.thing = was.thing.renamed
         case .note: wanted.note = step.person
+        case .photo: wanted.photo = step.person
         case .repeatDaily: (wanted.repeats, wanted.due) = (true, step.day)
         case .move: (wanted.list, law) = (1 - was.list, .movedIsOnOneList)
         default: break
@@ -110,9 +114,10 @@ extension History {
             "another wish has changed")
     }
 
-    private func checkListEffect(_ action: Action, _ made: [Line], _ before: Sight, _ after: Sight)
+    private func checkListEffect(_ step: Step, _ made: [Line], _ before: Sight, _ after: Sight)
         throws(Violation)
     {
+        let action = step.action
         guard action.adds else {
             return try Law.nothingIsInvented.require(
                 action != .clear || !after.contains { $0.line.state == .done },
@@ -123,9 +128,10 @@ extension History {
             "an add is not recorded")
         let sum = made.reduce(Measure()) { $0.combined($1.amount, +) }
         if action == .addPlain {
-            let isOne = before.contains {
-                $0.line.state == .done && $0.wishes.contains { $0.line.amount == sum }
-            }
+            let isOne =
+                before.contains {
+                    $0.line.state == .done && $0.wishes.contains { $0.line.amount == sum }
+                } || putAway(by: step).contains { $0.before?.amount == sum }
             return try Law.nextWeekIsAlike.require(
                 sum.isPlain || isOne && sum.spoons == 0, "a sum or a spoonful is recalled")
         }
@@ -194,6 +200,9 @@ extension History {
             guard let after = deed.after else { continue }
             try law.require(
                 was.note == left.note || after.note == was.note, "an undo has taken another's note")
+            try law.require(
+                was.photo == left.photo || after.photo == was.photo,
+                "an undo has taken another's photo")
             try law.require(
                 after.state != .done || was.state == .done || left.amount.covers(now),
                 "an undo has ticked more than it saw")

@@ -75,6 +75,7 @@ private struct Life {
         try Law.nothingDisappears.require(
             stands(line) { $0.thing } && stands(line) { $0.note } && stands(line) { $0.repeats },
             "a name, note or repetition is lost")
+        try Law.nothingDisappears.require(stands(line) { $0.photo }, "a photo is lost")
         try Law.movedIsOnOneList.require(stands(line) { $0.list }, "a move is lost")
         try checkAmount(line)
         if deeds.contains(where: { $0.after?.repeats == true }) {

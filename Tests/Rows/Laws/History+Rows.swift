@@ -15,6 +15,8 @@ extension History {
                     || row.wishes.allSatisfy {
                         $0.line.amount.isPlain || $0.line.taken <= line.taken
                     }, "a row hides what was taken")
+            try Law.rowHidesNothing.require(
+                line.photo == row.wishes.compactMap { $0.line.photo }.first, "a row hides a photo")
             for wish in row.wishes where wish.line != line { try checkShown(wish, in: row) }
             let isSplit = sight[..<index].contains {
                 ($0.line.list, $0.line.thing, $0.line.state) == (line.list, line.thing, line.state)

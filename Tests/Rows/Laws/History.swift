@@ -28,6 +28,7 @@ package struct History: Sendable {
         /// Whether somebody has seen another wish's amount or details stand for it.
         var isCovered = false
         var isRecalled = false
+        var identity: UInt64 = 0
     }
 
     struct Typed {
@@ -141,7 +142,17 @@ package struct History: Sendable {
                 $0.line.amount == amount && ($0.line.state != .done || listed.isEmpty)
             }
             if let source = source.flatMap(self.number) { known = wishes[source] }
-            known.isRecalled = listed.isEmpty && !gone.isEmpty
+            // What a list remembers counts once too, if it is what somebody has put away.
+            let bought = putAway(by: step).first { wishes[$0.wish].identity == wish.identity }
+            let isRemembered =
+                gone.isEmpty && listed.isEmpty && (!amount.isPlain || wish.line.note != nil)
+            if isRemembered, let bought { known = wishes[bought.wish] }
+            if isRemembered, bought == nil,
+                let twin = wishes.first(where: { $0.identity == wish.identity })
+            {
+                known = twin
+            }
+            known.isRecalled = listed.isEmpty && !gone.isEmpty || isRemembered
             if step.action == .useTemplate
                 || listed.contains(where: {
                     $0.line.repeats || wishes[self.number($0) ?? 0].isRecalled
@@ -150,8 +161,14 @@ package struct History: Sendable {
                 known.isCovered = true
             }
         }
+        known.identity = wish.identity
         wishes.append(known)
         return number
+    }
+
+    /// The ticked wishes of which the author of a step knows that they have left a list.
+    func putAway(by step: Step) -> [Deed] {
+        deeds.filter { $0.retires && $0.before?.state == .done && $0.bit & step.saw != 0 }
     }
 
     func family(_ wish: SeenWish) -> Int? { number(wish).map { wishes[$0].family } }

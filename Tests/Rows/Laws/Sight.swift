@@ -38,7 +38,7 @@ package struct Line: Equatable, Sendable, CustomStringConvertible {
     package var state = State.open
     package var amount = Measure()
     package var taken = 0
-    package var note, due: Int?
+    package var note, due, photo: Int?
     package var repeats = false
 
     package init(_ thing: Thing, on list: Int) { (self.thing, self.list) = (thing, list) }
@@ -46,7 +46,8 @@ package struct Line: Equatable, Sendable, CustomStringConvertible {
     package var description: String {
         let details = [
             taken == 0 ? nil : "\(taken) taken", note.map { "note \($0)" }, repeats ? "daily" : nil,
-            due.map { "day \($0)" }, list == 0 ? nil : "other list",
+            due.map { "day \($0)" }, photo.map { "photo \($0)" },
+            list == 0 ? nil : "other list",
         ].compactMap(\.self)
         return (state == .open ? "" : "✓ ") + "\(amount)\(thing)"
             + (details.isEmpty ? "" : " (\(details.joined(separator: ", ")))")
@@ -61,10 +62,12 @@ package struct SeenWish: Equatable, Sendable {
     /// Tells it from the others on both lists. The last bit is that of its list.
     package let key: UInt64
     package let author: Int
+    /// The key of the wish that it claims to ask for again, or its own, without the last bit.
+    package let identity: UInt64
     package var line: Line
 
-    package init(key: UInt64, author: Int, _ line: Line) {
-        (self.key, self.author, self.line) = (key, author, line)
+    package init(key: UInt64, identity: UInt64, author: Int, _ line: Line) {
+        (self.key, self.identity, self.author, self.line) = (key, identity, author, line)
     }
 }
 

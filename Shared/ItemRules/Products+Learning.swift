@@ -1,0 +1,110 @@
+package import ListCRDT
+package import PlainText
+
+/// What a list learns from its items, and what they take from a changed product.
+extension Products {
+    /// A longer one is no lasting note, and would fill the list.
+    package static let noteBytesMax = 1_000
+
+    /// Whether the action may change a product, so that they have to be read.
+    package static func follow(_ action: RowAction, on row: ItemRow) -> Bool {
+        switch action {
+        case .remove: row.wishes.contains { $0.draft.checked }
+        case .change(_, _, let details): !details.isEmpty
+        default: false
+        }
+    }
+
+    package mutating func note(_ action: RowAction, on row: ItemRow, today: CivilDate) {
+        switch action {
+        case .remove: learn(from: row.wishes, today: today)
+        case .change(let name, _, let details): correct(row, named: name, by: details)
+        default: break
+        }
+    }
+
+    /// Learns from the wishes that an add or a move replaces.
+    package mutating func learn(from edits: [EntryEdit], to wishes: [Wish], today: CivilDate) {
+        let gone = Set(edits.filter { $0.removesItem }.map { $0.id })
+        if !gone.isEmpty { learn(from: wishes.filter { gone.contains($0.id) }, today: today) }
+    }
+
+    /// Of wishes that leave the list, the ticked ones were bought. So a corrected typo is never learnt.
+    package mutating func learn(from wishes: [Wish], today: CivilDate) {
+        // Backwards, so that the first row of a thing has the last word, as in `Recall`.
+        for row in ItemRow.all(wishes.filter { $0.draft.checked }, today: today).reversed() {
+            let isNew = count(row.name)
+            change(row.name) { product in
+                product.take(row)
+                product.uses = min(Product.usesMax, product.uses + (isNew ? 1 : 0))
+                product.lastUsed = max(today, product.lastUsed ?? today)
+            }
+        }
+    }
+
+    /// A category and a photo hold at once. A note and shops may be for this time only, and hold when
+    /// the item is bought. Taking one off an item takes it off its product.
+    private mutating func correct(_ row: ItemRow, named new: Text?, by changes: [FieldChange]) {
+        let (name, had) = (
+            new.map { ItemDraft(name: $0.string).said.name } ?? row.name, row.details
+        )
+        for case .set(let field, let value) in changes {
+            let (text, known) = (value.text.words?.string, named(name)?.details)
+            switch field {
+            case .category where text.words != had.category.words:
+                change(name) { $0.details.category = text ?? "" }
+            case .photo where text != nil || had.photo != nil && had.photo == known?.photo:
+                change(name) { $0.details.photo = text.flatMap { Identifier(hex: $0) } }
+            case .note
+            where text == nil && !had.note.isBlank && had.note.words == known?.note.words:
+                change(name) { $0.details.note = nil }
+            case .shops where text == nil && had.shops != nil && known?.shops != nil:
+                change(name) { $0.details.shops = nil }
+            default: break
+            }
+        }
+    }
+
+    /// Gives a product other details. The wishes for it follow, unless they have their own.
+    package mutating func edit(_ name: Text, to new: ItemDraft, listed wishes: [Wish])
+        -> [EntryEdit]
+    {
+        guard let old = named(name)?.details else { return [] }
+        change(name) { product in
+            let isSame = new.target == old.target && new.unit.words == old.unit.words
+            (product.details, product.details.name) = (new, old.name)
+            product.details.origin = isSame ? old.origin : nil
+        }
+        let (was, made) = (old.texts, new.texts)
+        return wishes.compactMap { wish in
+            var changes: [FieldChange] = []
+            for (index, (field, text)) in wish.draft.texts.enumerated()
+            where [.note, .category, .shops, .photo].contains(field) {
+                let (before, now) = (was[index].text.words, made[index].text.words)
+                if before != now, text.words != now, field == .category || text.words == before {
+                    changes.append(.text(field, now?.string))
+                }
+            }
+            return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
+        }
+    }
+}
+
+extension Product {
+    /// The amount is that of one wish, never a sum or a spoonful. What the row lacks stays, since it may
+    /// come from a device that knows no products.
+    fileprivate mutating func take(_ row: ItemRow) {
+        let seen = row.details
+        if !seen.category.isBlank { details.category = seen.category }
+        if 1...Products.noteBytesMax ~= seen.note?.utf8.count ?? 0 { details.note = seen.note }
+        (details.shops, details.photo) = (seen.shops ?? details.shops, seen.photo ?? details.photo)
+        let first = row.wishes[0]
+        if let bought = row.wishes.first(where: { Recall.isBought($0.draft) }) {
+            setAmount(of: bought.draft)
+            details.origin = bought.identity
+        } else if row.amounts.isEmpty, details.target == nil || first.draft.amendedBy != nil {
+            (details.target, details.unit) = (nil, nil)
+            details.origin = details.note.isBlank ? nil : first.identity
+        }
+    }
+}
