@@ -143,6 +143,23 @@ extension Identifier {
         hashing(Array("larder.trash.\(list.hex.suffix(1))".utf8), ending: accountEnding)
     }
 
+    /// The document that lists the photos of a list. Its id is made of `larder.album.` and the 16 bytes
+    /// of the list's id, and ends like an account's, as do those of the next two.
+    package static func album(of list: DocumentID) -> DocumentID {
+        hashing(Array("larder.album.".utf8) + list.bytes, ending: accountEnding)
+    }
+
+    /// Its id is made of `larder.photo.` and the 16 bytes of each id.
+    package static func photoDocument(_ photo: Identifier, of list: DocumentID) -> DocumentID {
+        hashing(Array("larder.photo.".utf8) + list.bytes + photo.bytes, ending: accountEnding)
+    }
+
+    /// Lists the lists that have photos, and whose ids begin with this byte. Its id is made of
+    /// `larder.albums.` and that byte.
+    package static func albums(_ first: UInt8) -> DocumentID {
+        hashing(Array("larder.albums.".utf8) + [first], ending: accountEnding)
+    }
+
     package static func newUser() -> UserID { secureRandom() }
 
     /// Whoever runs the servers, in access tokens that they have signed with the servers' own key.

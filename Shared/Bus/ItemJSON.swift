@@ -13,7 +13,7 @@ package struct ItemJSON: Encodable, Sendable {
 
     private enum Key: CodingKey {
         case id, name, checked, quantity, unit, note, category, assignee, due, `repeat`, shops
-        case lastEditor, updatedAt
+        case weekdays, photo, lastEditor, updatedAt
     }
 
     private let item: ItemView
@@ -38,11 +38,12 @@ package struct ItemJSON: Encodable, Sendable {
         try fields.encode(item.checked, forKey: .checked)
         try fields.encodeIfPresent(quantity, forKey: .quantity)
         try fields.encode(item.shops?.ids.map(\.hex) ?? [], forKey: .shops)
+        try fields.encode(item.repetition?.dayCodes ?? [], forKey: .weekdays)
         try fields.encode(timeText(item.updated.milliseconds), forKey: .updatedAt)
         let texts: [(Key, String?)] = [
             (.unit, unit), (.note, item.note), (.category, item.category),
             (.assignee, item.assignee?.hex), (.due, item.due?.text),
-            (.repeat, item.repetition?.text), (.lastEditor, lastEditor),
+            (.repeat, item.repetition?.text), (.photo, item.photo?.hex), (.lastEditor, lastEditor),
         ]
         for (key, text) in texts {
             if let text {

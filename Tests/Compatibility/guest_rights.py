@@ -20,6 +20,10 @@ READING = {
     f"GET {LIST}": 200,
     f"GET {LIST}/history": 200,
     f"GET {LIST}/members": 200,
+    f"GET {LIST}/products": 200,
+    f"GET {LIST}/photos": 200,
+    f"GET {LIST}/photos/{{photo}}": 404,
+    f"GET {LIST}/items/{{item}}/photo": 404,
     "POST /v1/sync": 200,
     "DELETE /v1/sessions": 204,
 }
@@ -27,6 +31,13 @@ EDITING = READING | {
     f"POST {LIST}/items": 201,
     f"PATCH {LIST}/items/{{item}}": 200,
     f"DELETE {LIST}/items/{{item}}": 204,
+    f"POST {LIST}/shops": 201,
+    f"PATCH {LIST}/shops/{{shop}}": 200,
+    # These are refused for what they ask: the usual shop stays, and JSON is no photo.
+    f"DELETE {LIST}/shops/{{shop}}": 422,
+    f"PUT {LIST}/photos/{{photo}}": 415,
+    f"PUT {LIST}/items/{{item}}/photo": 415,
+    f"DELETE {LIST}/items/{{item}}/photo": 204,
 }
 EMPTY_CONTEXT = "EQA="
 
@@ -48,7 +59,8 @@ def statuses(url: str, guest: Person, owner: Person, list_id: str) -> dict[str, 
     }
     operations = [(m.upper(), p) for p in paths for m in paths[p] if m != "parameters"]
     # Removals come late, and the log-out last.
-    operations.sort(key=lambda each: (each[0] == "DELETE", each[1] == "/v1/sessions"))
+    last = [f"{LIST}/items/{{item}}", "/v1/sessions"]
+    operations.sort(key=lambda each: (each[0] == "DELETE", [each[1] == path for path in last][::-1]))
     found = {}
     for method, path in operations:
         target = re.sub(r"\{(\w+)\}", lambda name: values.get(name[1], "0" * 32), path)

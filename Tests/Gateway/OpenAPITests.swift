@@ -56,7 +56,7 @@ struct OpenAPITests {
         let item = (schemas?["Item"] as? Object)?["properties"] as? Object
         for field in [
             Field.name, .note, .category, .checked, .quantity, .unit, .assignee, .due, .repetition,
-            .shops,
+            .shops, .weekdays, .photo,
         ] {
             #expect(item?[field.word] != nil, "\(field.word)")
         }

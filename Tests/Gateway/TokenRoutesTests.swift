@@ -170,13 +170,19 @@ struct TokenRoutesTests {
                 return passed.sorted()
             }
             let any = ["GET /v1/lists", "GET /v1/tokens/current"]
-            let reads = ["", "/history", "/members", "/links"].map { "GET /v1/lists/{list}\($0)" }
+            let reads = [
+                "", "/history", "/members", "/links", "/products", "/photos", "/photos/{photo}",
+                "/items/{item}/photo",
+            ].map { "GET /v1/lists/{list}\($0)" }
             let writes =
                 [
                     ("PATCH", ""), ("DELETE", ""), ("POST", "/items"), ("PATCH", "/items/{item}"),
                     ("DELETE", "/items/{item}"), ("POST", "/members"), ("PUT", "/members/{user}"),
                     ("DELETE", "/members/{user}"), ("POST", "/invitations"), ("POST", "/transfer"),
                     ("POST", "/shopping"), ("POST", "/links"), ("DELETE", "/links/{link}"),
+                    ("POST", "/shops"), ("PATCH", "/shops/{shop}"), ("DELETE", "/shops/{shop}"),
+                    ("PUT", "/photos/{photo}"), ("PUT", "/items/{item}/photo"),
+                    ("DELETE", "/items/{item}/photo"),
                 ].map { "\($0) /v1/lists/{list}\($1)" }
             let beyond = ["POST /v1/lists", "POST /v1/invitations/{token}", "POST /v1/links/join"]
             #expect(try await passed(#","readOnly":true"#) == (any + reads).sorted())

@@ -2,7 +2,7 @@ package import ListCRDT
 
 /// Who may change what in a list by pushing to it.
 ///
-/// | | items, shops | name | trash | members, invitations |
+/// | | items, shops, products | name | trash | members, invitations |
 /// |---|---|---|---|---|
 /// | owner | yes | yes | yes | no |
 /// | editor | yes | yes | no | no |
@@ -15,7 +15,7 @@ package enum AccessRules {
         -> Bool
     {
         switch key.collection {
-        case .items, .shops, .retired, .moved: role.canEdit
+        case .items, .shops, .retired, .moved, .products: role.canEdit
         case .head: mayChangeHead(role, change, entry)
         // Repeating a member that is there already is no change. This happens when the answer to
         // the push that created the list was lost, and the device sends it again.

@@ -11,7 +11,9 @@ extension Guest {
         case (.get, ListRoutes.path), (.get, ListRoutes.path + "/history"),
             (.post, ItemRoutes.path), (.patch, ItemRoutes.path + "/{item}"),
             (.delete, ItemRoutes.path + "/{item}"), (.get, MemberRoutes.path),
-            (.delete, MemberRoutes.path + "/{user}"):
+            (.delete, MemberRoutes.path + "/{user}"), (.get, ProductRoutes.path),
+            (_, ShopRoutes.path), (_, ShopRoutes.one), (_, PhotoRoutes.ofItem),
+            (_, PhotoRoutes.all), (_, PhotoRoutes.byID):
             guard try call.list == list else {
                 throw APIError(.forbidden, "A guest may use only the list of their link.")
             }
@@ -20,6 +22,6 @@ extension Guest {
     }
 
     static func mayChange(_ collection: DocumentCollection) -> Bool {
-        [.items, .shops, .retired, .moved].contains(collection)
+        [.items, .shops, .retired, .moved, .products].contains(collection)
     }
 }

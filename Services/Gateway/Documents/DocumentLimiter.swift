@@ -30,8 +30,10 @@ package final class DocumentLimiter: Sendable {
         -> Bool
     {
         let growth = reading.document.growth(by: delta, seen: reading.context)
+        // Products must not use up the room that is kept for ticks.
         let changesOnly = delta.entries.allSatisfy {
-            $0.key.collection.isBookkeeping || reading.document.entries[$0.key] != nil
+            $0.key.collection.isBookkeeping && $0.key.collection != .products
+                || reading.document.entries[$0.key] != nil
         }
         // A device that is new to a document with too many ranges may still remove things from it.
         let rangesMax =

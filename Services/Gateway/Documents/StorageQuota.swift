@@ -81,8 +81,12 @@ final class StorageQuota: Sendable {
     }
 
     func wrote(_ delta: Delta, to list: DocumentID, by user: UserID) {
-        let weight = delta.weight
-        guard delta.kind == .list, weight > 0 else { return }
+        if delta.kind == .list { wrote(delta.weight, to: list, by: user) }
+    }
+
+    /// - Parameter list: or the `Album` of one.
+    func wrote(_ weight: Int, to list: DocumentID, by user: UserID) {
+        guard weight > 0 else { return }
         let isDue = accounts.withLock { accounts in
             accounts[user]?.add(weight, to: list)
             guard accounts[user]?.isSaving == false,
@@ -119,7 +123,7 @@ final class StorageQuota: Sendable {
         var account = Account(bytes: stored.merging(unsaved, uniquingKeysWith: +))
         if isExact || account.bytes.values.map(Self.counted).reduce(0, +) >= bytesMax {
             let count = account.bytes.count
-            account.bytes = await weighed(account.bytes)
+            account.bytes = await weighed(account.bytes, of: user)
             if count > Self.listsWithoutRest { account.restsUntil = .now + Self.rest * count }
         }
         account.total = account.bytes.values.map(Self.counted).reduce(0, +)
@@ -135,10 +139,16 @@ final class StorageQuota: Sendable {
     }
 
     /// Without the lists that were purged. One that cannot be read counts as before.
-    private func weighed(_ bytes: [DocumentID: Int]) async -> [DocumentID: Int] {
+    private func weighed(_ bytes: [DocumentID: Int], of user: UserID) async -> [DocumentID: Int] {
         let lists = Array(bytes.keys)
-        let weights = await lists.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) { list in
-            try? await self.library.read(list, .list, .context, trace: 0).weight
+        let weights = await lists.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
+            list -> Int? in
+            guard list.isDerived else {
+                return try? await self.library.read(list, .list, .context, trace: 0).weight
+            }
+            return await self.documents.read(list, entries: nil).map { album in
+                Album.photos(in: album).reduce(0) { $0 + ($1.payer == user ? $1.bytes : 0) }
+            }
         }
         return zip(lists, weights).reduce(into: [:]) { left, each in
             if each.1 != 0 { left[each.0] = min(bytes[each.0] ?? 0, each.1 ?? .max) }

@@ -30,6 +30,7 @@ package struct APIError: Error, Hashable, Sendable {
         case invitationNotFound = "invitation_not_found", invitationExpired = "invitation_expired"
         case linkNotFound = "link_not_found", linkExpired = "link_expired"
         case linkEnded = "link_ended", linksOff = "links_off"
+        case shopNotFound = "shop_not_found", photoNotFound = "photo_not_found"
         // Not the client's fault.
         case internalError = "internal", notConfirmed = "not_confirmed", unavailable, busy
     }
@@ -60,7 +61,8 @@ extension APIError.Code {
             .passwordsOff, .linksOff:
             .forbidden
         case .notFound, .userNotFound, .sessionNotFound, .listNotFound, .itemNotFound,
-            .memberNotFound, .invitationNotFound, .tokenNotFound, .linkNotFound:
+            .memberNotFound, .invitationNotFound, .tokenNotFound, .linkNotFound, .shopNotFound,
+            .photoNotFound:
             .notFound
         case .methodNotAllowed: .methodNotAllowed
         case .usernameTaken, .identityTaken, .accountLost, .lastAdministrator, .listExists,

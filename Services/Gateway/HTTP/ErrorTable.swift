@@ -73,9 +73,10 @@ extension APIError {
     static func storageFull(_ bytesMax: Int) -> APIError {
         APIError(
             .limitExceeded,
-            "Your account is full: it has stored \(bytesMax >> 20) MiB. Remove items or shorten notes to make room. Ticking still works."
+            "Your account is full: it has stored \(bytesMax >> 20) MiB. Remove items or photos, or shorten notes, to make room. Ticking still works."
         )
     }
+    static let noSuchItem = APIError(.itemNotFound, "There is no such item on this list.")
     static let tooManyMembers = APIError(
         .limitExceeded,
         "A list has at most \(ListLimits.members) members and invitations. Remove some that are no longer needed."

@@ -84,6 +84,8 @@ package struct GatewayAPI: Sendable {
     package let trash: TrashKeeper
     package let accounts: AccountKeeper
     package let table: RouteTable
+    private let photos: PhotoStore
+    private let historyDays: Int
     private let app: WebApp?
     private let authenticator: Authenticator
     let syncs: SyncEndpoint
@@ -134,12 +136,13 @@ package struct GatewayAPI: Sendable {
         self.accounts = AccountKeeper(
             accounts: accounts, shelves: shelves, trash: trash, add: parts.addShelfJob,
             historyDays: parts.historyDays)
-        table = await Self.table(parts, accounts, self.accounts, lists, links)
+        (photos, historyDays) = (PhotoStore(library: library), parts.historyDays)
+        table = await Self.table(parts, accounts, self.accounts, lists, links, photos)
     }
 
     private static func table(
         _ parts: Parts, _ accounts: AccountHandler, _ keeper: AccountKeeper, _ lists: ListHandler,
-        _ links: LinkGate
+        _ links: LinkGate, _ photos: PhotoStore
     ) async -> RouteTable {
         let log = SecurityLog(proxies: parts.proxies)
         let administration = AdministrationHandler(
@@ -169,7 +172,9 @@ package struct GatewayAPI: Sendable {
             ).routes,
             OwnAccountRoutes(keeper: keeper, administration: administration, log: log).routes,
             ListRoutes(handler: lists).routes, ItemRoutes(handler: lists).routes,
-            TransferRoutes(handler: lists).routes, HistoryRoutes(handler: lists).routes,
+            TransferRoutes(handler: lists, photos: photos).routes,
+            HistoryRoutes(handler: lists).routes, ProductRoutes(handler: lists).routes,
+            ShopRoutes(handler: lists).routes, PhotoRoutes(handler: lists, store: photos).routes,
             MemberRoutes(handler: lists, accounts: accounts).routes,
             InvitationRoutes(handler: lists, accounts: accounts, proxies: parts.proxies).routes,
             LinkRoutes(handler: lists, guests: guests).routes,
@@ -192,6 +197,11 @@ package struct GatewayAPI: Sendable {
             count += 1
         }
         return count
+    }
+
+    /// Deletes the photos that nothing has referred to for as long as history is kept. Returns how many.
+    package func sweepPhotos() async throws -> Int {
+        try await photos.sweepAll(keepingUnused: UInt64(clamping: historyDays) * 24 * 3_600_000)
     }
 
     package func responder() -> RouterResponder<GatewayContext> {

@@ -9,6 +9,8 @@ struct DocumentEdit {
     private(set) var minted = Context()
     let life: ReplicaLife
     let now: UInt64
+    /// Whether it has read the list's products, and whether more of them cannot get it refused.
+    var (hasProducts, hasRoom) = (false, false)
     private var observed = Stamp.zero
 
     init(_ id: DocumentID, _ reading: DocumentReading, life: ReplicaLife, now: UInt64) {

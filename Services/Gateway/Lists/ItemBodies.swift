@@ -4,7 +4,7 @@ internal import PlainText
 
 enum ItemKey: String, CodingKey {
     case name, checked, unit, note, category, assignee, due, `repeat`, target, acquire, after, today
-    case text, quantity, wishes, seen, shops
+    case text, quantity, wishes, seen, shops, weekdays
 }
 
 /// The request body that creates items.
@@ -169,71 +169,6 @@ struct ItemChanges: Decodable, Sendable {
                 .set(.shops, try shops.chosen(in: list).map { .string($0.text) } ?? .null))
         }
         return changes + (try plan.changes(in: list).map(FieldChange.set))
-    }
-}
-
-/// Who does an item, when, and how often: the part of both bodies whose texts have a form.
-struct ItemPlan: Sendable {
-    let assignee, due, repetition: Given<String>?
-
-    init(_ fields: KeyedDecodingContainer<ItemKey>) throws {
-        assignee = try fields.given(String.self, .assignee)
-        due = try fields.given(String.self, .due)
-        repetition = try fields.given(String.self, .repeat)
-    }
-
-    /// The fields that were given, with null for what is to be removed.
-    func changes(in list: Document) throws -> [(field: Field, value: Value)] {
-        var changes: [(field: Field, value: Value)] = []
-        if let assignee {
-            changes.append((.assignee, try assignee.value.map { try member($0, list) } ?? .null))
-        }
-        if let due {
-            let date = try due.value.map { try Self.date($0, "due") }
-            changes.append((.due, date.map { .string($0.text) } ?? .null))
-        }
-        if let repetition {
-            let value = try repetition.value.map { try Self.repetition($0) }
-            changes.append((.repetition, value.map { .string($0.text) } ?? .null))
-        }
-        return changes
-    }
-
-    /// An item that has these, and nothing else.
-    func draft(in list: Document) throws -> ItemDraft {
-        var draft = ItemDraft(name: "")
-        draft.assignee = try assignee?.value.flatMap { try member($0, list).user }
-        draft.due = try due?.value.map { try Self.date($0, "due") }
-        draft.repetition = try repetition?.value.map(Self.repetition)
-        return draft
-    }
-
-    /// The caller's `today`, or else the date in UTC.
-    static func day(_ today: String?, now: UInt64) throws -> CivilDate {
-        try today.map { try date($0, "today") } ?? CivilDate(milliseconds: now)
-    }
-
-    static func date(_ text: String, _ field: String) throws -> CivilDate {
-        guard let date = CivilDate(text) else {
-            throw APIError(.invalidField, "The field `\(field)` is a date such as 2025-02-28.")
-        }
-        return date
-    }
-
-    private static func repetition(_ text: String) throws -> Repetition {
-        guard let repetition = Repetition(text) else {
-            throw APIError(
-                .invalidField,
-                "The field `repeat` is P, a number from 1 to 999, and one of D, W, M and Y: P2W.")
-        }
-        return repetition
-    }
-
-    private func member(_ text: String, _ list: Document) throws -> Value {
-        guard let user = UserID(hex: text), list.role(of: user) != nil else {
-            throw APIError(.invalidField, "The field `assignee` names no member of this list.")
-        }
-        return .bytes(user.bytes)
     }
 }
 

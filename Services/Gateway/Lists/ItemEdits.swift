@@ -11,9 +11,11 @@ extension DocumentEdit {
         let order = ItemOrder(document)
         var gap = try order.gap(after: body.after)
         // A name is taken literally, and always makes an entry.
+        let wishes = body.text == nil ? [] : document.list.items.map(Wish.init)
+        var products = body.text == nil ? Products([]) : Products(of: document)
         let adding = body.text.map { _ in
-            let wishes = document.list.items.map(Wish.init)
-            return Adding(Aisles.sorting(drafts, beside: wishes), to: wishes, by: hand)
+            let sorted = Aisles.sorting(drafts, beside: wishes, knowing: products)
+            return Adding(sorted, to: wishes, knowing: products, by: hand)
         }
         let fresh = adding?.fresh ?? drafts.map { ($0, nil) }
         let replaced = adding?.edits.count { $0.removesItem } ?? 0
@@ -26,6 +28,8 @@ extension DocumentEdit {
             }
         }
         apply(adding?.edits ?? [])
+        products.learn(from: adding?.edits ?? [], to: wishes, today: hand.today)
+        remember(products)
         forget()
         switch adding?.results.first?.place ?? .fresh(0) {
         case .entry(let id): return EntryKey(.items, id)
@@ -38,7 +42,7 @@ extension DocumentEdit {
         let details = try body.details(in: document)
         let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
         func perform(_ action: RowAction, on ids: [EntryID]) {
-            apply(row(ids)?.edits(action, by: hand) ?? [])
+            if let row = row(ids) { self.perform(action, on: row, by: hand) }
         }
         let (seen, before) = (try body.seen?.checkedAmounts(), row(ids))
         let line = try body.line()
@@ -69,13 +73,46 @@ extension DocumentEdit {
     }
 
     mutating func remove(item id: EntryID, by user: UserID) {
-        apply(row([id])?.edits(.remove, by: Hand(user, on: CivilDate(milliseconds: now))) ?? [])
+        guard let row = row([id]) else { return }
+        perform(.remove, on: row, by: Hand(user, on: CivilDate(milliseconds: now)))
     }
 
-    /// As much as one push has room for. A removal reads only its item, so it forgets nothing.
-    mutating func forget() {
+    mutating func perform(_ action: RowAction, on row: ItemRow, by hand: Hand) {
+        apply(row.edits(action, by: hand))
+        if Products.follow(action, on: row) {
+            remember { $0.note(action, on: row, today: hand.today) }
+        }
+    }
+
+    mutating func remember(_ change: (inout Products) -> Void) {
+        guard hasProducts else { return }
+        var products = Products(of: document)
+        change(&products)
+        remember(products)
+    }
+
+    private mutating func remember(_ products: Products) {
+        applyAsFarAsFits(products.edits.filter { hasRoom || takesNoRoom($0) })
+    }
+
+    /// On a full account a product has to let go of its photo, or that would never be deleted.
+    private func takesNoRoom(_ edit: EntryEdit) -> Bool {
+        let had = document.entries[edit.key]?.shown
+        return (edit.changes ?? []).allSatisfy {
+            guard case .set(let field, let value) = $0, had?[field]?.text != nil else {
+                return false
+            }
+            return value == .null || field == .photo
+        }
+    }
+
+    /// A removal may read only its item, so it forgets nothing.
+    mutating func forget() { applyAsFarAsFits(Mending.forgetting(in: document)) }
+
+    /// As much as one push has room for.
+    private mutating func applyAsFarAsFits(_ edits: [EntryEdit]) {
         let room = ListLimits.operationsInPush - Int(delta.operationCount(of: life.replica))
-        apply(Array(Mending.forgetting(in: document).prefix(max(0, room))))
+        apply(Array(edits.prefix(max(0, room))))
     }
 
     private mutating func move(_ ids: [EntryID], after: Given<String>) throws {

@@ -67,8 +67,13 @@ struct ItemRoutes: Sendable {
         let ids = try changes.entries(with: item)
         let keys = ids.map { EntryKey(.items, $0) }
         let what: ReadPayload.What =
-            changes.after == nil && changes.shops == nil
-            ? .entries(keys) : .whole
+            if changes.after != nil || changes.shops != nil {
+                .whole
+            } else if changes.category != nil || changes.note.map({ $0.value ?? "" }) == "" {
+                try await withProducts(keys, of: list, by: caller) { _ in true }
+            } else {
+                .entries(keys)
+            }
         let edited = try await handler.edit(
             once: request, list, at: key, and: keys, reading: what, by: caller
         ) { edit in
@@ -96,17 +101,28 @@ struct ItemRoutes: Sendable {
 
     private func remove(_ item: EntryID, of list: DocumentID, by caller: Caller) async throws {
         let key = EntryKey(.items, item)
-        let read = [key, EntryKey(.retired, item)]
-        _ = try await handler.edit(list, at: key, reading: .entries(read), by: caller) { edit in
+        let what = try await withProducts([key, EntryKey(.retired, item)], of: list, by: caller) {
+            $0.item(item)?.checked == true
+        }
+        _ = try await handler.edit(list, at: key, reading: what, by: caller) { edit in
             try ListHandler.editor(caller, in: edit.reading)
             try require(key, edit.reading)
             edit.remove(item: item, by: caller.user)
         }
     }
 
+    /// Products come with the whole list. An edit of one item does not wait for a heavy one.
+    private func withProducts(
+        _ keys: [EntryKey], of list: DocumentID, by caller: Caller, if areNeeded: (Document) -> Bool
+    ) async throws -> ReadPayload.What {
+        let part = try await handler.library.read(list, .list, .entries(keys), trace: caller.trace)
+        return part.weight <= GatewayLimits.learningWeightMax && areNeeded(part.document)
+            ? .whole : .entries(keys)
+    }
+
     private func require(_ key: EntryKey, _ reading: DocumentReading) throws {
         guard reading.document.entries[key] != nil else {
-            throw APIError(.itemNotFound, "There is no such item on this list.")
+            throw APIError.noSuchItem
         }
     }
 
@@ -122,7 +138,7 @@ struct ItemRoutes: Sendable {
 }
 
 extension Call {
-    fileprivate var item: EntryID { get throws { try identifier("item", orElse: .itemNotFound) } }
+    var item: EntryID { get throws { try identifier("item", orElse: .itemNotFound) } }
 }
 
 /// Where the items of a list are.

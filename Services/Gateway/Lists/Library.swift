@@ -73,6 +73,10 @@ package struct Library: Sendable {
             let left = kind == .list ? await storage?.room(of: caller.payer) : nil
             let reading = try await read(id, kind, what, trace: caller.trace)
             var edit = DocumentEdit(id, reading, life: replica.current(), now: now())
+            edit.hasProducts = what == .whole
+            edit.hasRoom =
+                left ?? .plenty == .plenty
+                && reading.weight + ListLimits.weightSpare < ListLimits.weight
             do {
                 try change(&edit)
                 if let storage, left?.fits(edit.delta, in: reading) == false {

@@ -27,15 +27,15 @@ extension DocumentEdit {
         let named = Set(parcel.ids)
         let wishes = source.list.items.filter { named.contains($0.id) }.map(Wish.init)
         guard wishes.count == named.count else {
-            throw APIError(.itemNotFound, "There is no such item on this list.")
+            throw APIError.noSuchItem
         }
         let transfer = parcel.transfer(source, document)
         let arrivals =
             parcel.isCopy
             ? copies(of: wishes, transfer, parcel.hand) : moves(of: wishes, transfer, source)
+        let there = document.list.items.map(Wish.init)
         let room = transfer.makingRoom(
-            for: wishes, among: document.list.items.map(Wish.init), isCopy: parcel.isCopy,
-            by: parcel.hand)
+            for: wishes, among: there, isCopy: parcel.isCopy, by: parcel.hand)
         let order = ItemOrder(document)
         try order.requireRoom(
             for: arrivals.count { document.entries[$0.key] == nil } - room.count { $0.removesItem })
@@ -48,6 +48,7 @@ extension DocumentEdit {
                 return changes + [.set(.position, .bytes(position))]
             }
         }
+        remember { $0.learn(from: room, to: there, today: parcel.hand.today) }
         forget()
         return arrivals[0].key
     }

@@ -22,7 +22,8 @@ struct RowAnswer: Encodable, Sendable {
     @Nullable var assignee: String?
     @Nullable var due: String?
     @Nullable var `repeat`: String?
-    let shops: [String]
+    @Nullable var photo: String?
+    let shops, weekdays: [String]
 
     init(_ row: ItemRow) {
         (id, name, text) = (row.id.hex, row.name.string, row.words.string)
@@ -45,6 +46,8 @@ struct RowAnswer: Encodable, Sendable {
         _assignee = Nullable(wrappedValue: row.details.assignee?.hex)
         _due = Nullable(wrappedValue: row.details.due?.text)
         _repeat = Nullable(wrappedValue: row.details.repetition?.text)
+        _photo = Nullable(wrappedValue: row.details.photo?.hex)
+        weekdays = row.details.repetition?.dayCodes ?? []
         shops = row.details.shops?.ids.map(\.hex) ?? []
     }
 }

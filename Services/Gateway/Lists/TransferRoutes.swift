@@ -16,6 +16,7 @@ struct TransferRoutes: Sendable {
     }
 
     let handler: ListHandler
+    let photos: PhotoStore
 
     var routes: [Route] {
         [
@@ -39,6 +40,12 @@ struct TransferRoutes: Sendable {
         _ =
             try body.copy
             ? ListHandler.role(of: caller, in: before) : ListHandler.editor(caller, in: before)
+        let carried = parcel.ids.compactMap { before.document.item($0)?.photo }
+        if !carried.isEmpty {
+            let access = try await library.read(target, .list, .access, trace: caller.trace)
+            try ListHandler.editor(caller, in: access)
+            try await photos.copy(carried, from: source, to: target, by: caller)
+        }
         let edited = try await handler.edit(
             once: request, target, at: parcel.lock, reading: .whole, by: caller
         ) { edit in

@@ -59,6 +59,7 @@ package final class TrashKeeper: Sendable {
     private let shelves: ShelfKeeper
     private let add: ShelfKeeper.Add
     private let dates: TrashDates
+    private let photos: PhotoStore
     /// What was noted today. It is noted again tomorrow, in case Redis has lost the job.
     private let noted = Mutex<(day: UInt64, deletions: Set<Deletion>)>((0, []))
 
@@ -67,6 +68,7 @@ package final class TrashKeeper: Sendable {
         self.shelves = shelves
         self.add = add
         dates = TrashDates(library: library)
+        photos = PhotoStore(library: library)
     }
 
     /// Plans the deletion of a list if it is in the trash.
@@ -167,6 +169,9 @@ package final class TrashKeeper: Sendable {
         guard now >= since + Self.closedMilliseconds else {
             return .retry(
                 reason: "closed", afterMilliseconds: since + Self.closedMilliseconds - now)
+        }
+        if try await library.read(list, .list, .access, trace: 0).document.closed != nil {
+            try await photos.removeAll(of: list)
         }
         while try await removeSome(of: list, by: owner) {}
         return .completed

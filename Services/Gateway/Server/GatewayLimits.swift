@@ -111,6 +111,8 @@ package enum GatewayLimits {
     package static let textLinesMax = 300
     package static let textBytesMax = 64 << 10
     package static let wishesMax = 200
+    /// Heavier lists learn no products when a request changes or removes one item.
+    package static let learningWeightMax = 4 << 20
     /// Shops that a request names for an item.
     package static let shopsMax = 100
     package static let historyDefault = 100

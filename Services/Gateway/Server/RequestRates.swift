@@ -63,6 +63,11 @@ package final class RequestRates: Sendable {
     package func wrote(_ delta: Delta, by user: UserID, now: UInt64) {
         guard isLimited else { return }
         let bytes = delta.weight + Int(clamping: delta.context.dotCount) * Self.logRowBytes
+        wrote(bytes: bytes, by: user, now: now)
+    }
+
+    func wrote(bytes: Int, by user: UserID, now: UInt64) {
+        guard isLimited else { return }
         writes.withLock { $0.charge(user, UInt64(bytes >> 10 + 1), now: now * 1_000) }
     }
 }

@@ -7,7 +7,7 @@ struct Upkeep: Sendable {
     static let queue = "upkeep"
 
     private enum Chore: String, CaseIterable {
-        case history, trash, sessions, duties
+        case history, trash, sessions, duties, photos
 
         /// Each begins at another minute.
         var rule: JobSchedule.Rule {
@@ -15,6 +15,7 @@ struct Upkeep: Sendable {
             return switch self {
             case .history: .every(hour, offset: 10 * minute)
             case .trash: .every(24 * hour, offset: 3 * hour + 25 * minute)
+            case .photos: .every(24 * hour, offset: 2 * hour + 50 * minute)
             case .sessions: .every(hour, offset: 40 * minute)
             case .duties: .every(10 * minute, offset: 4 * minute)
             }
@@ -42,6 +43,7 @@ struct Upkeep: Sendable {
                 case .history: ("operations", try await shards.onEachShard(prune))
                 case .trash: ("lists", try await noteTrash())
                 case .sessions: ("sessions", try await sessions.sweep())
+                case .photos: ("photos", try await gateway.sweepPhotos())
                 case .duties: ("jobs", try await gateway.redoDuties())
                 }
             return .completed(result: #"{"\#(what)":\#(count)}"#)

@@ -1,0 +1,73 @@
+internal import Accounts
+internal import HTTPTypes
+internal import Hummingbird
+internal import ItemRules
+internal import ListCRDT
+internal import Ring
+
+/// The routes `/v1/lists/{list}/shops` and `/v1/lists/{list}/shops/{shop}`.
+struct ShopRoutes: Sendable {
+    static let path = ListRoutes.path + "/shops"
+    static let one = path + "/{shop}"
+
+    private struct Named: Decodable {
+        var name: String
+    }
+
+    let handler: ListHandler
+
+    var routes: [Route] {
+        [
+            .signedIn(.post, Self.path) { call, caller in
+                let name = try ListHandler.name(await call.json(Named.self).name, of: "a shop")
+                var (id, isNew) = (EntryID.zero, false)
+                let list = try await edit(call, by: caller) { edit, shops in
+                    if let known = shops.named(name.text ?? "").first { return id = known.id }
+                    guard shops.count < GatewayLimits.shopsMax else {
+                        throw APIError(
+                            .limitExceeded, "A list has at most \(GatewayLimits.shopsMax) shops.")
+                    }
+                    (id, isNew) = (edit.add(to: .shops) { _ in shops.adding(name) }.id, true)
+                }
+                return .json(try Self.answer(id, in: list), status: isNew ? .created : .ok)
+            },
+            .signedIn(.patch, Self.one) { call, caller in
+                let id = try call.identifier("shop", orElse: .shopNotFound)
+                let name = try ListHandler.name(await call.json(Named.self).name, of: "a shop")
+                let list = try await edit(call, by: caller) { edit, shops in
+                    _ = try Self.answer(id, in: shops)
+                    edit.change(EntryKey(.shops, id), [.set(.name, name)])
+                }
+                return .json(try Self.answer(id, in: list))
+            },
+            .signedIn(.delete, Self.one) { call, caller in
+                let id = try call.identifier("shop", orElse: .shopNotFound)
+                _ = try await edit(call, by: caller) { edit, shops in
+                    _ = try Self.answer(id, in: shops)
+                    guard id != .zero else {
+                        throw APIError(.invalidField, "Every list keeps its usual shop.")
+                    }
+                    edit.remove(EntryKey(.shops, id))
+                }
+                return .noContent
+            },
+        ]
+    }
+
+    private func edit(
+        _ call: Call, by caller: Caller, _ change: (inout DocumentEdit, [ShopView]) throws -> Void
+    ) async throws -> [ShopView] {
+        let lock = EntryKey(.shops, .zero)
+        return try await handler.edit(call.list, at: lock, reading: .whole, by: caller) { edit in
+            try ListHandler.editor(caller, in: edit.reading)
+            try change(&edit, edit.document.list.allShops)
+        }.document.list.allShops
+    }
+
+    private static func answer(_ id: EntryID, in shops: [ShopView]) throws -> ListAnswer.Shop {
+        guard let shop = shops.first(where: { $0.id == id }) else {
+            throw APIError(.shopNotFound, "This list has no such shop.")
+        }
+        return ListAnswer.Shop(id: id.hex, name: shop.name)
+    }
+}
