@@ -92,6 +92,18 @@ struct ItemOptions: ParsableArguments {
         _ word: String, done: Bool = false, to purpose: NameChoice.Purpose = .use,
         _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, ItemRow) throws -> String?
     ) async throws {
+        try await all(word, done: done, to: purpose) { writer, list, rows in
+            try rows.map { row in
+                try row.name.string + (body(&writer, list, row).map { " (\($0))" } ?? "")
+            }
+        }
+    }
+
+    /// - Parameter body: returns what to say of each.
+    func all(
+        _ word: String, done: Bool = false, to purpose: NameChoice.Purpose = .use,
+        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, [ItemRow]) throws -> [String]
+    ) async throws {
         guard !items.isEmpty else {
             throw DeviceError(.usage, "no_item", "Name at least one item.")
         }
@@ -99,10 +111,7 @@ struct ItemOptions: ParsableArguments {
         let items = items
         let (list, (ids, names)) = try await copy.edit(list, to: purpose) { writer, list in
             let rows = try writer.rows(named: items, in: list, done: done, to: purpose)
-            let told = try rows.map { row in
-                try row.name.string + (body(&writer, list, row).map { " (\($0))" } ?? "")
-            }
-            return (rows.map(\.id), told)
+            return (rows.map(\.id), try body(&writer, list, rows))
         }
         try await copy.finish(list, items: ids, ["\(word) " + names.joined(separator: ", ")])
     }
@@ -138,13 +147,14 @@ struct UncheckCommand: AsyncParsableCommand {
 
 struct RemoveCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rm", abstract: "Remove items.")
+        commandName: "rm", abstract: "Remove items.",
+        discussion: "The list remembers those that were checked off. See: larder products")
     @OptionGroup var items: ItemOptions
 
     func run() async throws {
-        try await items.each("removed", to: .destroy) { writer, list, item in
-            try writer.perform(.remove, on: item, of: list)
-            return nil
+        try await items.all("removed", to: .destroy) { writer, list, rows in
+            try writer.perform(.remove, on: rows, of: list)
+            return rows.map(\.name.string)
         }
     }
 }

@@ -11,8 +11,9 @@ struct PlanOptions: ParsableArguments {
         completion: .list(["today", "tomorrow"]))
     var due: String?
     @Option(
-        help: "How often it comes back: week, \"3 days\", month. Empty: never.",
-        completion: .list(["day", "week", "month", "year"]))
+        help:
+            "How often it comes back: week, \"3 days\", weekday, \"Monday and Thursday\". Empty: never.",
+        completion: .list(["day", "weekday", "week", "month", "year"]))
     var every: String?
 
     var isEmpty: Bool { assign == nil && due == nil && every == nil }
@@ -24,7 +25,8 @@ struct PlanOptions: ParsableArguments {
         }
         if let every, !every.isEmpty, repetition == nil {
             throw ValidationError(
-                "--every is day, week, month or year, or up to 999 of them: \"2 weeks\".")
+                "--every is day, week, month or year, or up to 999 of them: \"2 weeks\". Or it names days: weekday, \"Monday and Thursday\"."
+            )
         }
     }
 
@@ -44,9 +46,7 @@ struct PlanOptions: ParsableArguments {
             changes.append(.set(.assignee, user.map { .bytes($0.bytes) } ?? .null))
         }
         if due != nil { changes.append(.set(.due, date.map { .string($0.text) } ?? .null)) }
-        if every != nil {
-            changes.append(.set(.repetition, repetition.map { .string($0.text) } ?? .null))
-        }
+        if every != nil { changes += Repetition.changes(to: repetition) }
         return changes
     }
 }

@@ -8,7 +8,7 @@ struct TransferCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer", abstract: "Move or copy items to another list.",
         discussion: """
-            Items keep their amount, tick, note, category and dates, and their person if that is a member of \
+            Items keep their amount, tick, note, category, photo and dates, and their person if that is a member of \
             the other list. A moved item leaves its list for others only when the server has it on the other \
             one. If the server refuses that, it stays where it was.
             """)
@@ -29,12 +29,15 @@ struct TransferCommand: AsyncParsableCommand {
         let (target, _) = try await local.edit(to) { writer, target in
             _ = try writer.destination(target, from: writer.list(named: named, to: purpose))
         }
-        let (source, (made, words)) = try await local.edit(named, to: purpose) { writer, source in
+        let (source, (made, words, photos)) = try await local.edit(named, to: purpose) {
+            writer, source in
             let rows = try writer.rows(named: items, in: source, to: purpose)
             let made = try writer.transfer(rows, from: source, to: target, copying: copy)
             let names = rows.map(\.name.string).joined(separator: ", ")
-            return (made, "\(copy ? "copied" : "moved") \(names) to \(try writer.name(of: target))")
+            let words = "\(copy ? "copied" : "moved") \(names) to \(try writer.name(of: target))"
+            return (made, words, rows.flatMap(\.wishes).compactMap(\.draft.photo))
         }
         try await local.finish(target, from: copy ? nil : source, items: made, [words])
+        try await local.copyPhotos(photos, from: source, to: target)
     }
 }

@@ -13,7 +13,7 @@ struct ExportCommand: AsyncParsableCommand {
         abstract: "Write a list as JSON, CSV, text or Markdown, or all lists as JSON.",
         discussion: """
             Without a list, the file has everything: also what is in the archive and in the trash, and who shares \
-            it. `larder import` and the app read it.
+            it. JSON includes products and photos. `larder import` and the app read it.
             """)
     @OptionGroup var options: ListOptions
     @Argument(help: "The list. (default: all of them)") var list: String?
@@ -46,13 +46,16 @@ struct ExportCommand: AsyncParsableCommand {
     private func text(_ copy: LocalCopy) async throws -> String {
         let store = copy.store
         guard let list else {
-            return try JSONText.write(FileWriter.commandLine.json(all: try await store.allLists()))
+            var lists: [FileList] = []
+            for list in try await store.allLists() { lists.append(try await copy.withPhotos(list)) }
+            return try JSONText.write(FileWriter.commandLine.json(all: lists))
         }
         let id = try await copy.list(named: list)
-        guard let view = try await store.document(id)?.list else { return "" }
+        guard let document = try await store.document(id) else { return "" }
         guard !options.device.json, format != .json else {
-            return try JSONText.write(FileList(id, view).json)
+            return try JSONText.write(await copy.withPhotos(FileList(id, whole: document)).json)
         }
-        return FileWriter.commandLine.write([FileList(id, view)], as: format ?? .text).string
+        return FileWriter.commandLine.write([FileList(id, document.list)], as: format ?? .text)
+            .string
     }
 }

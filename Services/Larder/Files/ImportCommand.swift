@@ -76,6 +76,11 @@ struct ImportCommand: AsyncParsableCommand {
         let way = report.pending == 0 ? "on 2 of 3 shards" : "\(report.pending) operations waiting"
         let state = sent?.refusalWords ?? "saved here · \(way)"
         try device.write(report, "\(first)\n\(Terminal.dim(state))")
+        if sent?.outcome == .complete {
+            try await store.uploadPhotos(of: lists)
+        } else if lists.contains(where: { !$0.photos.isEmpty }) {
+            Terminal.err("larder: the photos need the server. Import the file again to send them.")
+        }
         if report.refused > 0 { throw ExitCode(ExitStatus.refused) }
         if let sent, sent.outcome != .complete { throw ExitCode(ExitStatus.tryAgain) }
     }

@@ -75,6 +75,7 @@ package struct ListImport: Sendable {
                 .aisles, .string(shop.aisles.joined(separator: "\n")))
             try writer.edit(id, EntryKey(.shops, shop.id), [aisles] + (name.map { [$0] } ?? []))
         }
+        if !list.products.isEmpty { try writer.apply(list.productEdits, to: id) }
         let shelved = [
             (Field.template, list.template), (.archived, list.archived), (.pinned, list.pinned),
         ]

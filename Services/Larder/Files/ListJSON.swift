@@ -14,6 +14,12 @@ extension FileList {
         members = view.members.map(Member.init)
     }
 
+    /// With its products.
+    package init(_ id: DocumentID, whole document: Document, on shelved: Entry? = nil) {
+        self.init(id, document.list, on: shelved)
+        products = Products(of: document).byUse
+    }
+
     /// The form of `--json`, which is that of an export.
     package var json: JSON { FileWriter.commandLine.json(self) }
 }
@@ -34,9 +40,9 @@ extension ReplicaStore {
         let shelf = try await document(Shelf.document(of: user))
         var lists: [FileList] = []
         for summary in try await self.lists() where summary.role != nil {
-            guard let view = try await document(summary.id)?.list else { continue }
+            guard let list = try await document(summary.id) else { continue }
             lists.append(
-                FileList(summary.id, view, on: shelf?.entries[EntryKey(.items, summary.id)]))
+                FileList(summary.id, whole: list, on: shelf?.entries[EntryKey(.items, summary.id)]))
         }
         return lists
     }

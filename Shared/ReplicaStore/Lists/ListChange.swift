@@ -88,6 +88,9 @@ package struct ListChange: Hashable, Sendable {
             words.append(new.category.map { "category: \($0)" } ?? "no category any more")
         }
         if old.shops != new.shops { words.append("shops: \(list.names(of: new.shops) ?? "all")") }
+        if old.photo != new.photo {
+            words.append(new.photo == nil ? "no photo any more" : "new photo")
+        }
         if old.assignee != new.assignee {
             words.append(
                 new.assignee.map { "assignee: \(list.name(of: $0) ?? $0.hex)" }

@@ -11,13 +11,15 @@ extension ReplicaWriter {
         -> [(item: EntryID, outcome: Adding.Outcome)]
     {
         try editable(list)
-        let adding = Adding(
-            drafts, to: try db.wishes(for: drafts, in: list), by: Hand(user, on: today))
+        let wishes = try db.wishes(for: drafts, in: list)
+        var products = try products(of: list)
+        let adding = Adding(drafts, to: wishes, knowing: products, by: Hand(user, on: today))
+        products.learn(from: adding.edits, to: wishes, today: today)
         let made = try adding.fresh.map { draft, old in
             let entry = try old.flatMap { try EntryRow.load(db, list, EntryKey(.items, $0)) }
             return try add(draft, to: list, at: entry?.shown[.position]?.data)
         }
-        try apply(adding.edits, to: list)
+        try apply(adding.edits + products.edits, to: list)
         return adding.results.map { outcome, place in
             switch place {
             case .entry(let id): (id, outcome)
@@ -34,7 +36,7 @@ extension ReplicaWriter {
             ORDER BY position DESC LIMIT 1000
             """, [list.blob, DocumentCollection.items.rawValue]
         ).map { Wish(ItemView(try $0.identifier("id"), try Entry(decoding: $0.bytes("state")))) }
-        return Aisles.sorting(drafts, beside: latest.reversed())
+        return Aisles.sorting(drafts, beside: latest.reversed(), knowing: try products(of: list))
     }
 
     /// Acts on a row that was read earlier, and leaves what has been added to it since.
@@ -61,10 +63,20 @@ extension ReplicaWriter {
     package mutating func perform(
         _ action: RowAction, on row: ItemRow, of list: DocumentID, today: CivilDate = .today
     ) throws {
-        try apply(row.edits(action, by: Hand(user, on: today)), to: list)
+        try perform(action, on: [row], of: list, today: today)
     }
 
-    mutating func apply(_ edits: [EntryEdit], to list: DocumentID) throws {
+    package mutating func perform(
+        _ action: RowAction, on rows: [ItemRow], of list: DocumentID, today: CivilDate = .today
+    ) throws {
+        for row in rows { try apply(row.edits(action, by: Hand(user, on: today)), to: list) }
+        guard rows.contains(where: { Products.follow(action, on: $0) }) else { return }
+        try changeProducts(of: list) { products in
+            for row in rows.reversed() { products.note(action, on: row, today: today) }
+        }
+    }
+
+    package mutating func apply(_ edits: [EntryEdit], to list: DocumentID) throws {
         try editable(list)
         for each in edits {
             guard let changes = try each.changes(reading: { try EntryRow.load(db, list, $0) })

@@ -36,6 +36,11 @@ extension ReplicaWriter {
                 "limit_exceeded", "A list holds at most \(ListLimits.items) items.")
         }
         try apply(room, to: target)
+        if !room.isEmpty {
+            try changeProducts(of: target) {
+                $0.learn(from: room, to: list.items.map(Wish.init), today: .today)
+            }
+        }
         if let copies { return try copies.map { try add($0, to: target) } }
         return try wishes.map { wish in
             var edit = transfer.moving(wish)
