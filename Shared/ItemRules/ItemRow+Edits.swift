@@ -71,7 +71,7 @@ extension ItemRow {
             let restarts = anew && (wishes.count == 1 || draft.acquired != 0)
             // An item that never had days gets no field for them.
             let own = details.filter {
-                $0 != .set(.weekdays, .null) || draft.repetition?.weekdays != nil
+                $0 != .set(.weekdays, .null) || draft.repetition?.days ?? 0 != 0
             }
             let changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
             return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)

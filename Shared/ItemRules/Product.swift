@@ -2,7 +2,9 @@ package import ListCRDT
 internal import PlainText
 
 /// What a list remembers of one thing.
-package struct Product: Equatable, Sendable {
+///
+/// It is not `Equatable`: comparing strings, even to nil, brings Unicode's tables into `rules.wasm`.
+package struct Product: Sendable {
     package var id = EntryID.zero
     /// Its name, category, shops, note, photo and usual amount. The category is empty if it is to have
     /// none. The `origin` is that of the wish which had the amount, so that recalling it makes twins.
@@ -69,7 +71,7 @@ package struct Product: Equatable, Sendable {
     /// Takes back what a step has changed, and leaves what somebody has changed since.
     package static func undoing(before: Product?, after: Product?, now: Product?) -> [EntryEdit] {
         guard let id = (after ?? before)?.id else { return [] }
-        if now == after {
+        if now?.values == after?.values {
             return [EntryEdit(id: id, in: .products, changes: before?.changes(from: now))]
         }
         guard let after, let now else { return [] }

@@ -53,12 +53,12 @@ extension Products {
             switch field {
             case .category where text.words != had.category.words:
                 change(name) { $0.details.category = text ?? "" }
-            case .photo where text != nil || had.photo != nil && had.photo == known?.photo:
+            case .photo where !text.isBlank || had.photo != nil && had.photo == known?.photo:
                 change(name) { $0.details.photo = text.flatMap { Identifier(hex: $0) } }
             case .note
-            where text == nil && !had.note.isBlank && had.note.words == known?.note.words:
+            where text.isBlank && !had.note.isBlank && had.note.words == known?.note.words:
                 change(name) { $0.details.note = nil }
-            case .shops where text == nil && had.shops != nil && known?.shops != nil:
+            case .shops where text.isBlank && had.shops != nil && known?.shops != nil:
                 change(name) { $0.details.shops = nil }
             default: break
             }
@@ -102,7 +102,7 @@ extension Product {
         if let bought = row.wishes.first(where: { Recall.isBought($0.draft) }) {
             setAmount(of: bought.draft)
             details.origin = bought.identity
-        } else if row.amounts.isEmpty, details.target == nil || first.draft.amendedBy != nil {
+        } else if row.amounts.isEmpty, details.target == nil || !first.draft.amendedBy.isBlank {
             (details.target, details.unit) = (nil, nil)
             details.origin = details.note.isBlank ? nil : first.identity
         }

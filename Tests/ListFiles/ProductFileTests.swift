@@ -34,7 +34,9 @@ struct ProductFileTests {
         )
         let text = FileWriter(.app, today: today).write([list], as: .json)
         let back = read(Array(text.string.utf8), "a.json").lists
-        #expect(back.flatMap(\.products).map(\.product) == [product])
+        let known = back.flatMap(\.products).map(\.product)
+        #expect(known.map(\.details) == [product.details] && known.map(\.uses) == [12])
+        #expect(known.allSatisfy { $0.lastUsed == today && $0.isHidden })
         #expect(back.flatMap(\.products).flatMap(\.aliases) == ["cofee"])
         #expect(
             back.flatMap(\.photos).map(\.base64) == ["/9j/"]
