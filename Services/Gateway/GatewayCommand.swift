@@ -74,7 +74,8 @@ package struct GatewayCommand: AsyncParsableCommand {
 
     @Option(
         variable: "LARDER_HISTORY_DAYS",
-        help: "How long the storage-replicas keep the history of lists, to tell people.",
+        help:
+            "How long the storage-replicas keep the history of lists. Unused photos are kept as long.",
         valueName: "number")
     var historyDays = 90
 

@@ -29,6 +29,7 @@ extension Integration {
                     lists.append(try await ana.newList("list \(number)"))
                     #expect(try await ana.add("milk", to: lists[number]).status == 201)
                 }
+                let photos = try await givePhotos(to: lists.prefix(8), by: ana)
                 try await refusals(stack)
                 try await cancelling(stack)
 
@@ -54,7 +55,39 @@ extension Integration {
                 let logs = try #require(held as? [[String: Any]]).map { $0["operations"] as? Int }
                 #expect(Set(logs).count == 1 && logs[0] ?? 0 > 60, "the history has moved: \(logs)")
                 for list in lists { #expect(try await ana.items(of: list) == ["milk"]) }
+                try await expect(photos, of: ana)
                 try await restore(backups, of: stack, ana, lists)
+                try await expect(photos, of: ana)
+            }
+        }
+
+        /// The segments of a JPEG, nearly as large as one may be.
+        private static let jpeg: [UInt8] =
+            [0xFF, 0xD8, 0xFF, 0xC0, 0, 11, 8, 0, 1, 0, 1, 1, 1, 0x11, 0, 0xFF, 0xDA, 0, 2]
+            + (0..<250_000).map { UInt8($0 % 251) } + [0xFF, 0xD9]
+
+        /// Returns their paths.
+        private func givePhotos(to lists: ArraySlice<String>, by ana: Person) async throws
+            -> [String]
+        {
+            var paths: [String] = []
+            for list in lists {
+                let items = try await ana.send("GET", "/v1/lists/\(list)").json["items"]
+                let item = try #require((items as? [[String: Any]])?.first?["id"] as? String)
+                let path = "/v1/lists/\(list)/items/\(item)/photo"
+                let answer = try await HTTP.send(
+                    "PUT", ana.address + path, token: ana.token, bytes: Self.jpeg,
+                    headers: ["Content-Type": "image/jpeg"])
+                #expect(answer.status == 200)
+                paths.append(path)
+            }
+            return paths
+        }
+
+        private func expect(_ photos: [String], of ana: Person) async throws {
+            for path in photos {
+                let isWhole = try await ana.send("GET", path).body.elementsEqual(Self.jpeg)
+                #expect(isWhole, "\(path)")
             }
         }
 

@@ -11,7 +11,11 @@ struct JPEG: Sendable {
     private var segments: [(marker: UInt8, range: Range<Int>)] = []
 
     /// The first 16 bytes of its SHA-256.
-    var id: Identifier { Identifier(bytes: Array(SHA256.hash(data: bytes).prefix(16))) ?? .zero }
+    var id: Identifier { Self.id(of: bytes) }
+
+    static func id(of bytes: [UInt8]) -> Identifier {
+        Identifier(bytes: Array(SHA256.hash(data: bytes).prefix(16))) ?? .zero
+    }
 
     init(_ bytes: [UInt8]) throws(APIError) {
         self.bytes = bytes

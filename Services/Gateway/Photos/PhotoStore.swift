@@ -4,9 +4,9 @@ internal import Observability
 
 /// Keeps each photo as a document in the ring.
 struct PhotoStore: Sendable {
-    /// Uploads take turns and rest between them, so that few ticks meet one on their way to the shards.
-    private static let restFactor = 4
-    private static let restMax = Duration.milliseconds(500)
+    /// A tick that meets an upload on its way to the shards waits for one part at most.
+    private static let partBytes = 32 << 10
+    private static let restMax = Duration.milliseconds(50)
     private static let readsAtOnce: UInt64 = 4
     /// An upload may be under way for so long, or be waiting for the edit that refers to it.
     static let youngMilliseconds: UInt64 = 60_000
@@ -23,9 +23,9 @@ struct PhotoStore: Sendable {
     func content(of photo: Identifier, in list: DocumentID) async throws -> [UInt8]? {
         let lane = Identifier(high: 1, low: photo.low % Self.readsAtOnce)
         let bytes = try await turns.withLock(.init(document: lane, entry: .head)) {
-            try await parts(of: photo, in: list).entries.flatMap { $1.shown[.content]?.data ?? [] }
+            try await Self.joined(parts(of: photo, in: list))
         }
-        guard bytes.isEmpty else { return bytes }
+        guard JPEG.id(of: bytes) != photo else { return bytes }
         // An upload has broken off, or a backup was made during it. Devices send what is not listed.
         let album = try await Album(of: list, in: documents)
         let lost = album.photos.filter {
@@ -39,9 +39,7 @@ struct PhotoStore: Sendable {
         let wait = library.rates.secondsToWrite(caller.rated, now: library.now())
         if wait > 0 { throw APIError.wroteTooMuch(waitSeconds: wait) }
         try await turns.withLock(.init(document: .zero, entry: .head)) {
-            let start = ContinuousClock.now
             try await write(photo, in: list, by: caller)
-            try await Task.sleep(for: min(Self.restMax, (.now - start) * Self.restFactor))
         }
     }
 
@@ -75,16 +73,21 @@ struct PhotoStore: Sendable {
         }
         try await set(list, hasPhotos: true)
         library.rates.wrote(bytes: bytes.count, by: caller.rated, now: library.now())
-        if known != nil, try await !parts(of: id, in: list).entries.isEmpty { return }
-        let contents = stride(from: 0, to: bytes.count, by: ListLimits.valueBytes).map {
-            start -> EntryContent in
-            let part = Array(bytes[start...].prefix(ListLimits.valueBytes))
-            return (
-                EntryKey(.items, EntryID(high: 0, low: UInt64(start))), [(.content, .bytes(part))]
+        let stored = known == nil ? Document(kind: .account) : try await parts(of: id, in: list)
+        guard Self.joined(stored) != bytes else { return }
+        for offset in stride(from: 0, to: bytes.count, by: Self.partBytes) {
+            let (key, start) = (
+                EntryKey(.items, EntryID(high: 0, low: UInt64(offset))), ContinuousClock.now
             )
+            let part = Value.bytes(Array(bytes[offset...].prefix(Self.partBytes)))
+            try await replace(
+                [(key, [(.content, part)])], over: stored, in: .photoDocument(id, of: list))
+            try await Task.sleep(for: min(Self.restMax, .now - start))
         }
-        try await replace(
-            contents, over: Document(kind: .account), in: .photoDocument(id, of: list))
+    }
+
+    private static func joined(_ parts: Document) -> [UInt8] {
+        parts.entries.flatMap { $1.shown[.content]?.data ?? [] }
     }
 
     private func refusal(of photo: JPEG, in album: Album, by caller: Caller) async -> APIError? {
