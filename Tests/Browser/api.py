@@ -25,7 +25,7 @@ def ask(url: str, method: str, path: str, body: object = None, headers: dict | N
     place = urlsplit(url)
     connection = http.client.HTTPConnection(place.hostname, place.port, timeout=20, source_address=(source, 0) if source else None)
     try:
-        sent = json.dumps(body).encode() if body is not None else None
+        sent = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
         connection.request(method, path, sent, {**({"Content-Type": "application/json"} if sent else {}), **(headers or {})})
         answer = connection.getresponse()
         return answer.status, dict((name.lower(), value) for name, value in answer.getheaders()), answer.read()

@@ -45,11 +45,13 @@ try {
 
 WAITING = CODEC + """
 const prefix = (document.querySelector("base")?.getAttribute("href") ?? "/").slice(0, -1).replace(/.$/, "$&#");
-const names = (await indexedDB.databases()).map(({ name }) => name).filter((name) => name.startsWith(`${prefix}larder-`));
+const names = (await indexedDB.databases()).map(({ name }) => name).filter((name) => name.startsWith(`${prefix}larder-`) && !name.endsWith(".photos"));
 const counts = await Promise.all(names.map(async (name) => {
     const database = await promised(indexedDB.open(name));
     try {
-        return await promised(database.transaction("operation").objectStore("operation").count());
+        const table = (name) => database.transaction(name).objectStore(name);
+        const operations = await promised(table("operation").count());
+        return operations + ((await promised(table("device").get(1)))?.unsentPhotos?.length ?? 0);
     } finally { database.close(); }
 }));
 return counts.reduce((sum, count) => sum + count, 0);
@@ -127,7 +129,7 @@ def table(page: Page, user: str, name: str) -> list[dict]:
 
 
 def waiting(page: Page) -> int:
-    """How many operations wait for the server, in all accounts of this browser."""
+    """How many operations and photos wait for the server, in all accounts of this browser."""
     return page.evaluate(f"async () => {{ {WAITING} }}")
 
 

@@ -71,7 +71,7 @@ def test_the_grid_is_used_by_keyboard(device, groceries):
     keyboard.press("ArrowDown")
     keyboard.press("Home")
     keyboard.press("ArrowRight")
-    expect(device.page.locator(":focus")).to_have_attribute("aria-pressed", "true")
+    expect(grid(device).locator(".again-thing").nth(1)).to_be_focused()
     keyboard.press("ArrowDown")
     focused = device.page.locator(":focus")
     expect(focused).to_have_attribute("aria-pressed", "false")

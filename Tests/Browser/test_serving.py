@@ -20,8 +20,8 @@ POLICY = {
     "default-src": "'none'", "img-src": "'self' data: blob:",
     "connect-src": "'self' ws: wss:", "manifest-src": "'self'", "worker-src": "'self'",
 }
-FIRST_VISIT_BYTES_MAX = 465 * 1024
-FILE_FORMATS_BYTES_MAX = 260 * 1024
+FIRST_VISIT_BYTES_MAX = 520 * 1024
+FILE_FORMATS_BYTES_MAX = 285 * 1024
 
 
 @pytest.fixture

@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { Catalogue } from "../../Services/WebApp/src/groceries/catalogue";
-import * as habits from "../../Services/WebApp/src/model/habits";
+import { thingOf } from "../../Services/WebApp/src/core/things";
+import { ListProducts } from "../../Services/WebApp/src/model/products/listProducts";
+import * as suggestions from "../../Services/WebApp/src/model/products/suggestions";
 import "./withRules.mjs";
 
 const [en, pt, de, ar] = ["en", "pt", "de", "ar"].map((language) => new Catalogue(language));
@@ -16,13 +18,32 @@ test("each language has its pictures and aisles", () => {
     assert.deepEqual(en.goods(["passport", "", "\ud83c", "figs"]).map((good) => good?.picture), [undefined, undefined, undefined, ""]);
 });
 
-test("suggestions come from rows as any release stored them, then from the catalogue", () => {
-    const row = { name: "açúcar", shown: "Açúcar", category: "Despensa", count: 2, at: 1, lists: [] };
-    const replica = { habits: new Map([[row.name, row]]), library: { items: () => items(["banana"]) } };
-    const suggest = (typed) => habits.suggest(replica, "list", typed, 1).map(({ name, category }) => [name, category]);
+/** Lists by name, each with its items and its products' names, categories and uses. */
+function libraryOf(lists) {
+    const made = Object.fromEntries(Object.entries(lists).map(([id, { names = [], products = [] }]) => [id, {
+        items: items(...names.map((name) => [name])).map((item) => ({ ...item, thing: thingOf(item.name), updatedMilliseconds: 0 })),
+        products: new ListProducts(products.map((values, index) => [String(index).padStart(32, "0"), {
+            fields: { registers: new Map([1, 3, 66, 67, 68].map((field, place) => [field, { value: values[place] ?? null }])) },
+        }])),
+    }]));
+    const all = Object.keys(lists).map((id) => ({ id }));
+    return { lists: { get: () => all }, items: (id) => made[id].items, products: (id) => made[id].products, mayEdit: () => true };
+}
+
+test("suggestions come from products, also of other lists, then from the catalogue", () => {
+    const library = libraryOf({ list: { names: ["banana"] }, other: { products: [["Açúcar", "Despensa", 2], ["Açúcr", null, 9, null, true]] } });
+    const suggest = (typed) => suggestions.suggest(library, "list", typed, 1).map(({ name, category }) => [name, category]);
     for (const typed of ["açú", "ACU"]) assert.deepEqual(suggest(typed), [["Açúcar", "Despensa"]]);
     assert.deepEqual(suggest("tom"), [["Tomatoes", "Fruit & vegetables"]]);
     assert.deepEqual(suggest("banan"), []);
+});
+
+test("all of the last trip is offered again, however rare, and a recipe's line only by its bare name", () => {
+    const often = Array.from({ length: 80 }, (_, number) => [`thing ${number}`, null, 50, "2026-03-01"]);
+    const library = libraryOf({ list: { names: ["salt, to taste"], products: [...often, ["capers", null, 1, "2026-03-08"]] } });
+    assert.deepEqual(suggestions.usual(library, "list", "2026-03-15").filter(({ isRecent }) => isRecent).map(({ name }) => name), ["capers"]);
+    const [salt] = suggestions.usual(libraryOf({ list: { names: ["salt, to taste"] } }), "list", "2026-03-15");
+    assert.deepEqual([salt.name, salt.uses], ["salt", 0]);
 });
 
 test("a new item gets its aisle, unless the person has a word of their own for it or wants none", () => {

@@ -56,7 +56,8 @@ extension JSON {
             unit: self["unit"].string, note: self["note"].string, category: self["category"].string)
         (draft.acquired, draft.checked) = (self["acquired"].integer ?? 0, self["checked"].isTrue)
         (draft.assignee, draft.due) = (self["assignee"].identifier, self["due"].date)
-        draft.repetition = self["repeat"].string.flatMap { Repetition($0) }
+        draft.repetition = self["repeat"].string.flatMap { Repetition(rule: $0) }
+        draft.photo = self["photo"].identifier
         (draft.series, draft.origin) = (self["series"].string, self["origin"].identifier)
         (draft.within, draft.amendedBy) = (self["within"].identifier, self["amendedBy"].string)
         draft.author = self["author"].replica
@@ -80,9 +81,9 @@ extension JSON {
             ("acquired", JSON(number: draft.acquired == 0 ? nil : draft.acquired)),
             ("note", JSON(draft.note)), ("category", JSON(draft.category)),
             ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
-            ("repeat", JSON(draft.repetition?.text)), ("series", JSON(draft.series)),
+            ("repeat", JSON(draft.repetition?.rule)), ("series", JSON(draft.series)),
             ("origin", JSON(draft.origin?.hex)), ("within", JSON(draft.within?.hex)),
-            ("shops", JSON(draft.shops?.text)),
+            ("shops", JSON(draft.shops?.text)), ("photo", JSON(draft.photo?.hex)),
         ]
         self.init(members: members + more)
     }

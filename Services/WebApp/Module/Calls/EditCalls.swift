@@ -8,7 +8,8 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
     let transfer = Transfer(from: request["from"].side, to: request["to"].side)
     switch request["call"].text ?? "" {
     case "add":
-        return JSON(adding: Adding(request["drafts"].all.map({ $0.draft }), to: wishes, by: hand))
+        let drafts = request["drafts"].all.map({ $0.draft })
+        return JSON(adding: Adding(drafts, to: wishes, knowing: request.products, by: hand))
     case "act":
         return request["action"].action.map {
             JSON(edits: ItemRow(seen: wishes)?.edits($0, by: hand) ?? [])
@@ -59,7 +60,7 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
             JSON(members: [("edits", JSON(edits: [edit])), ("waits", .bool(true))])
         case .follow(let list): JSON(members: [("follow", JSON(list.hex))])
         }
-    default: return nil
+    default: return productAnswer(to: request, today: hand.today)
     }
 }
 
@@ -99,7 +100,7 @@ extension JSON {
         [("collection", JSON(number: Int64(key.collection.rawValue))), ("id", JSON(key.id.hex))]
     }
 
-    fileprivate init(edits: [EntryEdit]) {
+    init(edits: [EntryEdit]) {
         self = .array(
             edits.map { edit in
                 let changes = edit.changes.map { JSON.array($0.map(JSON.init(change:))) }

@@ -82,6 +82,7 @@ extension JSON {
                 id: $0["id"].identifier ?? .zero, name: $0["name"].string,
                 aisles: $0["aisles"].all.compactMap({ $0.string }))
         }
+        list.takeProducts(of: self)
         return list
     }
 
@@ -97,6 +98,7 @@ extension JSON {
             ("template", JSON(flag: list.template)), ("archived", JSON(flag: list.archived)),
             ("pinned", JSON(flag: list.pinned)), ("trashed", JSON(flag: list.trashed)),
             ("shops", shops.isEmpty ? .null : .array(shops)),
+            ("products", list.productsJSON), ("photos", list.photosJSON),
             ("items", .array(list.wishes.map { JSON(draft: $0.draft) })),
         ])
     }

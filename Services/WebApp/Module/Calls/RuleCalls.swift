@@ -68,6 +68,7 @@ private func thing(_ name: JSON) -> JSON {
     let (words, amount) = ItemDraft(name: name.string ?? "").said
     return JSON(members: [
         ("thing", .string(Sameness.thing(words))), ("hasAmount", JSON(flag: amount != nil)),
+        ("bare", Sameness.bare(words) == words ? .null : .string(Sameness.bare(words))),
     ])
 }
 

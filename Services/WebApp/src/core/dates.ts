@@ -1,13 +1,17 @@
 // Dates without a time zone, as text such as "2026-03-01", and the form of repetitions.
 
 const dayMilliseconds = 86_400_000;
-/** An ISO 8601 duration of one unit: "P3D", "P2W", "P1M" or "P1Y". */
-const duration = /^P([1-9]\d{0,2})([DWMY])$/;
+/** An ISO 8601 duration of one unit: "P3D", "P2W", "P1M" or "P1Y". A weekly one may name days: "P1W:MO,TH". */
+const duration = /^P([1-9]\d{0,2})([DWMY])(?::(.+))?$/;
+/** From Monday. */
+export const dayCodes: readonly string[] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
 
 export type RepeatUnit = "D" | "W" | "M" | "Y";
 export interface Repeat {
     count: number;
     unit: RepeatUnit;
+    /** Some of `dayCodes`, in their order. */
+    days: readonly string[];
 }
 
 /** Days since 1 January 1970; NaN if the text is no date. */
@@ -31,6 +35,8 @@ export const addDays = (date: string, count: number): string => fromDays(days(da
 export const weekday = (date: string): number => new Date(days(date) * dayMilliseconds).getUTCDay();
 
 export function parseRepeat(text: string | null | undefined): Repeat | null {
-    const [, count, unit] = duration.exec(text ?? "") ?? [];
-    return unit ? { count: Number(count), unit: unit as RepeatUnit } : null;
+    const [, count, unit, named] = duration.exec(text ?? "") ?? [];
+    const days = named?.split(",") ?? [];
+    if (named && (count + unit !== "1W" || !days.every((day) => dayCodes.includes(day)))) return null;
+    return unit ? { count: Number(count), unit: unit as RepeatUnit, days: dayCodes.filter((day) => days.includes(day)) } : null;
 }

@@ -1,6 +1,7 @@
 // What the rules (Shared/ItemRules) say is to be written when somebody adds, edits, moves or undoes.
 import { today } from "./dates";
 import type { Key } from "./forms";
+import type { StoredProduct } from "./products";
 import { call, type Draft, type Wish } from "./rules";
 
 /** As `Change` in forms.ts, except that bytes are hexadecimal. */
@@ -47,11 +48,12 @@ export interface Trace {
     moved?: string;
 }
 
-const ask = <Answer>(name: string, request: object): Answer => call(name, { today: today(), ...request });
+export const ask = <Answer>(name: string, request: object): Answer => call(name, { today: today(), ...request });
 
 export const edits = {
-    /** `wishes` are at least those of the list that are for the same things as the drafts. */
-    add: (wishes: readonly Wish[], drafts: readonly Draft[], person: string): Adding => ask("add", { wishes, drafts, person }),
+    /** `wishes` and `products` are at least those of the list that are for the same things as the drafts. */
+    add: (wishes: readonly Wish[], drafts: readonly Draft[], person: string, products: readonly StoredProduct[] = []): Adding =>
+        ask("add", { wishes, drafts, person, products }),
     /** Takes the wishes of one row. Null if the text of an amount is none. */
     act: (wishes: readonly Wish[], action: RowAction, person: string, day = today()): Edit[] | null => ask("act", { wishes, action, person, today: day }),
     /** Opens those of the wishes that were raised by somebody who did not see their tick. */

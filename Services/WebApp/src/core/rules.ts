@@ -15,7 +15,10 @@ export interface Draft {
     shops?: string | null;
     assignee?: string | null;
     due?: string | null;
+    /** See `parseRepeat`. */
     repeat?: string | null;
+    /** The id of a photo. */
+    photo?: string | null;
     /** Only the rules read these three. */
     series?: string | null;
     origin?: string | null;
@@ -90,8 +93,9 @@ export const rules = {
     /**
      * For each name the thing that it means. Only wishes for the same thing can share a row.
      * `hasAmount` if the name begins with a fraction or a range, which its row shows as an amount.
+     * `bare` if the name also says how to prepare it.
      */
-    things: (names: readonly string[]): { thing: string; hasAmount?: boolean }[] => call("things", { names }),
+    things: (names: readonly string[]): { thing: string; hasAmount?: boolean; bare?: string }[] => call("things", { names }),
     /** Takes wishes in the order of their list. A wish by itself, without `hasAmount` and `series`, is its own row. */
     rows: (wishes: readonly Wish[], today: string): Row[] => call("rows", { wishes, today }),
     /** The fewest drafts that say what the rows of these wishes say. With `afresh` all is wanted again. */

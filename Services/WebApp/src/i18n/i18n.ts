@@ -128,6 +128,11 @@ export function formatDays(away: number): string {
     return new Intl.RelativeTimeFormat(locale(), { numeric: "auto" }).format(away, "day");
 }
 
+/** "Monday and Thursday" */
+export function formatList(parts: readonly string[]): string {
+    return new Intl.ListFormat(locale()).format(parts);
+}
+
 export function formatBytes(bytes: number): string {
     const units = ["kilobyte", "megabyte", "gigabyte"];
     const power = Math.min(units.length, Math.max(1, Math.floor(Math.log10(Math.max(bytes, 1)) / 3)));

@@ -1,5 +1,6 @@
 // Reads and writes files with the code of the command line (Shared/ListFiles), as WebAssembly.
 import type { JSONModule } from "../core/jsonModule";
+import type { Product } from "../core/products";
 import type { Draft } from "../core/rules";
 
 export const formats = ["json", "csv", "text", "markdown"] as const;
@@ -20,6 +21,9 @@ export interface FileList {
     /** Who shares the list, for people to read. An import makes lists that nobody else has. */
     members?: readonly { name: string; role: string }[];
     shops?: readonly { id: string; name?: string | null; aisles: readonly string[] }[];
+    products?: readonly Product[];
+    /** JPEGs in base64, by their ids. */
+    photos?: Record<string, string>;
     /** Wishes, not rows. Those that are to be written have their `id`. */
     items: readonly (Draft & { id?: string })[];
 }

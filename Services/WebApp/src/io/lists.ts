@@ -1,5 +1,5 @@
 // What lies between the lists of the app and those of a file: their shapes and their names.
-import { isStored, type ListContent, type ListDraft, type ListSummary } from "../model/types";
+import { isStored, photoBytesMax, type ListContent, type ListDraft, type ListSummary, type Model } from "../model/types";
 import type { FileList, Format } from "./files";
 
 const extensions: Record<Format, string> = { json: "json", csv: "csv", text: "txt", markdown: "md" };
@@ -15,12 +15,31 @@ export function fileList(list: ListContent, { template, archived, pinned, trashe
     };
 }
 
+/** What only JSON has. `missing` counts the photos that have not reached this device. */
+export async function memoryOf(model: Model, list: ListContent): Promise<Pick<FileList, "products" | "photos"> & { missing: number }> {
+    const products = model.products(list.id);
+    const ids = new Set([...list.wishes, ...products].flatMap(({ photo }) => photo ?? []));
+    const photos: Record<string, string> = {};
+    for (const id of ids) {
+        // An export is the way out when storage fails, so it goes on without them.
+        const bytes = await model.photo(id).catch(() => undefined);
+        if (bytes) photos[id] = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+    }
+    return { products, photos, missing: ids.size - Object.keys(photos).length };
+}
+
+/** Leaves out what can be no photo. Its item then shows that the photo is missing. */
+const jpegs = (photos: FileList["photos"] = {}): Uint8Array[] => Object.values(photos)
+    .filter((text) => text.length % 4 === 0 && text.length * 0.75 <= photoBytesMax + 2 && /^\/9j\/[A-Za-z0-9+/]*={0,2}$/.test(text))
+    .map((text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0))).filter(({ length }) => length <= photoBytesMax);
+
 /** A list that the file does not name is called after the file, or `unnamed` if the text was pasted. */
 export function listDrafts(lists: readonly FileList[], file: string, unnamed: string): ListDraft[] {
     const title = file.replace(/\.[^.]*$/, "").replace(/^\.+/, "").trim() || unnamed;
-    return lists.map(({ name, line, template, archived, pinned, trashed, shops, items }) => ({
+    return lists.map(({ name, line, template, archived, pinned, trashed, shops, items, products, photos }) => ({
         name: name || (line === undefined ? title : `${title} ${line}`), template, archived, pinned, trashed,
         shops: shops?.map((shop) => ({ ...shop, name: shop.name ?? null })),
+        products, photos: jpegs(photos),
         // An item without the key would get a category that the preview did not show.
         items: items.map((item) => ({ category: null, ...item })),
     }));

@@ -6,8 +6,9 @@ import { collections, fields, keyText } from "../core/forms";
 import { rules } from "../core/rules";
 import { guestMark, shownPerson } from "./guestNames";
 import type { ListRows } from "./listRows";
+import { ListProducts } from "./products/listProducts";
 import { memberName, Shown, type Reading } from "./shown";
-import { bytes, integer, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./storage/rows";
+import { bytes, integer, statuses, text, troubles, truth, type DeviceRow, type DocumentRow, type EntryView } from "./storage/rows";
 import { Cell } from "./stores";
 import type { AnyoneLink, Invitation, Item, ListContent, ListSummary, Member, Role, Shop, Store, Wish } from "./types";
 
@@ -93,6 +94,21 @@ export class Library {
         return this.rows(list)?.for(thing) ?? [];
     }
 
+    products(list: string): ListProducts {
+        return this.documents.get(list)?.products ?? new ListProducts([]);
+    }
+
+    /** Those of its items first. */
+    photos(list: string): Set<string> {
+        const all = [...this.documents.get(list)?.photos ?? []];
+        return new Set(all.sort(([left], [right]) => left < right ? -1 : 1).map(([, photo]) => photo));
+    }
+
+    mayEdit(list: string): boolean {
+        const role = this.role(list);
+        return this.row(list)?.trouble !== statuses.forbidden && (role === "owner" || role === "editor");
+    }
+
     private rows(list: string): ListRows | undefined {
         return this.documents.get(list)?.rows.update(this.day, this.username);
     }
@@ -116,7 +132,8 @@ export class Library {
     }
 
     get pending(): { count: number; since: number | null } {
-        let [count, since] = [0, null as number | null];
+        const photos = this.device.unsentPhotos ?? [];
+        let [count, since] = [photos.length, (photos[0]?.at ?? null) as number | null];
         for (const shown of this.documents.values()) {
             count += shown.pending;
             if (shown.pendingSince !== null) since = Math.min(since ?? Infinity, shown.pendingSince);

@@ -2,17 +2,19 @@
 // resolves, its changes are on disk.
 import { AddCommands } from "./commands/addCommands";
 import type { Gateway } from "./account/gateway";
-import * as habits from "./habits";
+import { today } from "../core/dates";
 import { ItemCommands } from "./commands/itemCommands";
 import { ListCommands } from "./commands/listCommands";
 import { MemberCommands } from "./commands/memberCommands";
+import { ProductCommands } from "./commands/productCommands";
+import * as suggestions from "./products/suggestions";
 import { ShopCommands } from "./commands/shopCommands";
 import type { Replica } from "./storage/replica";
 import { Steps } from "./commands/steps";
 import type { Syncer } from "./sync/syncer";
 import { transferItems } from "./commands/transferCommands";
 import type {
-    Account, ID, ListContent, ListSummary, Model, RemoteChange, StorageStatus, Store, Suggestion, SyncPolicy, SyncStatus, UndoStep,
+    Account, ID, ListContent, ListSummary, Model, RemoteChange, StorageStatus, Store, SyncPolicy, SyncStatus, UndoStep,
 } from "./types";
 
 export class PersonalModel implements Model {
@@ -22,14 +24,15 @@ export class PersonalModel implements Model {
     readonly undoable: Store<UndoStep | null>;
     readonly redoable: Store<UndoStep | null>;
     readonly nameQuestion: Model["nameQuestion"];
+    readonly photoArrivals: Store<number>;
     private readonly steps: Steps;
     private readonly listCommands: ListCommands;
     private readonly addCommands: AddCommands;
     private readonly itemCommands: ItemCommands;
     private readonly memberCommands: MemberCommands;
     private readonly shopCommands: ShopCommands;
+    private readonly productCommands: ProductCommands;
     private hasAsked = false;
-    private hasLearnt = false;
 
     constructor(private readonly replica: Replica, private readonly syncer: Syncer, private readonly gateway: Gateway) {
         this.steps = new Steps(replica, () => this.askToPersist());
@@ -38,13 +41,14 @@ export class PersonalModel implements Model {
         this.itemCommands = new ItemCommands(this.steps);
         this.memberCommands = new MemberCommands(this.steps, syncer, gateway);
         this.shopCommands = new ShopCommands(this.steps);
+        this.productCommands = new ProductCommands(this.steps);
         this.lists = replica.library.lists;
         this.sync = syncer.status;
         this.storage = replica.storage;
         this.undoable = this.steps.undoable;
         this.redoable = this.steps.redoable;
         this.nameQuestion = this.steps.naming.question;
-        this.lists.subscribe(() => (this.hasLearnt = false));
+        this.photoArrivals = replica.photos.arrivals;
         void this.measureStorage();
     }
 
@@ -76,10 +80,7 @@ export class PersonalModel implements Model {
     readonly setTrashed: Model["setTrashed"] = (...given) => this.listCommands.setTrashed(...given);
     readonly duplicateList: Model["duplicateList"] = (...given) => this.listCommands.duplicateList(...given);
 
-    readonly addItems: Model["addItems"] = (...given) => {
-        this.learn();
-        return this.addCommands.addItems(...given);
-    };
+    readonly addItems: Model["addItems"] = (...given) => this.addCommands.addItems(...given);
     readonly addItemsOf: Model["addItemsOf"] = (...given) => this.addCommands.addItemsOf(...given);
     readonly editItem: Model["editItem"] = (...given) => this.itemCommands.editItem(...given);
     readonly editItems: Model["editItems"] = (...given) => this.itemCommands.editItems(...given);
@@ -122,36 +123,18 @@ export class PersonalModel implements Model {
         return this.steps.redo();
     }
 
-    // Suggestions
+    // Products, suggestions and photos
 
-    private learn(): void {
-        if (!this.hasLearnt) habits.learnFrom(this.replica);
-        this.hasLearnt = true;
-    }
-
-    suggest(list: ID, typed: string, limit: number): readonly Suggestion[] {
-        this.learn();
-        return habits.suggest(this.replica, list, typed, limit);
-    }
-
-    setForgotten(name: string, isForgotten: boolean): Promise<void> {
-        return habits.setForgotten(this.replica, name, isForgotten);
-    }
-
-    usual(list: ID): readonly Suggestion[] {
-        this.learn();
-        return habits.usual(this.replica, list, Date.now());
-    }
-
-    categoryOf(list: ID, name: string): string | null {
-        this.learn();
-        return habits.categoriser(this.replica, list)(name);
-    }
-
-    categories(list: ID): readonly string[] {
-        this.learn();
-        return habits.categories(this.replica, list);
-    }
+    readonly products: Model["products"] = (list) => this.replica.library.products(list).all;
+    readonly editProduct: Model["editProduct"] = (...given) => this.productCommands.editProduct(...given);
+    readonly forgetProduct: Model["forgetProduct"] = (...given) => this.productCommands.forgetProduct(...given);
+    readonly setForgotten: Model["setForgotten"] = (...given) => this.productCommands.setForgotten(...given);
+    readonly suggest: Model["suggest"] = (...given) => suggestions.suggest(this.replica.library, ...given);
+    readonly usual: Model["usual"] = (list) => suggestions.usual(this.replica.library, list, today());
+    readonly categoryOf: Model["categoryOf"] = (list, name) => suggestions.categoriser(this.replica.library, list)(name);
+    readonly categories: Model["categories"] = (list) => suggestions.categories(this.replica.library, list);
+    readonly keepPhoto: Model["keepPhoto"] = (jpeg) => this.steps.keepPhoto(jpeg);
+    readonly photo: Model["photo"] = (id) => this.replica.photos.get(id);
 
     ask<Answer>(method: string, path: string, body?: object): Promise<Answer> {
         return this.gateway.json(method, path, body);

@@ -3,6 +3,8 @@ import { toHex } from "../core/bytes";
 import { collections, fields, keyText, replicasOf } from "../core/forms";
 import { shownPerson } from "./guestNames";
 import { ListRows } from "./listRows";
+import { ListProducts } from "./products/listProducts";
+import { photoIn } from "./storage/wishes";
 import { bytes, integer, text, type DocumentRow, type EntryView } from "./storage/rows";
 
 /** What was read from the database to update one document on the screen. */
@@ -28,6 +30,9 @@ export class Shown {
     pending = 0;
     pendingSince: number | null = null;
     readonly rows = new ListRows(this, (left, right) => compare(this.placeOf(left), this.placeOf(right)));
+    /** The photo of each item and product that has one, by `keyText`. */
+    readonly photos = new Map<string, string>();
+    private knownProducts: ListProducts | null = null;
     private order: string[] | null = null;
     /** Usernames of the members, by the digits with which the ids of their replicas begin. */
     private names: ReadonlyMap<string, string | null> | null = null;
@@ -64,6 +69,10 @@ export class Shown {
         const [collection, id] = [Number(key.slice(0, -32)), key.slice(-32)];
         const entries = this.collections.get(collection) ?? new Map<string, EntryView>();
         this.collections.set(collection, entries);
+        if (collection === collections.products) this.knownProducts = null;
+        const photo = collection !== collections.retired && photoIn(view);
+        if (photo) this.photos.set(key, photo);
+        else this.photos.delete(key);
         if (view) {
             this.views.set(key, view);
             entries.set(id, view);
@@ -71,6 +80,10 @@ export class Shown {
             this.views.delete(key);
             entries.delete(id);
         }
+    }
+
+    get products(): ListProducts {
+        return this.knownProducts ??= new ListProducts(this.in(collections.products));
     }
 
     entry(id: string): EntryView | undefined {

@@ -12,7 +12,7 @@ export interface SyncStatus {
      * - `refused`: the server does not take this app's requests; `problem` says why.
      */
     phase: "synced" | "syncing" | "waiting" | "offline" | "unconfirmed" | "signed-out" | "refused";
-    /** How many operations are on this device only. */
+    /** How many operations and photos are on this device only. */
     pending: number;
     /** When the oldest of them was made. */
     pendingSinceMilliseconds: number | null;
@@ -23,6 +23,8 @@ export interface SyncStatus {
     policy: SyncPolicy;
     /** The code of an error; null if there is none. `problemText` turns it into words. */
     problem: string | null;
+    /** The same for photos, which do not hold up other changes. */
+    photoProblem?: string | null;
     /** Changes that the server will never take. They are kept for their author to see. */
     setAside: readonly SetAside[];
     /**

@@ -1,8 +1,9 @@
 // The interface between the screens and the replica: the data that the screens show, and the
 // commands. The screens import nothing else of the model.
+import type { Product, ProductDraft } from "../core/products";
 import type { Draft, Said, Wish } from "../core/rules";
 
-export type { Said, Wish };
+export type { Product, ProductDraft, Said, Wish };
 export type { Accounts, Model } from "./commands/commands";
 export type { History, HistoryChange } from "./history";
 export type { SetAside, StorageStatus, SyncPolicy, SyncStatus } from "./status";
@@ -81,6 +82,7 @@ export interface Item {
     category: string | null;
     /** Where it is to be bought; see core/shops.ts. */
     shops: string | null;
+    photo: ID | null;
     /** Whether it is done, for good or because it is `resting`. */
     checked: boolean;
     /** It repeats, was ticked, and is not due again yet. */
@@ -94,7 +96,7 @@ export interface Item {
     assigneeName: string | null;
     /** A date such as "2026-03-01". */
     due: string | null;
-    /** How often it is to be done: an ISO 8601 duration of one unit, such as "P2W". */
+    /** How often it is to be done: "P2W" or "P1W:MO,TH"; see `parseRepeat`. */
     repeat: string | null;
     updatedMilliseconds: number;
     /** Who edited the item last; null if that is not known here. */
@@ -226,6 +228,9 @@ export interface ListDraft {
     trashed?: boolean;
     items: readonly ItemDraft[];
     shops?: readonly Shop[];
+    products?: readonly Product[];
+    /** The JPEGs that its items and products refer to, unless this device has them. */
+    photos?: readonly Uint8Array[];
 }
 
 /** Who does something, when, and how often, as in `Item`. */
@@ -245,7 +250,11 @@ export interface ItemPatch extends Plan {
     note?: string | null;
     category?: string | null;
     shops?: string | null;
+    photo?: ID | null;
 }
+
+/** As `ListLimits.photoBytes`. */
+export const photoBytesMax = 256 << 10;
 
 /** An edit of a row. */
 export interface RowPatch extends Omit<ItemPatch, "target" | "unit"> {
@@ -279,16 +288,19 @@ export interface UndoStep {
 export interface Suggestion {
     name: string;
     category: string | null;
-    /** Whether this person has had it on a list, and not only the catalogue knows it. */
-    isOwn?: boolean;
-    /** Whether only this device's memory suggests it, so that it can be forgotten. */
+    /** How often it was bought. Missing if only the catalogue knows it. */
+    uses?: number;
+    /** Whether it was bought in the week up to the list's last trip. */
+    isRecent?: boolean;
+    photo?: ID;
+    /** Whether only the person's lists suggest it, so that it can be hidden. */
     isForgettable?: boolean;
 }
 
 /**
  * An error with a code: one of the server's, or `offline`, `proxy_login`, `storage_full`,
- * `storage_refused`, `forbidden`, `empty_name`, `too_long`, `too_many`, `name_needed`, or
- * `unknown_account` for an account that is not on this device any more.
+ * `storage_refused`, `forbidden`, `empty_name`, `too_long`, `too_many`, `name_needed`, `photo_unreadable`,
+ * `photo_too_large`, `photo_blocked`, `photos_full`, or `unknown_account` for an account that is not on this device any more.
  */
 export class ModelError extends Error {
     constructor(readonly code: string, message: string) {

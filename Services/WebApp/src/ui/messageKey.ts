@@ -8,6 +8,7 @@ const same: Record<string, string> = {
     not_found: "error.gone", list_not_found: "error.gone", item_not_found: "error.gone", member_not_found: "error.gone",
     link_expired: "error.link_not_found", passwords_off: "error.forbidden",
     user_not_found: "error.gone", session_not_found: "error.gone", token_not_found: "error.gone",
+    shop_not_found: "error.gone", photo_not_found: "error.gone",
 };
 
 /**

@@ -7,7 +7,8 @@ export type Overlay =
     | { kind: "rename" | "copy" | "saveTemplate" | "useTemplate" | "share"; list: ID }
     /** Arranges the categories of a list as its shop has them. */
     | { kind: "aisles"; list: ID }
-    | { kind: "shops"; list: ID }
+    | { kind: "shops" | "products"; list: ID }
+    | { kind: "photo"; photo: ID; name: string }
     | { kind: "notifications"; list: ID }
     /** Moves or copies items of a list to another. */
     | { kind: "transfer"; list: ID; items: readonly ID[]; onDone?: () => void }

@@ -15,6 +15,7 @@ export { GuestNameDialog } from "./guests/GuestNameDialog";
 export { LinkEnded } from "./guests/LinkEnded";
 export { LinkScreen } from "./guests/LinkScreen";
 export { ShopsDialog } from "./list/ShopsDialog";
+export { ProductsDialog } from "./products/ProductsDialog";
 export { People } from "./settings/PeopleScreen";
 export { SharedDialog } from "./shared/SharedDialog";
 export { TokensDialog } from "./settings/TokensDialog";

@@ -43,7 +43,7 @@ async function request(method: string, path: string, token: string | null, body?
     const headers: Record<string, string> = { Accept: "application/json, */*" };
     if (token) headers["Authorization"] = `Bearer ${token}`;
     const isBinary = body instanceof Uint8Array;
-    if (body) headers["Content-Type"] = isBinary ? "application/vnd.larder.sync" : "application/json";
+    if (body) headers["Content-Type"] = !isBinary ? "application/json" : method === "PUT" ? "image/jpeg" : "application/vnd.larder.sync";
     const { response, bytes } = await fetchWhole(path, {
         method, headers, body: isBinary ? body : body ? JSON.stringify(body) : null, cache: "no-store", redirect: "manual",
     });
@@ -132,6 +132,10 @@ export class Gateway {
 
     sync(body: Uint8Array): Promise<Uint8Array> {
         return this.ask("POST", "/v1/sync", body);
+    }
+
+    photo(method: "GET" | "PUT", list: string, photo: string, jpeg?: Uint8Array): Promise<Uint8Array> {
+        return this.ask(method, `/v1/lists/${list}/photos/${photo}`, jpeg);
     }
 
     /**

@@ -1,4 +1,5 @@
 // Removes data from the browser at a log-out, except what the server does not have.
+import { photoDatabase } from "../photos/photoStore";
 import type { Replica } from "../storage/replica";
 import { ReplicaWriter } from "../storage/replicaWriter";
 import { statuses, type AsideRow, type DocumentRow, type OperationRow } from "../storage/rows";
@@ -7,13 +8,23 @@ import { statuses, type AsideRow, type DocumentRow, type OperationRow } from "..
  * Removes what the server has too, and lists that this person has left. A list stays if a change of
  * it waits, or if the server refuses it or has lost a part of it. Returns whether anything stays.
  */
-export function removeSent(replica: Replica): Promise<boolean> {
+export async function removeSent(replica: Replica): Promise<boolean> {
+    const staying = await removeLists(replica);
+    const kept = new Set(staying?.flatMap((list) => [...replica.library.photos(list)]));
+    if (kept.size > 0) await replica.photos.remove([...(await replica.photos.dates()).keys()].filter((photo) => !kept.has(photo)));
+    else indexedDB.deleteDatabase(photoDatabase(replica.library.device.user));
+    return staying !== null;
+}
+
+/** Returns the lists that stay; null if nothing does. */
+function removeLists(replica: Replica): Promise<string[] | null> {
     return replica.run(async (transaction) => {
         const [writer, documents, operations, asides] = await Promise.all([
             ReplicaWriter.open(replica.module, transaction), transaction.all<DocumentRow>("document"), transaction.all<OperationRow>("operation"),
             transaction.all<AsideRow>("aside"),
         ]);
         const waiting = new Set([...operations.map(({ document }) => document), ...documents.flatMap(({ arrivals = [] }) => arrivals.map(({ source }) => source))]);
+        for (const { list } of writer.device.unsentPhotos ?? []) waiting.add(list);
         const isLeft = ({ id, trouble }: DocumentRow): boolean => trouble === statuses.forbidden && !replica.library.onShelf(id);
         const sent = documents.filter((row) => !waiting.has(row.id) && (row.trouble === null || isLeft(row)));
         for (const row of sent) {
@@ -26,6 +37,7 @@ export function removeSent(replica: Replica): Promise<boolean> {
         transaction.deleteAll("habit");
         writer.endRound();
         transaction.put("device", writer.device);
-        return sent.length < documents.length || asides.length > 0;
+        const removed = new Set(sent);
+        return sent.length < documents.length || asides.length > 0 ? documents.filter((row) => !removed.has(row)).map(({ id }) => id) : null;
     });
 }

@@ -10,7 +10,9 @@ import { MemoryDatabase, openDatabase, StorageError, type Database } from "../st
 import { Gateway, type Session, type SessionAnswer } from "./gateway";
 import { removeSent } from "./leaving";
 import { guestMark } from "../guestNames";
+import { photoDatabase } from "../photos/photoStore";
 import { PersonalModel } from "../personalModel";
+import { moveHabits } from "../products/habits";
 import { Replica } from "../storage/replica";
 import { randomReplica } from "../storage/replicaWriter";
 import type { DeviceRow } from "../storage/rows";
@@ -71,7 +73,9 @@ export class OpenAccount {
     /** Opens the account's database. The first log-in creates it. */
     static async open(user: ID, session: SessionAnswer | null, listeners: Listeners): Promise<OpenAccount> {
         const [module, database] = await Promise.all([fetchModule(), openStore(user, session, listeners.onOutdated)]);
-        return new OpenAccount(await Replica.open(module, database), listeners);
+        const replica = await Replica.open(module, database);
+        await moveHabits(replica);
+        return new OpenAccount(replica, listeners);
     }
 
     get user(): ID {
@@ -87,12 +91,14 @@ export class OpenAccount {
     }
 
     /** Syncs a list at once, and throws unless that is complete. */
-    deliver(list: ID): Promise<void> {
-        return this.syncer.deliver(list);
+    async deliver(list: ID): Promise<void> {
+        await this.syncer.deliver(list);
+        await this.syncer.photos.deliver();
     }
 
     /** Whether this device has changes that the server has not got, or has refused. */
-    hasUnsent(): Promise<boolean> {
+    async hasUnsent(): Promise<boolean> {
+        if (this.replica.library.device.unsentPhotos?.length) return true;
         return this.replica.read(async (transaction) => (await transaction.all("operation")).length + (await transaction.all("aside")).length > 0);
     }
 
@@ -100,7 +106,7 @@ export class OpenAccount {
     remove(): void {
         this.replica.tell({ kind: "left" });
         this.close();
-        indexedDB.deleteDatabase(databaseName(this.user));
+        for (const name of [databaseName, photoDatabase]) indexedDB.deleteDatabase(name(this.user));
     }
 
     start(isNewSession: boolean): void {

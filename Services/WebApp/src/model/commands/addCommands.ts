@@ -3,6 +3,8 @@ import { edits } from "../../core/edits";
 import { fields } from "../../core/forms";
 import { learnThings, shownName, thingOf } from "../../core/things";
 import { changesOfNew, counted, limits, tooManyItems } from "./deeds";
+import { categoriser } from "../products/suggestions";
+import { learn } from "./productCommands";
 import type { Steps } from "./steps";
 import type { ID, ItemDraft } from "../types";
 
@@ -28,13 +30,14 @@ export class AddCommands {
         this.steps.require(list, "edit");
         const { library } = this.steps;
         learnThings(given);
-        const there = [...new Set(given.map(({ name }) => thingOf(name)))].flatMap((thing) => library.wishesFor(list, thing));
+        const things = [...new Set(given.map(({ name }) => thingOf(name)))];
+        const there = things.flatMap((thing) => library.wishesFor(list, thing));
         // A thing that is on the list stays under its heading, whatever this device would guess.
         const categories = new Map(there.flatMap(({ name, category }) => category ? [[thingOf(name), category]] : []));
-        const guess = this.steps.categoriser(list);
+        const guess = categoriser(library, list);
         const drafts = given.map((draft) => draft.category !== undefined ? draft
             : { ...draft, category: categories.get(thingOf(draft.name)) ?? guess(shownName(draft)) });
-        const { fresh, edits: others, results } = edits.add(there, drafts, library.device.user);
+        const { fresh, edits: others, results } = edits.add(there, drafts, library.device.user, library.products(list).storedFor(things));
         const all = library.wishes(list);
         if (all.length + fresh.length - others.filter(({ changes }) => !changes).length > limits.items) throw tooManyItems();
         const entries = fresh.map(({ draft, inPlaceOf }) => ({ changes: changesOfNew(draft), position: inPlaceOf && library.position(list, inPlaceOf) }));
@@ -48,8 +51,8 @@ export class AddCommands {
                 ids.push(await writer.add(list, [...changes, { field: fields.position, set: position || last }]));
             }
             await writer.apply(list, others);
+            await learn(writer, library, list, others, there);
             await this.steps.forget(writer, list);
-            this.steps.noteHabits(writer, list, given);
             return ids;
         });
         return results.map(({ id, fresh = 0 }) => id ?? made[fresh]).map((id) => library.item(list, id)?.id ?? id);

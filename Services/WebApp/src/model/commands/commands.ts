@@ -3,7 +3,7 @@ import type { History } from "../history";
 import type { StorageStatus, SyncPolicy, SyncStatus } from "../status";
 import type {
     Account, Conflict, ID, InvitationLink, ItemDraft, ItemPatch, LinkOptions, ListContent,
-    ListDraft, ListSummary, RemoteChange, Role, RowPatch, Store, Suggestion, UndoStep,
+    ListDraft, ListSummary, Product, ProductDraft, RemoteChange, Role, RowPatch, Store, Suggestion, UndoStep,
 } from "../types";
 
 /** The accounts that were used in this browser. Their data is kept apart. */
@@ -123,7 +123,7 @@ export interface Model {
      * ones come back, and `SyncStatus.setAside` tells so.
      */
     transferItems(list: ID, items: readonly ID[], target: ID, isCopy: boolean): Promise<void>;
-    /** Resting items stay. */
+    /** Puts the ticked items away, and remembers them as products. Resting items stay. */
     clearCompleted(list: ID): Promise<void>;
     /** Ends a conflict by setting the value that shall hold. */
     resolveConflict(list: ID, conflict: Conflict, chosen: Conflict["standing"]): Promise<void>;
@@ -154,14 +154,26 @@ export interface Model {
      * `limit`.
      */
     suggest(list: ID, text: string, limit: number): readonly Suggestion[];
-    /** A forgotten name is not suggested on this device, even if it is added again. */
-    setForgotten(name: string, isForgotten: boolean): Promise<void>;
+    /** A forgotten name is not suggested, even if it is bought again. */
+    setForgotten(list: ID, name: string, isForgotten: boolean): Promise<void>;
     /** What the person may want to buy again, the most usual first. */
     usual(list: ID): readonly Suggestion[];
     /** The category that an item of this name gets by itself; null if none is certain. */
     categoryOf(list: ID, name: string): string | null;
     /** The categories in use, those of the list first. Those of a shop follow. */
     categories(list: ID): readonly string[];
+
+    /** The same array until a product changes, which those who follow the list are told. */
+    products(list: ID): readonly Product[];
+    editProduct(list: ID, name: string, draft: ProductDraft): Promise<void>;
+    forgetProduct(list: ID, name: string): Promise<void>;
+
+    /** Stores a JPEG, and returns the id by which an edit gives it to an item or a product. */
+    keepPhoto(jpeg: Uint8Array): Promise<ID>;
+    /** Undefined until it has reached this device. */
+    photo(id: ID): Promise<Uint8Array | undefined>;
+    /** Changes whenever one has. */
+    readonly photoArrivals: Store<number>;
 
     syncNow(): Promise<void>;
     setPolicy(policy: SyncPolicy): Promise<void>;

@@ -4,16 +4,16 @@ import { equalBytes, fromHex } from "../../core/bytes";
 import { isDate, parseRepeat, today } from "../../core/dates";
 import { edits, type Edit, type RowAction } from "../../core/edits";
 import { bookkeeping, collections, fields, idOfDot, isBookkeeping, replicasOf, type Change, type Fields, type Intent, type Key, type Kind } from "../../core/forms";
+import { productRules } from "../../core/products";
 import { randomHex } from "../../core/random";
 import { rules } from "../../core/rules";
-import type { Transaction } from "../storage/database";
 import { headKey, type ReplicaWriter, type Write } from "../storage/replicaWriter";
-import { bytes, type DocumentRow, type HabitRow } from "../storage/rows";
+import { bytes, type DocumentRow } from "../storage/rows";
 import {
     ModelError, type Conflict, type ID, type InvitationLink, type ItemDraft, type ItemPatch, type ListDraft, type Wish,
 } from "../types";
 import type { Deed } from "./undo";
-import { intentOf, wishIn } from "../storage/wishes";
+import { intentOf, productIn, wishIn } from "../storage/wishes";
 
 const ownerRole = 1;
 export const limits = { name: 500, note: 10_000, category: 100, unit: 40, items: 20_000 } as const;
@@ -34,8 +34,6 @@ export class DeedWriter {
     private readonly items = new Map<ID, Map<ID, Write>>();
     /** What undoes the command, if it is not `inverse`. */
     takeBack: Deed[] | null = null;
-    /** To be remembered for suggestions once the transaction is committed. */
-    readonly habits: HabitRow[] = [];
 
     constructor(private readonly writer: ReplicaWriter) {}
 
@@ -44,13 +42,10 @@ export class DeedWriter {
         return this.writer;
     }
 
-    get transaction(): Transaction {
-        return this.writer.transaction;
-    }
-
     async do(document: ID, kind: Kind, key: Key, intent: Intent, isNew = false): Promise<void> {
         const write = await this.writer.operate(document, kind, key, intent, isNew);
         if (!write || isBookkeeping(key.collection)) return;
+        if (key.collection === collections.products) return void this.inverses.push({ document, kind: 0, product: write });
         if (kind !== 0 || key.collection !== collections.items) {
             return void this.inverses.push({ document, kind, key, intent: inverse(intent, write.before?.view?.fields) });
         }
@@ -69,6 +64,11 @@ export class DeedWriter {
             const hasMoved = before?.view && after?.view && !equalBytes(set, bytes(after.view, fields.position));
             if (hasMoved && now.has(id)) await this.edit(list, item(id), [{ field: fields.position, set }]);
         }
+    }
+
+    async restore(list: ID, { before, after }: Write): Promise<void> {
+        const id = (after ?? before)?.id;
+        if (id) await this.apply(list, productRules.undo(productIn(before), productIn(after), productIn(await this.writer.entry(list, id, collections.products))));
     }
 
     /**
@@ -185,8 +185,8 @@ export function checked(value: string, what: "name" | "note" | "category" | "uni
     return trimmed;
 }
 
-/** The changes that a draft or a patch amounts to. */
-export function changesOf(patch: ItemPatch & { checked?: boolean; acquired?: number }): Change[] {
+/** The changes that a draft or a patch amounts to. `old` is the wish that it changes. */
+export function changesOf(patch: ItemPatch & { checked?: boolean; acquired?: number }, old?: Wish): Change[] {
     const changes: Change[] = [];
     if (patch.name !== undefined) changes.push({ field: fields.name, set: checked(patch.name, "name") });
     for (const what of ["note", "category", "unit"] as const) {
@@ -197,7 +197,12 @@ export function changesOf(patch: ItemPatch & { checked?: boolean; acquired?: num
     if (patch.shops !== undefined) changes.push({ field: fields.shops, set: patch.shops });
     if (patch.assignee !== undefined) changes.push({ field: fields.assignee, set: patch.assignee && fromHex(patch.assignee) });
     if (patch.due !== undefined) changes.push({ field: fields.due, set: patch.due && isDate(patch.due) ? patch.due : null });
-    if (patch.repeat !== undefined) changes.push({ field: fields.repeat, set: parseRepeat(patch.repeat) && patch.repeat });
+    if (patch.photo !== undefined) changes.push({ field: fields.photo, set: patch.photo });
+    if (patch.repeat !== undefined) {
+        const [span = null, days = null] = parseRepeat(patch.repeat) ? patch.repeat!.split(":") : [];
+        changes.push({ field: fields.repeat, set: span });
+        if (days || old?.repeat?.includes(":")) changes.push({ field: fields.weekdays, set: days });
+    }
     if (patch.target !== undefined) changes.push({ field: fields.quantity, target: Math.max(0, Math.round(patch.target ?? 0)) });
     if (patch.checked) changes.push({ field: fields.checked, set: true });
     if (patch.target && patch.acquired) changes.push({ field: fields.quantity, amount: Math.round(patch.acquired) });

@@ -4,6 +4,7 @@ import { fromHex } from "../../core/bytes";
 import { edits, type Edit } from "../../core/edits";
 import { fields, type Change } from "../../core/forms";
 import { changesOf, checked, counted, disputedFields, item } from "./deeds";
+import { correct, learn } from "./productCommands";
 import { noteTick } from "./shopCommands";
 import type { Steps } from "./steps";
 import { isClearable, ModelError } from "../types";
@@ -37,12 +38,12 @@ export class ItemCommands {
                 // One operation for each wish, because conflicts are found in the last one.
                 const worded = new Map(wordingOf(wishes, name, amount, this.steps.library.device.user).map((edit) => [edit.id, intentOf(edit)]));
                 for (const wish of wishes) {
-                    const changes = [...worded.get(wish.id) ?? [], ...changesOf(differing(wish, rest))];
+                    const changes = [...worded.get(wish.id) ?? [], ...changesOf(differing(wish, rest), wish)];
                     if (changes.length > 0) await writer.edit(list, item(wish.id), changes);
                 }
                 if (amount?.wasOpen) await writer.apply(list, edits.reopen(await writer.wishes(list, idsOf(row)), wishes));
             }
-            this.steps.noteCategory(writer, list, rows.map((row) => name ?? row.name), rest.category);
+            await correct(writer, this.steps.library, list, rows, { ...rest, name });
         });
     }
 
@@ -51,7 +52,7 @@ export class ItemCommands {
             for (const wish of await writer.wishes(list, [id])) {
                 const { target = wish.target, unit = wish.unit, ...rest } = differing(wish, patch);
                 if (target !== wish.target || unit !== wish.unit) await writer.act(list, [id], { amount: { text: "", target, unit } });
-                const changes = changesOf(rest);
+                const changes = changesOf(rest, wish);
                 if (changes.length > 0) await writer.edit(list, item(id), changes);
             }
         });
@@ -96,7 +97,13 @@ export class ItemCommands {
 
     private async remove(kind: "remove" | "clear", list: ID, ids: readonly ID[], wishes?: readonly ID[]): Promise<void> {
         const rows = this.rows(list, ids);
-        await this.steps.perform(stepOf(kind, list, rows), (writer) => writer.act(list, wishes ?? rows.flatMap(idsOf), { remove: true }));
+        await this.steps.perform(stepOf(kind, list, rows), async (writer) => {
+            const leaving = await writer.wishes(list, wishes ?? rows.flatMap(idsOf));
+            const made = edits.act(leaving, { remove: true }, this.steps.library.device.user) ?? [];
+            await writer.apply(list, made);
+            await learn(writer, this.steps.library, list, made, leaving);
+            if (kind === "clear") await this.steps.forget(writer, list);
+        });
     }
 
     async moveItems(list: ID, ids: readonly ID[], after: ID | null, category?: string | null): Promise<void> {
@@ -116,7 +123,7 @@ export class ItemCommands {
         let left = place >= 0 ? library.position(list, rest[place]!.id) : nothing;
         const right = rest[place + 1] ? library.position(list, rest[place + 1]!.id) : nothing;
         await this.steps.perform(stepOf("move", list, rows), async (writer) => {
-            this.steps.noteCategory(writer, list, rows.map(({ name }) => name), category);
+            await correct(writer, library, list, rows, { category });
             for (const id of rows.flatMap(idsOf)) {
                 left = await writer.position(list, left, right);
                 await writer.edit(list, item(id), [{ field: fields.position, set: left }, ...changesOf({ category })]);

@@ -1,5 +1,6 @@
 // The commands that create and change whole lists.
 import { collections, fields, type Change } from "../../core/forms";
+import { productRules } from "../../core/products";
 import { changesOfNew, checked, draftsOf, limits, newListId, tooManyItems } from "./deeds";
 import { headKey } from "../storage/replicaWriter";
 import { changesOfShop } from "./shopCommands";
@@ -17,6 +18,7 @@ export class ListCommands {
     async createLists(drafts: readonly ListDraft[]): Promise<readonly ID[]> {
         if (drafts.some(({ items }) => items.length > limits.items)) throw tooManyItems();
         const lists = drafts.map((draft) => ({ ...draft, id: newListId(this.steps.library.device.user), changes: draft.items.map(changesOfNew) }));
+        for (const jpeg of drafts.flatMap(({ photos = [] }) => photos)) await this.steps.keepPhoto(jpeg);
         const ids = lists.map(({ id }) => id);
         const step = { kind: "create", params: { name: drafts.map(({ name }) => name).join(", ") }, list: ids.at(-1) ?? "" } as const;
         await this.steps.perform(step, async (writer) => {
@@ -24,7 +26,7 @@ export class ListCommands {
                 await writer.newList(id, checked(draft.name, "name"), draft);
                 await writer.addAll(id, changes);
                 for (const shop of draft.shops ?? []) await writer.edit(id, { collection: collections.shops, id: shop.id }, changesOfShop(shop));
-                this.steps.noteHabits(writer, id, draft.items);
+                if (draft.products) await writer.apply(id, productRules.adopt([], draft.products));
                 if (draft.trashed) await writer.edit(id, headKey, [{ field: fields.trashed, set: true }]);
             }
             // A list cannot be deleted once it exists. Undoing its creation moves it to the trash.
@@ -68,7 +70,8 @@ export class ListCommands {
     async duplicateList(list: ID, name: string, options: { keepProgress?: boolean; template?: boolean } = {}): Promise<ID> {
         const shops = this.steps.library.shops(list).filter(isStored);
         const items = draftsOf(this.steps.library.wishes(list), options);
-        const [id] = await this.createLists([{ name, template: options.template, items, shops }]);
+        const products = options.template ? undefined : this.steps.library.products(list).all;
+        const [id] = await this.createLists([{ name, template: options.template, items, shops, products }]);
         return id!;
     }
 }

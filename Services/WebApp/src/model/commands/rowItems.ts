@@ -25,6 +25,7 @@ export function itemOf(row: Wish & Partial<Row>, thing: string, wishes: readonly
         quantity: target ? { target, acquired, remaining: Math.max(0, target - acquired) } : null,
         unit: row.unit ?? null, amounts: target ? [] : row.amounts ?? [],
         assignee, assigneeName: assignee && entries.member(assignee), due: row.due ?? null, repeat: row.repeat ?? null, shops: row.shops ?? null,
+        photo: row.photo ?? null,
         // The id of an entry begins with that of the replica that added it.
         wishes: wishes.map((wish) => ({ wish, by: entries.username(wish.author ?? wish.id) })),
         updatedMilliseconds: latest.updated, updatedBy, updatedByMe: updatedBy === me,

@@ -1,15 +1,12 @@
 // Performs the commands of this page. Each is one transaction, and one step that can be undone.
 import { edits, type Side, type Way } from "../../core/edits";
 import { collections } from "../../core/forms";
-import { learnThings, shownName } from "../../core/things";
 import { DeedWriter } from "./deeds";
 import { GuestNaming } from "./guestNaming";
-import * as habits from "../habits";
 import type { Library } from "../library";
 import { mend } from "../sync/mending";
 import type { Replica } from "../storage/replica";
-import { statuses, type HabitRow } from "../storage/rows";
-import { ModelError, type ID, type ItemDraft, type Store, type UndoStep } from "../types";
+import { ModelError, type ID, type Store, type UndoStep } from "../types";
 import { UndoHistory, type Deed } from "./undo";
 
 export class Steps {
@@ -30,19 +27,16 @@ export class Steps {
     /** Throws if this person may not edit the list, or does not own it. */
     require(list: ID, what: "edit" | "own"): void {
         const { library } = this;
-        const role = library.role(list);
-        const isRefused = library.row(list)?.trouble === statuses.forbidden;
-        const isAllowed = !isRefused && (what === "own" ? role === "owner" : role === "owner" || role === "editor");
+        const isAllowed = library.mayEdit(list) && (what === "edit" || library.role(list) === "owner");
         if (!isAllowed) throw new ModelError("forbidden", `“${library.name(list)}” may not be changed here.`);
     }
 
     async perform<Result>(step: Omit<UndoStep, "id">, body: (writer: DeedWriter) => Promise<Result>): Promise<Result> {
         if (this.naming.isNeeded) await this.naming.ask();
-        const { result, deeds, noted } = await this.write(async (writer) => {
+        const { result, deeds } = await this.write(async (writer) => {
             const result = await body(writer);
-            return { result, deeds: writer.takeBack ?? writer.inverse, noted: writer.habits };
+            return { result, deeds: writer.takeBack ?? writer.inverse };
         });
-        for (const habit of noted) this.replica.habits.set(habit.name, habit);
         this.onPerformed();
         this.history.add(step, deeds);
         return result;
@@ -53,6 +47,11 @@ export class Steps {
         return this.replica.write((writer) => body(new DeedWriter(writer)));
     }
 
+    /** Returns its id. */
+    keepPhoto(jpeg: Uint8Array): Promise<ID> {
+        return this.replica.photos.put(jpeg);
+    }
+
     way(from: ID, to: ID): Way {
         const side = (id: ID): Side => ({ id, shops: this.library.shops(id), members: this.library.members(id) });
         return { from: side(from), to: side(to) };
@@ -61,25 +60,6 @@ export class Steps {
     /** Keeps what a list remembers of retired and moved items within its limit. */
     forget(writer: DeedWriter, list: ID): Promise<void> {
         return writer.apply(list, edits.forget(this.library.oldestFirst(list, collections.retired), this.library.oldestFirst(list, collections.moved)));
-    }
-
-    /** Tells the category that an item of a name gets on the list if none is given. */
-    categoriser(list: ID): (name: string) => string | null {
-        return habits.categoriser(this.replica, list);
-    }
-
-    /** Remembers the names of items for suggestions, within the command that writes them. */
-    noteHabits(writer: DeedWriter, list: ID, drafts: readonly ItemDraft[], uses?: number): void {
-        const noted = new Map(writer.habits.map((row) => [row.name, row]));
-        const known = (name: string): HabitRow | undefined => noted.get(name) ?? this.replica.habits.get(name);
-        learnThings(drafts);
-        const named = drafts.map((draft) => ({ ...draft, name: shownName(draft) }));
-        writer.habits.push(...habits.note(writer.transaction, known, list, named, uses));
-    }
-
-    /** Remembers the category that the person gave to items, so that it stays so for their names. */
-    noteCategory(writer: DeedWriter, list: ID, names: readonly string[], category: string | null | undefined): void {
-        if (category !== undefined) this.noteHabits(writer, list, names.map((name) => ({ name, category: category ?? "" })), 0);
     }
 
     undo(): Promise<boolean> {
@@ -95,6 +75,7 @@ export class Steps {
         return this.write(async (writer) => {
             for (const deed of deeds) {
                 if ("items" in deed) await writer.undo(deed.document, deed.items, isRedo);
+                else if ("product" in deed) await writer.restore(deed.document, deed.product);
                 else await ("kind" in deed ? writer.do(deed.document, deed.kind, deed.key, deed.intent) : deed(writer));
             }
             await mend(writer.replica);

@@ -4,6 +4,7 @@ import { fields } from "../../core/forms";
 import { changesOfNew, counted, limits, tooManyItems, type DeedWriter } from "./deeds";
 import { depart } from "../sync/departures";
 import { bytes, type EntryRow } from "../storage/rows";
+import { learn } from "./productCommands";
 import type { Steps } from "./steps";
 import type { ID } from "../types";
 import { wishIn } from "../storage/wishes";
@@ -21,6 +22,7 @@ export async function transferItems(steps: Steps, list: ID, ids: readonly ID[], 
         const [copies, room] = [isCopy ? edits.copies(way, wishes) : null, edits.room(way, wishes, there, isCopy)];
         if (all.length + (copies ?? wishes).length - room.filter(({ changes }) => !changes).length > limits.items) throw tooManyItems();
         await writer.apply(target, room);
+        await learn(writer, library, target, room, there);
         await steps.forget(writer, target);
         let last = library.position(target, all.at(-1)?.id ?? "");
         const end = async (): Promise<Uint8Array> => last = await writer.position(target, last, new Uint8Array());

@@ -7,9 +7,9 @@ import { ModelError, type UndoStep } from "../types";
 
 const stepsMax = 100;
 
-/** One operation to perform; or the writes to a list's items, for the rules to take back; or a function. */
+/** One operation to perform; or the writes to a list's items or to a product, for the rules to take back; or a function. */
 export type Deed = { document: string; kind: Kind; key: Key; intent: Intent } | { document: string; kind: 0; items: ReadonlyMap<string, Write> }
-    | ((writer: DeedWriter) => Promise<void>);
+    | { document: string; kind: 0; product: Write } | ((writer: DeedWriter) => Promise<void>);
 
 interface Kept {
     step: UndoStep;
@@ -56,7 +56,7 @@ export class UndoHistory {
         });
         if (deeds.length > 0) this.keep(to, { step: { ...kept.step, id: this.newId() }, deeds });
         this.show();
-        return deeds.length > 0 || !kept.deeds.every((deed) => "items" in deed);
+        return deeds.length > 0 || !kept.deeds.every((deed) => "items" in deed || "product" in deed);
     }
 
     private keep(stack: Kept[], kept: Kept): void {

@@ -44,10 +44,10 @@ export interface Database {
  */
 const schema = {
     device: "one", document: "id", entry: ["document", "collection", "id"], operation: ["document", "sequence"], aside: "sequence",
-    habit: "name",
+    habit: "name", photo: "id", photoDate: "id",
 } as const;
 export type Table = keyof typeof schema;
-const tables = Object.keys(schema) as Table[];
+const replicaTables: readonly Table[] = ["device", "document", "entry", "operation", "aside", "habit"];
 
 function promised<Result>(request: IDBRequest<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
@@ -56,7 +56,7 @@ function promised<Result>(request: IDBRequest<Result>): Promise<Result> {
     });
 }
 
-export async function openDatabase(name: string, onBlocked: () => void): Promise<Database> {
+export async function openDatabase(name: string, onBlocked: () => void, tables = replicaTables): Promise<Database> {
     const connection = new Connection(name, (database) => {
         for (const table of tables) {
             const keyPath = schema[table];
@@ -64,7 +64,7 @@ export async function openDatabase(name: string, onBlocked: () => void): Promise
         }
     }, onBlocked);
     await connection.database();
-    return new IndexedDatabase(connection);
+    return new IndexedDatabase(connection, tables);
 }
 
 const within = (prefix: string): IDBKeyRange => IDBKeyRange.bound([prefix], [prefix, []]);
@@ -73,7 +73,7 @@ class IndexedDatabase implements Database {
     readonly isKept = true;
     onEvicted: () => void = () => undefined;
 
-    constructor(private readonly connection: Connection) {
+    constructor(private readonly connection: Connection, private readonly tables: readonly Table[]) {
         connection.onRemoved = () => this.onEvicted();
     }
 
@@ -82,7 +82,7 @@ class IndexedDatabase implements Database {
         const begin = (): IDBTransaction => {
             try {
                 // With `strict` a commit is on the disk, not only in the operating system's memory.
-                return database.transaction(tables, mode, { durability: mode === "readwrite" ? "strict" : "default" });
+                return database.transaction(this.tables, mode, { durability: mode === "readwrite" ? "strict" : "default" });
             } catch (error) {
                 throw new StorageError("blocked", error);
             }
@@ -165,7 +165,7 @@ class IndexedTransaction implements Transaction {
 export class MemoryDatabase implements Database {
     readonly isKept = false;
     onEvicted: () => void = () => undefined;
-    private rows = new Map<Table, Map<string, unknown>>(tables.map((table) => [table, new Map()]));
+    private rows = new Map<Table, Map<string, unknown>>(Object.keys(schema).map((table) => [table as Table, new Map()]));
     private last: Promise<unknown> = Promise.resolve();
 
     run<Result>(_: "readonly" | "readwrite", body: (transaction: Transaction) => Promise<Result>): Promise<Result> {

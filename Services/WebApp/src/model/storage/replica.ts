@@ -5,11 +5,12 @@ import { keyText, replicasOf } from "../../core/forms";
 import type { ListModule } from "../../core/listModule";
 import { StorageError, type Database, type Transaction } from "./database";
 import { isFrozen } from "../tabs/frozen";
+import { PhotoStore } from "../photos/photoStore";
 import { Library } from "../library";
 import type { Reading } from "../shown";
 import { Locks } from "../tabs/locks";
 import { ReplicaWriter, randomReplica, readEntries, type Changed } from "./replicaWriter";
-import type { DeviceRow, DocumentRow, EntryRow, HabitRow, OperationRow } from "./rows";
+import type { DeviceRow, DocumentRow, EntryRow, OperationRow } from "./rows";
 import { Cell } from "../stores";
 import type { TabMessage, Written } from "../tabs/tabMessages";
 import { ModelError, type RemoteChange, type StorageStatus } from "../types";
@@ -21,7 +22,7 @@ export class Replica {
     readonly storage: Cell<StorageStatus>;
     readonly library: Library;
     readonly locks: Locks;
-    readonly habits = new Map<string, HabitRow>();
+    readonly photos: PhotoStore;
     /**
      * Called with the messages of other tabs, and with what this tab's own transactions changed.
      */
@@ -46,6 +47,7 @@ export class Replica {
 
     private constructor(readonly module: ListModule, readonly database: Database, device: DeviceRow) {
         this.library = new Library(device, () => this.onOpen());
+        this.photos = new PhotoStore(database.isKept ? device.user : null);
         this.storage = new Cell<StorageStatus>({
             persistent: null, usedBytes: null, quotaBytes: null, failure: database.isKept ? null : "refused",
         });
@@ -69,11 +71,10 @@ export class Replica {
 
     /** Reads everything from the database. */
     private async load(): Promise<void> {
-        const [device, documents, entries, operations, habits] = await this.read((transaction) => Promise.all([
+        const [device, documents, entries, operations] = await this.read((transaction) => Promise.all([
             transaction.get<DeviceRow>("device", 1), transaction.all<DocumentRow>("document"), transaction.all<EntryRow>("entry"),
-            transaction.all<OperationRow>("operation"), transaction.all<HabitRow>("habit"),
+            transaction.all<OperationRow>("operation"),
         ]));
-        for (const habit of habits) this.habits.set(habit.name, habit);
         this.revision = device!.revision;
         this.library.forget();
         this.library.take(device!, Replica.readAll(documents, entries, operations));
@@ -102,6 +103,7 @@ export class Replica {
         const result = await this.run(async (transaction) => {
             const writer = await ReplicaWriter.open(this.module, transaction);
             const result = await body(writer);
+            this.notePhotos(writer);
             writer.finish();
             changed = writer.changed;
             revision = writer.device.revision;
@@ -113,6 +115,15 @@ export class Replica {
             waiting: [...waiting].map(([id, keys]) => [id, [...keys]]), remote,
         });
         return result;
+    }
+
+    /** A photo that is new to a list counts as a change that waits. */
+    private notePhotos({ photos, device, now }: ReplicaWriter): void {
+        const known = new Map([...new Set(photos.map(([list]) => list))].map((list) => [list, this.library.photos(list)]));
+        for (const [list, photo] of photos) {
+            if (!known.get(list)!.has(photo)) (device.unsentPhotos ??= []).push({ list, photo, at: now });
+            known.get(list)!.add(photo);
+        }
     }
 
     async run<Result>(body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
@@ -147,6 +158,7 @@ export class Replica {
         if (message.kind === "ask" && isFrozen()) return; // an answer would say that this tab works
         this.locks.hear(message);
         if (message.kind === "changed") await this.show(message);
+        if (message.kind === "photos") this.photos.noteArrival();
         if (message.kind === "left") return this.onLeft();
         this.onMessage(message);
     }
@@ -235,6 +247,7 @@ export class Replica {
         this.isClosed = true;
         this.locks.close();
         this.channel?.close();
+        this.photos.close();
         void settled.then(() => this.database.close());
     }
 }

@@ -11,7 +11,7 @@ import { randomHex } from "../../core/random";
 import type { Transaction } from "./database";
 import { text, truth, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
 import { viewOf } from "./views";
-import { wishOf } from "./wishes";
+import { photoIn, wishOf } from "./wishes";
 
 /** What a transaction changed, so that the screens can be updated. */
 export interface Changed {
@@ -54,6 +54,8 @@ export class ReplicaWriter {
     readonly now: number;
     /** The lists and ids of the entries that may need mending now. */
     readonly suspects: [list: string, id: string][] = [];
+    /** The photos that its operations have given to entries. */
+    readonly photos: [list: string, photo: string][] = [];
     private readonly rows = new Map<string, DocumentRow>();
 
     private constructor(readonly module: ListModule, readonly transaction: Transaction, readonly device: DeviceRow) {
@@ -162,6 +164,8 @@ export class ReplicaWriter {
             row.context = this.module.context(handle);
             this.record(id, { ...dot, ...key, intent: encoded, delta, time, at: this.now });
             const [after] = await this.keep(id, kind, handle, [key], new Map(old ? [[keyText(key), old]] : []));
+            const photo = photoIn(after?.view);
+            if (photo && photo !== photoIn(old?.view) && !isBookkeeping(key.collection)) this.photos.push([id, photo]);
             return { before: old, after };
         } catch (error) {
             if (error instanceof ListError && error.code === -9) return undefined;

@@ -37,6 +37,8 @@ export interface DeviceRow extends StoredDevice {
     /** The addresses of the links for anyone that this device has made, by the links' ids. */
     linkAddresses?: Record<string, string>;
     guest?: Guest;
+    /** Photos that this device has given to a list, until the server has them. */
+    unsentPhotos?: { list: string; photo: string; at: number }[];
 }
 
 /** What a link gives to somebody without an account. */
@@ -128,20 +130,6 @@ export interface OperationRow {
 
 export interface AsideRow extends SetAside {
     sequence: number;
-}
-
-/** A name that this person has typed for an item, and the category of that item. */
-export interface HabitRow {
-    /** The name in lower case. */
-    name: string;
-    shown: string;
-    /** Empty if the person wants none for this name, and null if they never said. */
-    category: string | null;
-    count: number;
-    at: number;
-    lists: string[];
-    /** It is never suggested. The row stays, or the name would be learnt again from the lists. */
-    isForgotten?: boolean;
 }
 
 export const text = (view: EntryView | undefined | null, field: number): string | null => as(view, field, "string");

@@ -1,8 +1,9 @@
 // Translates between the entries of a list and what the rules take and give.
 import { fromHex, toHex } from "../../core/bytes";
-import { isDate } from "../../core/dates";
+import { isDate, parseRepeat } from "../../core/dates";
 import type { Edit, RuleChange, RuleSetting, Trace } from "../../core/edits";
 import { bookkeeping, type Change, fields, type Setting } from "../../core/forms";
+import type { StoredProduct } from "../../core/products";
 import type { Wish } from "../../core/rules";
 import { bytes, type EntryRow, type EntryView, text, truth } from "./rows";
 
@@ -15,6 +16,9 @@ export function wishOf(id: string, view: EntryView): Wish {
         const value = text(view, fields[field]);
         if (value) wish[field] = value;
     }
+    const [days, photo] = [text(view, fields.weekdays), photoIn(view)];
+    if (days && parseRepeat(`${wish.repeat}:${days}`)) wish.repeat += `:${days}`;
+    if (photo) wish.photo = photo;
     const counter = view.fields.counters.get(fields.quantity);
     if (counter && counter.target > 0) [wish.target, wish.acquired] = [counter.target, counter.acquired];
     else if (counter?.acquired) wish.acquired = counter.acquired;
@@ -31,6 +35,15 @@ export function wishOf(id: string, view: EntryView): Wish {
     if (due && isDate(due)) wish.due = due;
     return wish;
 }
+
+export const photoIn = (view: EntryView | null | undefined): string | undefined => text(view, fields.photo)?.match(/^[0-9a-f]{32}$/)?.[0];
+
+export function storedProduct(id: string, view: EntryView): StoredProduct {
+    const values = [...view.fields.registers].filter(([, { value }]) => typeof value !== "bigint" && typeof value !== "object");
+    return { id, ...Object.fromEntries(values.map(([field, { value }]) => [field, value])) };
+}
+
+export const productIn = (entry: EntryRow | undefined): StoredProduct | undefined => entry?.view ? storedProduct(entry.id, entry.view) : undefined;
 
 export const wishIn = (entry: EntryRow | undefined): Wish | undefined => entry?.view ? wishOf(entry.id, entry.view) : undefined;
 

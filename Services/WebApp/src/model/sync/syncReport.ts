@@ -20,6 +20,8 @@ export class SyncReport {
     readonly status: Cell<SyncStatus>;
     /** Whether this tab syncs for all. Then what it says holds for the others too. */
     isLeader = false;
+    /** Whether the last sync left nothing but photos, whose arrival no sync tells. */
+    private awaitsPhotos = false;
 
     constructor(private readonly replica: Replica, isSignedIn: boolean) {
         const { syncedAt, policy } = replica.library.device;
@@ -44,6 +46,8 @@ export class SyncReport {
     say(change: Partial<SyncStatus>): void {
         const before = this.status.get();
         const status = { ...before, ...this.stored, ...change };
+        if (change.phase) this.awaitsPhotos = change.phase === "synced" && Boolean(this.replica.library.device.unsentPhotos?.length);
+        else if (this.awaitsPhotos && status.phase === "waiting") status.phase = "synced";
         if (status.phase === "synced" && (status.pending > 0 || this.isAhead)) status.phase = "waiting";
         const isSame = (Object.keys(status) as (keyof SyncStatus)[]).every((key) => status[key] === before[key]);
         if (isSame) return;

@@ -5,6 +5,7 @@ import type { Gateway } from "../account/gateway";
 import { StorageError } from "../storage/indexed";
 import { Live } from "./live";
 import { OpenLists } from "../tabs/openLists";
+import { PhotoSync } from "../photos/photoSync";
 import type { Replica } from "../storage/replica";
 import type { Cell } from "../stores";
 import { SyncQueue, wait } from "./syncQueue";
@@ -17,6 +18,7 @@ const leadAgainMilliseconds = 5000;
 
 export class Syncer {
     readonly status: Cell<SyncStatus>;
+    readonly photos: PhotoSync;
     private readonly report: SyncReport;
     private readonly queue: SyncQueue;
     private readonly live: Live;
@@ -27,14 +29,20 @@ export class Syncer {
     constructor(private readonly replica: Replica, gateway: Gateway, isSignedIn: boolean) {
         this.report = new SyncReport(replica, isSignedIn);
         this.status = this.report.status;
+        this.photos = new PhotoSync(replica, gateway, this.report);
         this.live = new Live(replica, gateway);
         this.live.onState = (live) => {
             this.report.say({ live });
-            if (live) this.queue.want("everything");
+            if (!live) return;
+            this.photos.doubt();
+            this.queue.want("everything");
         };
         this.live.onBehind = (documents) => this.queue.want(documents);
         this.queue = new SyncQueue(replica, gateway, this.report);
-        this.queue.onExchanged = () => this.live.afterSync();
+        this.queue.onExchanged = () => {
+            this.live.afterSync();
+            this.photos.want();
+        };
         this.openLists = new OpenLists(replica, () => {
             if (this.report.isLeader) this.live.tellOpen(this.openLists.all);
         });
@@ -71,6 +79,7 @@ export class Syncer {
 
     syncNow(): void {
         this.queue.hurry();
+        this.photos.doubt();
         if (this.report.isLeader) this.queue.want("everything");
         else this.replica.tell({ kind: "ask", what: "sync" });
     }
@@ -89,7 +98,8 @@ export class Syncer {
      */
     async askAgain(): Promise<void> {
         // The log-out looks at what has arrived, whatever has failed.
-        await Promise.race([Promise.allSettled([this.queue.exchange(this.queue.everything, askAgainMilliseconds)]), wait(askAgainMilliseconds)]);
+        const sent = this.queue.exchange(this.queue.everything, askAgainMilliseconds).then(() => this.photos.deliver());
+        await Promise.race([Promise.allSettled([sent]), wait(askAgainMilliseconds)]);
     }
 
     async setPolicy(policy: SyncPolicy): Promise<void> {
@@ -146,6 +156,7 @@ export class Syncer {
 
     private rest(): void {
         this.live.stop();
+        this.photos.rest();
         clearInterval(this.interval);
     }
 
@@ -169,6 +180,7 @@ export class Syncer {
         if (!this.report.isLeader) return;
         if (isNewPolicy) this.begin();
         if (!this.queue.isRunning) this.queue.notice(occasions.edit);
+        if (this.status.get().live) this.photos.want();
     }
 
     // Other tabs
@@ -193,6 +205,7 @@ export class Syncer {
     // The network, and whether anybody looks at this tab
 
     private readonly onOnline = (): void => {
+        this.photos.doubt();
         this.queue.hurry();
         const { phase, policy } = this.status.get();
         if (policy === "manual" && phase === "offline" && this.report.isLeader) this.report.say({ phase: "synced" });

@@ -10,7 +10,8 @@ export type TabMessage =
     | { kind: "present"; list: string; names: readonly string[] }
     | { kind: "signedIn" }
     | { kind: "left" }
-    | { kind: "aside" };
+    | { kind: "aside" }
+    | { kind: "photos" };
 
 /** Tells what a transaction changed. */
 export interface Written {

@@ -5,6 +5,7 @@ import { Button } from "../kit/Button";
 import { Icon } from "../kit/Icon";
 import { Menu } from "../kit/Menu";
 import { Progress } from "../kit/Show";
+import { counted } from "../list/progress";
 import { showOverlay } from "../overlay";
 import { Link } from "../router";
 import { run } from "../run";
@@ -16,11 +17,12 @@ export function openWords({ openCount }: ListSummary): string {
 
 export function ListCard({ model, list }: { model: Model; list: ListSummary }) {
     const { id, name, itemCount, openCount, role } = list;
-    const done = itemCount - openCount;
+    const count = openCount > 0 && openCount < itemCount ? counted(model.peek(id)?.items ?? []).length : itemCount;
+    const done = count - openCount;
     const state = role === null ? t("dashboard.arriving") : itemCount === 0 ? t("dashboard.empty") : openWords(list);
     return (
         <li className="card list-card">
-            <Progress ring value={done} max={itemCount} label={t("dashboard.progress", { done, count: itemCount })} />
+            <Progress ring value={done} max={count} label={t("dashboard.progress", { done, count })} />
             <div className="list-card-text">
                 <h2>
                     <Link className="list-card-link" to={`/list/${id}`} dir="auto">{name || t("dashboard.unnamed")}</Link>

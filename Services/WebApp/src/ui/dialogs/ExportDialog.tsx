@@ -1,14 +1,15 @@
 // Exports one list, or all of them, to a file or the clipboard.
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { today } from "../../core/dates";
 import { t } from "../../i18n/i18n";
 import { formats } from "../../io/files";
 import type { Format } from "../../io/files";
-import { fileList, fileName, mediaTypes } from "../../io/lists";
+import { fileList, fileName, mediaTypes, memoryOf } from "../../io/lists";
 import type { ID, Model } from "../../model/types";
 import { copyText } from "../clipboard";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
+import { Notice } from "../kit/Show";
 import { toast } from "../kit/Toasts";
 import { closeOverlay } from "../overlay";
 import { done, run } from "../run";
@@ -22,11 +23,14 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
     const { files, failure } = useFiles();
     const summaries = model.lists.get().filter(({ id, role }) => role !== null && (list === undefined || id === list));
     const name = list === undefined ? "Larder" : summaries[0]?.name ?? "";
+    const memories = useMemories(model, summaries.map(({ id }) => id), format === "json");
+    const isReady = files !== null && memories !== null;
+    const missing = [...memories?.values() ?? []].reduce((sum, { missing }) => sum + missing, 0);
     const write = async (carryOut: (text: string) => Promise<boolean>) => {
-        if (!files) return;
+        if (!files || !isReady) return;
         const lists = summaries.flatMap((summary) => {
             const content = model.peek(summary.id);
-            return content ? [fileList(content, summary)] : [];
+            return content ? [{ ...fileList(content, summary), ...memories.get(summary.id) }] : [];
         });
         if (await carryOut(files.write(lists, format, today()))) closeOverlay();
     };
@@ -45,10 +49,11 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
     return (
         <Dialog title={list === undefined ? t("storage.export") : t("export.title")} onClose={closeOverlay}
             onSubmit={() => void run(write(main.carryOut))} footer={<>
-                <Button icon={other.icon} label={other.label} disabled={!files} onClick={() => void run(write(other.carryOut))} />
-                <Button kind="primary" type="submit" icon={main.icon} label={main.label} disabled={!files} />
+                <Button icon={other.icon} label={other.label} disabled={!isReady} onClick={() => void run(write(other.carryOut))} />
+                <Button kind="primary" type="submit" icon={main.icon} label={main.label} disabled={!isReady} />
             </>}>
             {failure}
+            {missing > 0 && <Notice icon="alert" kind="warning">{t("export.photosMissing", { count: missing })}</Notice>}
             <fieldset className="options">
                 <legend>{t("export.format")}</legend>
                 {formats.map((choice) => (
@@ -60,6 +65,19 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
             </fieldset>
         </Dialog>
     );
+}
+
+type Memories = ReadonlyMap<ID, Awaited<ReturnType<typeof memoryOf>>>;
+
+/** The products and photos of these lists, if they are wanted; null while they are read. */
+function useMemories(model: Model, lists: readonly ID[], areWanted: boolean): Memories | null {
+    const [memories, setMemories] = useState<Memories | null>(null);
+    useEffect(() => {
+        if (!areWanted) return;
+        const read = lists.flatMap((id) => model.peek(id) ?? []).map(async (content) => [content.id, await memoryOf(model, content)] as const);
+        void Promise.all(read).then((all) => setMemories(new Map(all)));
+    }, [model, areWanted]);
+    return areWanted ? memories : new Map();
 }
 
 function download(text: string, name: string, type: string): void {

@@ -84,6 +84,7 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
 /** Stores all or nothing. Returns the list that was added to, or the last new one. */
 async function store(model: Model, lists: readonly ListDraft[], into: ID): Promise<ID | undefined> {
     if (!into) return (await model.createLists(lists)).at(-1);
+    for (const jpeg of lists.flatMap(({ photos = [] }) => photos)) await model.keepPhoto(jpeg);
     await model.addItems(into, lists.flatMap(({ items }) => items));
     return into;
 }

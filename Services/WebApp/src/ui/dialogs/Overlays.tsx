@@ -10,8 +10,10 @@ import { AislesDialog } from "../list/AislesDialog";
 import { ShareDialog } from "../list/ShareDialog";
 import { onDemand } from "../onDemand";
 import { closeOverlay, overlay } from "../overlay";
+import { PhotoDialog } from "../photos/Photo";
 
 const NotificationsDialog = onDemand("NotificationsDialog");
+const ProductsDialog = onDemand("ProductsDialog");
 const ShopsDialog = onDemand("ShopsDialog");
 const ExportDialog = onDemand("ExportDialog");
 const ImportDialog = onDemand("ImportDialog");
@@ -28,6 +30,8 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "notifications": return <NotificationsDialog model={model} list={shown.list} />;
     case "aisles": return <AislesDialog model={model} list={shown.list} />;
     case "shops": return <ShopsDialog model={model} list={shown.list} />;
+    case "products": return <ProductsDialog model={model} list={shown.list} />;
+    case "photo": return <PhotoDialog photos={model} photo={shown.photo} name={shown.name} />;
     case "transfer": return <TransferDialog model={model} {...shown} />;
     case "export": return <ExportDialog model={model} list={shown.list} />;
     case "import": return <ImportDialog model={model} list={shown.list} />;

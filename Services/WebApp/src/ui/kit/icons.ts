@@ -7,6 +7,7 @@ export const icons = {
     basket: "M3 10h18l-2 10H5zM8 10l4-6 4 6M10 14v2M14 14v2",
     bell: "M4 17h16l-2-3v-4a6 6 0 0 0-12 0v4zM10 20.5h4",
     calendar: "M4 6h16v14H4zM4 10h16M8 3v4M16 3v4",
+    camera: "M3 8h4l2-3h6l2 3h4v11H3zM12 10a3 3 0 1 0 0 6 3 3 0 0 0 0-6",
     cart: "M2 4h3l3 11h10l3-8H6M9.5 19v.1M16.5 19v.1",
     category: "M4 4h7l9 9-7 7-9-9zM8 8v.1",
     check: "M5 12.5l4.5 4.5L19 7.5",

@@ -51,7 +51,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
 
     const forget = async (name: string) => {
         const forgets = !forgotten.includes(name);
-        if (!await done(model.setForgotten(name, forgets))) return;
+        if (!await done(model.setForgotten(list, name, forgets))) return;
         setForgotten((now) => forgets ? [...now, name] : now.filter((other) => other !== name));
         announce(forgets ? t("list.forgotten", { name }) : name);
     };

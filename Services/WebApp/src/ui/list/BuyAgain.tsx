@@ -1,4 +1,4 @@
-// What people buy again: first what they have bought most, then the rest by aisle. One tap puts a
+// What people buy again: first last week's things, then what they buy often, then the rest by aisle. One tap puts a
 // thing on the list, another one takes it away. The things stay in their places while the grid is
 // open; what is on the list is marked.
 import { useEffect, useId, useMemo, useRef, useState } from "react";
@@ -7,15 +7,16 @@ import { thingOf } from "../../core/things";
 import { groceries } from "../../groceries/catalogue";
 import { t } from "../../i18n/i18n";
 import type { ID, Item, Model, Suggestion } from "../../model/types";
-import { Icon, IconButton, useStore } from "../kit";
+import { Button, Icon, IconButton, useStore } from "../kit";
 import { useLayer } from "../kit/layers";
+import { Photo } from "../photos/Photo";
 import { run } from "../run";
 import { Category } from "./Category";
 import { Picture } from "./Picture";
 import { usualOrder } from "./usualOrder";
 
-/** How many of a person's own things come first. */
-const ownMax = 18;
+/** How many things count as bought often. */
+const oftenMax = 18;
 
 interface BuyAgainProps {
     model: Model;
@@ -39,6 +40,10 @@ export function BuyAgain({ model, list, items, focused, onAdded, onClose }: BuyA
     useEffect(() => {
         if (focused) grid.current?.querySelector<HTMLElement>(".again-thing")?.focus();
     }, [focused]);
+    const addAll = async (things: readonly Suggestion[]) => {
+        const added = await run(model.addItems(list, things.flatMap(({ name }) => open.has(thingOf(name)) ? [] : { name })));
+        if (added) onAdded(added);
+    };
     const reached = groups.some(({ things }) => things.includes(current!)) ? current : groups[0]?.things[0];
     return (
         <section className="again" aria-labelledby={heading}>
@@ -51,10 +56,14 @@ export function BuyAgain({ model, list, items, focused, onAdded, onClose }: BuyA
                 {groups.map(({ key, title, things }) => (
                     <div key={key} role="group" aria-labelledby={`${heading}-${key}`} className="again-aisle">
                         <h3 id={`${heading}-${key}`}>{title}</h3>
+                        {key === "recent" && things.length > 1 && (
+                            <Button className="again-all" icon="plus" label={t("again.all")} disabled={things.every(({ name }) => open.has(thingOf(name)))}
+                                onClick={() => void addAll(things)} />
+                        )}
                         {things.map((thing) => (
                             <button key={thing.name} type="button" className="again-thing" aria-pressed={open.has(thingOf(thing.name))}
                                 tabIndex={thing === reached ? 0 : -1} onFocus={() => setCurrent(thing)} onClick={() => press(thing.name)}>
-                                <Picture name={thing.name} />
+                                {thing.photo ? <Photo photos={model} id={thing.photo} /> : <Picture name={thing.name} />}
                                 <bdi className="again-name">{thing.name}</bdi>
                                 <Icon name="check" size={14} />
                             </button>
@@ -74,12 +83,14 @@ interface Group {
 }
 
 function grouped(things: readonly Suggestion[]): Group[] {
-    const own = things.filter(({ isOwn }) => isOwn).slice(0, ownMax);
+    const recent = things.filter(({ isRecent }) => isRecent);
+    const often = things.filter(({ isRecent, uses = 0 }) => !isRecent && uses > 1).slice(0, oftenMax);
+    const own = [...recent, ...often];
     const aisles = new Map<string | null, Suggestion[]>();
     for (const thing of things) if (!own.includes(thing)) aisles.set(thing.category, [...aisles.get(thing.category) ?? [], thing]);
     const sorted = [...aisles].sort(([a], [b]) => (a === null ? 1 : b === null ? -1 : usualOrder(a, b)));
     return [
-        ...own.length > 0 ? [{ key: "own", title: t("again.own"), things: own }] : [],
+        ...[{ key: "recent", title: t("again.recent"), things: recent }, { key: "own", title: t("again.own"), things: often }].filter(({ things }) => things.length > 0),
         ...sorted.map(([category, things], index) =>
             ({ key: `aisle-${index}`, title: category === null ? t("list.noCategory") : <Category name={category} />, things })),
     ];

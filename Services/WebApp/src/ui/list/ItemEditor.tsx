@@ -6,6 +6,8 @@ import { fold } from "../../core/fold";
 import { formatNumber, t } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, Member, RowPatch, Shop } from "../../model/types";
 import { Button, Dialog, Field, IconButton, toast, useMedia } from "../kit";
+import type { Photos } from "../photos/Photo";
+import { PhotoField } from "../photos/PhotoField";
 import { PlanFields } from "../plan/PlanFields";
 import { CategoryChips } from "./CategoryChips";
 import { Combobox } from "./Combobox";
@@ -17,6 +19,7 @@ import { cut } from "./words";
 
 /** What the editor uses of the list around it. */
 export interface EditorContext {
+    photos: Photos;
     units(): readonly string[];
     categories(): readonly string[];
     members(): readonly Member[];
@@ -46,15 +49,21 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
     const [opened] = useState(item);
     const kept = useRef({ typed, item, gone, context });
     kept.current = { typed, item, gone, context };
-    useEffect(() => () => commit(kept.current), []);
+    const end = useRef<"saved" | "cancelled" | null>(null);
+    useEffect(() => () => {
+        end.current ??= "saved";
+        commit(kept.current);
+    }, []);
     // On a phone the keyboard would cover half of the sheet before anybody has seen it.
     const typesAtOnce = useMedia("(pointer: fine)");
 
     const give = (typed: Typed) => {
         kept.current = { ...kept.current, typed };
+        if (Object.keys(typed).length === 0) end.current = "cancelled";
         onDone();
     };
     const set = (change: Typed) => setTyped((now) => ({ ...now, ...change }));
+    const setPhoto = (photo: ID | null) => end.current === "saved" ? commit({ ...kept.current, typed: { photo }, gone: false }) : set({ photo });
     const field = (name: TypedField) => ({
         value: shownValue(item, typed, name), onChange: (event: { target: { value: string } }) => set({ [name]: event.target.value }),
     });
@@ -98,6 +107,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
                             event.currentTarget.form?.requestSubmit();
                         }} />
                 </label>
+                <PhotoField photos={context.photos} value={typed.photo === undefined ? item.photo : typed.photo} onChange={setPhoto} />
                 <PlanFields item={item} plan={typed.plan ?? {}} members={context.members()}
                     onChange={(plan) => setTyped((now) => ({ ...now, plan: { ...now.plan, ...plan } }))} />
                 {!gone && context.transfer && <Button icon="transfer" label={t("transfer.title")} disabled={!hasName || !hasAmount} onClick={() => { onDone(); context.transfer?.(item); }} />}

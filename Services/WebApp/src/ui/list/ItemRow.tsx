@@ -4,6 +4,7 @@ import { formatRelative, t } from "../../i18n/i18n";
 import { isGuestName } from "../../model/guestNames";
 import type { Conflict, Item, Shop } from "../../model/types";
 import { Avatar, Icon, useMedia } from "../kit";
+import { PhotoButton } from "../photos/Photo";
 import { isPlanned, PlanNote } from "../plan/PlanNote";
 import { Category } from "./Category";
 import { ConflictNote } from "./ConflictNote";
@@ -98,7 +99,7 @@ function Face(props: ItemRowProps) {
                     </button>
                 )}
             {item.pending && <span className="item-pending" role="img" aria-label={t("list.pending")} title={t("list.pending")} />}
-            <Picture name={item.name} />
+            {item.photo && !selecting ? <PhotoButton photos={actions.editor.photos} id={item.photo} name={item.name} tabIndex={tabIndex} /> : <Picture name={item.name} />}
             <div className="item-main">
                 <div className="item-words">
                     {readOnly ? <span className="item-name" dir="auto">{item.name}</span> : (

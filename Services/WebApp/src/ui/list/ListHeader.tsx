@@ -6,6 +6,7 @@ import { Avatar, Button, IconButton, Menu, Progress, Segmented, useMedia, useSto
 import { showOverlay } from "../overlay";
 import { Undo } from "../shell/Undo";
 import { boardMenu } from "./boardMenu";
+import { counted } from "./progress";
 import { RenameField } from "./RenameField";
 import type { View } from "./rows";
 
@@ -50,13 +51,14 @@ export function ListHeader(props: ListHeaderProps) {
 
 /** The progress of the list, who else has it open, and the buttons for its order and for shopping. */
 function ListState({ content: { items, present }, readOnly, filter, onFilter, view, onView, onShop, wide }: ListHeaderProps & { wide: boolean }) {
-    const done = items.reduce((count, item) => count + (item.checked ? 1 : 0), 0);
+    const trip = counted(items);
+    const done = trip.reduce((count, item) => count + (item.checked ? 1 : 0), 0);
     const words = items.length === 0 ? t("list.progressNone")
-        : t(done === items.length ? "dashboard.done" : "dashboard.progress", { done, count: items.length });
+        : t(done === trip.length ? "dashboard.done" : "dashboard.progress", { done, count: trip.length });
     const other: View = view === "category" ? "hand" : "category";
     return (
         <div className="list-progress">
-            <Progress value={done} max={items.length} label={words} />
+            <Progress value={done} max={trip.length} label={words} />
             <span aria-hidden="true">{words}</span>
             <Presence names={present} />
             {!wide && filter === null && <FilterButton onFilter={onFilter} />}

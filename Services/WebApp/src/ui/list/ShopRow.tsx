@@ -1,6 +1,8 @@
 // An item in shopping mode: a large row that is ticked by a press anywhere.
 import type { ReactElement } from "react";
 import type { Item } from "../../model/types";
+import { PhotoButton } from "../photos/Photo";
+import type { Photos } from "../photos/Photo";
 import { formatQuantity } from "./format";
 import { Mark } from "./ItemRow";
 import { ShopNote } from "./ItemShops";
@@ -16,10 +18,11 @@ interface ShopRowProps {
     /** The names of its shops, if this one is not among them. */
     elsewhere: string;
     pictured: boolean;
+    photos: Photos;
     onTick: () => void;
 }
 
-export function ShopRow({ item, position, count, current, live, elsewhere, pictured, onTick }: ShopRowProps): ReactElement {
+export function ShopRow({ item, position, count, current, live, elsewhere, pictured, photos, onTick }: ShopRowProps): ReactElement {
     const quantity = formatQuantity(item);
     return (
         <div role="listitem" className={live ? "shop-item item-live" : "shop-item"} data-key={item.id} data-item="" data-checked={item.checked || undefined}
@@ -35,6 +38,7 @@ export function ShopRow({ item, position, count, current, live, elsewhere, pictu
                 </span>
                 {quantity && <bdi className="shop-quantity">{quantity}</bdi>}
             </button>
+            {item.photo && <PhotoButton photos={photos} id={item.photo} name={item.name} tabIndex={current ? 0 : -1} />}
         </div>
     );
 }

@@ -4,14 +4,16 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { KeyboardEvent } from "react";
 import { isForElsewhere } from "../../core/shops";
 import { plural, t } from "../../i18n/i18n";
+import { isClearable } from "../../model/types";
 import type { ID, ListContent, Model } from "../../model/types";
 import { Button, Dialog, Empty, Progress, useStore } from "../kit";
 import { isPutOff } from "../plan/words";
-import { run } from "../run";
+import { done, run } from "../run";
 import { SyncBadge } from "../shell/SyncBadge";
 import { Undo } from "../shell/Undo";
 import { AddBox } from "./AddBox";
 import { GroupHead } from "./Heads";
+import { counted } from "./progress";
 import type { Added } from "./RowList";
 import { rowsWithout } from "./rows";
 import type { Row } from "./rows";
@@ -60,7 +62,7 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
             shown.reveal(place);
         } else if (content.items.some((item) => item.id === added?.id && isForElsewhere(item, content))) setShowsAll(true);
     });
-    const due = content.items.filter((item) => !isPutOff(item));
+    const due = counted(content.items).filter((item) => !isPutOff(item));
     const items = due.filter((item) => !isForElsewhere(item, content));
     const left = items.filter((item) => !item.checked).length;
     const elsewhere = due.filter((item) => !item.checked).length - left;
@@ -71,19 +73,25 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
         event.preventDefault();
         focus.step(event.key === "ArrowDown" ? 1 : -1);
     };
+    const finish = async () => {
+        if (await done(model.clearCompleted(content.id))) onClose();
+    };
     const draw = (row: Row, index: number) => {
         const place = { position: index + 1, count: rows.length };
         if (row.kind === "group") return <GroupHead key={row.key} row={row} {...place} />;
         if (row.kind === "completed") {
             return (
-                <div key={row.key} role="listitem" className="group-head" data-key={row.key} aria-posinset={index + 1} aria-setsize={rows.length}>
+                <div key={row.key} role="listitem" className="group-head shopping-done" data-key={row.key} aria-posinset={index + 1} aria-setsize={rows.length}>
                     <h2><span>{plural("list.completed", row.count)}</span></h2>
+                    {!readOnly && content.items.some(isClearable) && (
+                        <Button kind={left === 0 ? "primary" : "plain"} icon="check" label={t("shopping.finish")} onClick={() => void finish()} />
+                    )}
                 </div>
             );
         }
         return (
             <ShopRow key={row.key} item={row.item} {...place} current={focus.current === row.key} live={live.has(row.key) || row.key === added?.id}
-                elsewhere={isForElsewhere(row.item, content) ? shopNames(row.item.shops, content.shops) : ""} pictured={pictures}
+                elsewhere={isForElsewhere(row.item, content) ? shopNames(row.item.shops, content.shops) : ""} pictured={pictures} photos={model}
                 onTick={() => void run(model.setChecked(content.id, [row.key], !row.item.checked))} />
         );
     };

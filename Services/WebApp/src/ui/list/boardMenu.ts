@@ -22,6 +22,7 @@ export function boardMenu(
         edits && { label: t("list.select"), icon: "select", disabled: content.items.length === 0, onSelect: select },
         edits && menuGroup(t("menu.tidying"), "check", tidying(model, content)),
         edits && { label: t("shops.title"), icon: "shop", onSelect: () => showOverlay({ kind: "shops", list: content.id }) },
+        { label: t("products.title"), icon: "basket", onSelect: () => showOverlay({ kind: "products", list: content.id }) },
         menuGroup(t("menu.sharing"), "people", [share, ...notifying(model, content)]),
         { label: t("history.title"), icon: "history", onSelect: history },
         menuGroup(t("menu.copying"), "copy", [...copying, printing]),

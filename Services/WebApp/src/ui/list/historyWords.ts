@@ -29,6 +29,7 @@ export function historyWords(
     const role = field === "role" || field === "invitation" || field === "link";
     const words = (value: unknown, unit: string | null) => {
         if (role) return t(`role.${roles[String(value)] ?? value}`);
+        if (field === "photo") return "";
         if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("history.formerShop");
         if (field === "assignee") return members.find(({ user }) => user === value)?.name ?? t("history.former");
         return typeof value === "number" ? formatAmount(value, unit) : dateWords(field, value) ?? quoted(String(value));
@@ -58,7 +59,7 @@ export function asideWords({ changes, itemName, unit = null, staysOn }: SetAside
         if (typeof to === "boolean") return has(`history.${field}.${to}`) ? [t(`history.${field}.${to}`, { name })] : [];
         const isAmount = field === "quantity" && to !== null;
         const text = isAmount ? (String(to).startsWith("+") ? "+" : "") + formatAmount(Number(to), unit)
-            : field === "shops" && to ? "…" : dateWords(field, to) ?? to ?? "–";
+            : (field === "shops" || field === "photo") && to ? "…" : dateWords(field, to) ?? to ?? "–";
         const label = has(`list.field.${field}`) && t(`list.field.${field}`);
         return label ? [`${label}: ${text}`] : [];
     });
@@ -70,7 +71,7 @@ export function isRestorable({ field, item, from, fromKnown, to }: HistoryChange
     if (field === "removed") return typeof from === "string";
     if (field === "name") return typeof from === "string" && from !== "";
     if (item === null) return false;
-    return ["note", "category", "checked", "target", "unit", "assignee", "due", "repeat", "shops"].includes(field) && from !== to;
+    return ["note", "category", "checked", "target", "unit", "assignee", "due", "repeat", "shops", "photo"].includes(field) && from !== to;
 }
 
 /**
@@ -81,9 +82,12 @@ export function draftBefore(changes: readonly HistoryChange[], removedAt: string
     const removal = changes.findIndex(({ at, field }) => at === removedAt && field === "removed");
     const draft: Record<string, unknown> = {};
     for (const { field, to } of changes.slice(removal + 1).reverse()) {
-        if (["note", "category", "unit", "target", "acquired", "checked", "assignee", "due", "repeat", "shops"].includes(field)) draft[field] = to ?? undefined;
+        if (["note", "category", "unit", "target", "acquired", "checked", "assignee", "due", "repeat", "weekdays", "shops", "photo"].includes(field)) {
+            draft[field] = to ?? undefined;
+        }
     }
-    return { ...draft, name };
+    const { weekdays, ...rest } = draft;
+    return { ...rest, ...draft["repeat"] === "P1W" && Boolean(weekdays) && { repeat: `P1W:${weekdays}` }, name };
 }
 
 /**
@@ -93,7 +97,9 @@ export function draftBefore(changes: readonly HistoryChange[], removedAt: string
 export function worthTelling(changes: readonly HistoryChange[]): HistoryChange[] {
     const moment = ({ at, item }: HistoryChange, of = item) => `${at} ${of}`;
     const made = new Set(changes.filter(({ field, from, fromKnown }) => field === "name" && from === null && fromKnown).map((change) => moment(change)));
-    return changes.filter((change) => change.field === "name" || !made.has(moment(change, change.field === "role" ? null : change.item)));
+    const withDays = new Set(changes.filter(({ field, to }) => field === "weekdays" && to).map((change) => moment(change)));
+    const isSaid = (change: HistoryChange) => change.field === "weekdays" ? !change.to : change.field === "repeat" && withDays.has(moment(change));
+    return changes.filter((change) => !isSaid(change)).filter((change) => change.field === "name" || !made.has(moment(change, change.field === "role" ? null : change.item)));
 }
 
 /**

@@ -15,10 +15,11 @@ export interface Typed {
     category?: string;
     note?: string;
     shops?: string | null;
+    photo?: ID | null;
     plan?: Plan;
 }
 
-export type TypedField = Exclude<keyof Typed, "plan" | "seen" | "wasOpen" | "shops">;
+export type TypedField = Exclude<keyof Typed, "plan" | "seen" | "wasOpen" | "shops" | "photo">;
 
 export function shownValue(item: Item, typed: Typed, field: TypedField): string {
     return typed[field] ?? (field === "quantity" || field === "unit" ? amountFields(item)[field] : item[field]) ?? "";
@@ -79,7 +80,7 @@ export function patchOf(item: Item, typed: Typed): RowPatch | null {
         const text = typed[field];
         if (text !== undefined && (text.trim() || null) !== item[field]) patch[field] = text.trim() || null;
     }
-    if (typed.shops !== undefined && typed.shops !== item.shops) patch.shops = typed.shops;
+    for (const field of ["shops", "photo"] as const) if (typed[field] !== undefined && typed[field] !== item[field]) patch[field] = typed[field];
     for (const field of ["assignee", "due", "repeat"] as const) {
         const chosen = typed.plan?.[field];
         if (chosen !== undefined && chosen !== item[field]) patch[field] = chosen;
@@ -93,8 +94,8 @@ export function patchOf(item: Item, typed: Typed): RowPatch | null {
 /** The item with what was typed, as a draft for each of its amounts. */
 export function draftsOf(item: Item, typed: Typed): ItemDraft[] {
     const { amount, ...patch } = patchOf(item, typed) ?? {};
-    const { name, note, category, assignee, due, repeat, shops } = item;
-    const draft = { name, note, category, assignee, due, repeat, ...(shops && { shops }), ...patch };
+    const { name, note, category, assignee, due, repeat, shops, photo } = item;
+    const draft = { name, note, category, assignee, due, repeat, ...(shops && { shops }), ...(photo && { photo }), ...patch };
     if (!amount && item.amounts.length === 0) return [{ ...draft, target: item.quantity?.target, unit: item.unit }];
     const texts = amount ? [amount] : item.amounts.map(({ number, unit }) => ({ text: number, unit: unit ?? null }));
     return texts.map(({ text, unit }) => {

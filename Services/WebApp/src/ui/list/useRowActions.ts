@@ -43,6 +43,7 @@ export function useRowActions(around: Around): RowActions {
             },
             resolve: (conflict, chosen) => void run(now().model.resolveConflict(list(), conflict, chosen)),
             editor: {
+                photos: now().model,
                 units: () => [...new Set([...commonUnits, ...now().content.items.flatMap(({ unit }) => (unit === null ? [] : [unit]))])],
                 categories: () => now().model.categories(list()),
                 members: () => now().content.members,

@@ -3,12 +3,12 @@
 import { useId, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
-import { addDays, parseRepeat, today, weekday } from "../../core/dates";
+import { addDays, dayCodes, parseRepeat, today, weekday } from "../../core/dates";
 import type { RepeatUnit } from "../../core/dates";
 import { formatDays, formatDuration, t } from "../../i18n/i18n";
 import type { Item, Member, Plan } from "../../model/types";
 import { Avatar, Icon } from "../kit";
-import { repeatWords, unitNames } from "./words";
+import { dayName, repeatWords, unitNames, workdays } from "./words";
 
 interface PlanFieldsProps {
     item: Item;
@@ -18,8 +18,10 @@ interface PlanFieldsProps {
     onChange: (plan: Plan) => void;
 }
 
-const usual = ["P1D", "P1W", "P2W", "P1M", "P1Y"];
+const usual = ["P1D", workdays, "P1W", "P2W", "P1M", "P1Y"];
 const [saturday, monday] = [6, 1];
+
+const codeOf = (date: string): string => dayCodes[(weekday(date) + 6) % 7];
 
 export function PlanFields({ item, plan, members, onChange }: PlanFieldsProps) {
     const { assignee = item.assignee, due = item.due, repeat = item.repeat } = plan;
@@ -31,6 +33,12 @@ export function PlanFields({ item, plan, members, onChange }: PlanFieldsProps) {
     const dates = new Map([
         [now, formatDays(0)], [addDays(now, 1), formatDays(1)], [next(saturday), t("plan.weekend")], [next(monday), t("plan.nextWeek")],
     ].reverse() as [string, string][]);
+    const repeatSo = (repeat: string | null) => {
+        const days = parseRepeat(repeat)?.days ?? [];
+        const fits = (date: string) => days.length === 0 || days.includes(codeOf(date));
+        const first = dayCodes.map((_, away) => addDays(now, away)).find(fits);
+        onChange({ repeat, ...(repeat && !(due && fits(due)) && { due: first }) });
+    };
     return (
         <div className="plan">
             <button type="button" className="plan-toggle" aria-expanded={open} aria-controls={id}
@@ -55,20 +63,21 @@ export function PlanFields({ item, plan, members, onChange }: PlanFieldsProps) {
                         data-chosen={due !== null && !dates.has(due) || undefined}
                         onChange={(event) => onChange({ due: event.target.value || null })} />
                 </Choices>
-                <Repeats repeat={repeat} onChange={(repeat) => onChange({ repeat, ...(repeat && !due && { due: now }) })} />
+                <Repeats repeat={repeat} onChange={repeatSo} />
+                {repeat?.startsWith("P1W") && <Days repeat={repeat} due={due ?? now} onChange={repeatSo} />}
             </div>
         </div>
     );
 }
 
 function Repeats({ repeat, onChange }: { repeat: string | null; onChange: (repeat: string | null) => void }) {
-    const [own, setOwn] = useState(repeat !== null && !usual.includes(repeat));
+    const [own, setOwn] = useState(repeat !== null && !usual.includes(repeat) && !repeat.includes(":"));
     const { count, unit } = parseRepeat(repeat) ?? { count: 3, unit: "D" };
     const give = (count: number, unit: string) => onChange(`P${Math.min(999, Math.max(1, Math.trunc(count) || 1))}${unit}`);
     return (
         <Choices label={t("list.field.repeat")}>
             {usual.map((each) => (
-                <Choice key={each} chosen={!own && repeat === each} onChoose={(chosen) => { setOwn(false); onChange(chosen ? each : null); }}>
+                <Choice key={each} chosen={!own && (usual.includes(repeat ?? "") ? repeat : repeat?.split(":")[0]) === each} onChoose={(chosen) => { setOwn(false); onChange(chosen ? each : null); }}>
                     {repeatWords(each)}
                 </Choice>
             ))}
@@ -84,6 +93,21 @@ function Repeats({ repeat, onChange }: { repeat: string | null; onChange: (repea
                     </select>
                 </span>
             )}
+        </Choices>
+    );
+}
+
+/** A weekly item that names no days comes back on that of its date. One day always stays chosen. */
+function Days({ repeat, due, onChange }: { repeat: string; due: string; onChange: (repeat: string) => void }) {
+    const named = parseRepeat(repeat)?.days;
+    const days = named?.length ? named : [codeOf(due)];
+    const toggle = (day: string) => {
+        const next = dayCodes.filter((each) => days.includes(each) !== (each === day));
+        if (next.length > 0) onChange(`P1W:${next.join(",")}`);
+    };
+    return (
+        <Choices label={t("plan.days")}>
+            {dayCodes.map((day) => <Choice key={day} chosen={days.includes(day)} onChoose={() => toggle(day)}>{dayName(day, "short")}</Choice>)}
         </Choices>
     );
 }

@@ -1,7 +1,7 @@
 // Says in words when something is due and how often it repeats.
-import { daysBetween, isDate, parseRepeat, today } from "../../core/dates";
+import { addDays, dayCodes, daysBetween, isDate, parseRepeat, today } from "../../core/dates";
 import type { RepeatUnit } from "../../core/dates";
-import { formatDate, formatDays, formatDuration, t } from "../../i18n/i18n";
+import { formatDate, formatDays, formatDuration, formatList, t } from "../../i18n/i18n";
 import type { Item, ListSummary, Plan } from "../../model/types";
 
 /** Longer ago than this, the date says more than a number of days. */
@@ -29,15 +29,24 @@ export const planWords = ({ due, repeat }: Plan): string => [due && dueWords(due
 /** The value of a field in words; null if the field is not about dates. */
 export function dateWords(field: string, value: unknown): string | null {
     if (typeof value !== "string") return null;
+    if (field === "weekdays") return repeatWords(`P1W:${value}`);
     return field === "due" && isDate(value) ? dayWords(value) : field === "repeat" ? repeatWords(value) : null;
 }
 
 export const unitNames: Record<RepeatUnit, "day" | "week" | "month" | "year"> = { D: "day", W: "week", M: "month", Y: "year" };
 
-/** "every day" or "every 2 weeks"; the text itself if it is not understood. */
+export const workdays = "P1W:MO,TU,WE,TH,FR";
+
+/** 1 January 2024 was a Monday. */
+export const dayName = (code: string, weekday: "long" | "short"): string =>
+    formatDate(Date.parse(addDays("2024-01-01", dayCodes.indexOf(code))), { timeZone: "UTC", weekday });
+
+/** "every day", "every 2 weeks" or "every Monday and Thursday"; the text itself if it is not understood. */
 export function repeatWords(repeat: string): string {
     const step = parseRepeat(repeat);
     if (!step) return repeat;
+    if (repeat === workdays) return t("plan.workdays");
+    if (step.days.length > 0) return t("plan.onDays", { days: formatList(step.days.map((day) => dayName(day, step.days.length > 2 ? "short" : "long"))) });
     return step.count === 1 ? t(`plan.every.${step.unit}`) : t("plan.every", { time: formatDuration(step.count, unitNames[step.unit]) });
 }
 

@@ -19,7 +19,7 @@ const LinkEnded = onDemand("LinkEnded");
 
 export function Banners({ model }: { model: Model }) {
     const { failure } = useStore(model.storage);
-    const { phase, problem, setAside, returned, syncedMilliseconds } = useStore(model.sync);
+    const { phase, problem, photoProblem, setAside, returned, syncedMilliseconds } = useStore(model.sync);
     const { guestOf } = model.account;
     useToldBelow(setAside.length);
     const details = <Button label={t("sync.details")} onClick={() => showOverlay({ kind: "sync" })} />;
@@ -41,6 +41,7 @@ export function Banners({ model }: { model: Model }) {
             )}
             {problem === "proxy_login" && <ProxyLogin isKept={!failure} syncedMilliseconds={syncedMilliseconds ?? 0} />}
             {phase === "refused" && <Notice icon="alert" kind="warning" action={details}>{problemText(problem ?? "internal")}</Notice>}
+            {photoProblem && <Notice icon="alert" kind="warning">{problemText(photoProblem)}</Notice>}
             {setAside.length > 0 && <Notice icon="alert" kind="warning" action={details}>{t("sync.setAside", { count: setAside.length })}</Notice>}
             {returned > 0 && <ReturnedNotice model={model} />}
             <PlainHttpNotice />

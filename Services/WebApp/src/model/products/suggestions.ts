@@ -1,0 +1,166 @@
+// Suggests what to add, from the products and items of this person's lists, and then from the
+// catalogue of groceries. It uses nothing that only this device has.
+import { daysBetween, today } from "../../core/dates";
+import { fold, folding } from "../../core/fold";
+import { bareName, thingOf } from "../../core/things";
+import { groceries } from "../../groceries/catalogue";
+import type { Library } from "../library";
+import { isClearable, type ID, type Suggestion } from "../types";
+
+/** How many things are offered to buy again, and how many are looked at to find them. */
+const usualMax = 60;
+const consideredMax = 500;
+/** After this time a thing counts half as usual. */
+const halfLifeDays = 45;
+
+/** A product of a list, or an item that it has no product for. */
+interface Known {
+    list: ID;
+    thing: string;
+    name: string;
+    /** Empty if it is to have none, and null if nobody has said. */
+    category: string | null;
+    /** How often it was bought, and when last. */
+    uses: number;
+    day: string;
+    isHidden: boolean;
+    photo?: string;
+}
+
+const foldedName = folding(({ name }: Known) => name);
+const ofList = new WeakMap<object, { products: object; known: Known[] }>();
+const ofLists = new WeakMap<object, Map<string, Known[]>>();
+
+function knownOn(library: Library, list: ID): Known[] {
+    const [items, products] = [library.items(list), library.products(list)];
+    const cached = ofList.get(items);
+    if (cached?.products === products) return cached.known;
+    const things = new Map(products.all.map(({ name, category = null, uses, lastUsed = "1970-01-01", hidden = false, photo }): [string, Known] =>
+        [thingOf(name), { list, thing: thingOf(name), name, category, uses, day: lastUsed, isHidden: hidden, photo }]));
+    for (const item of items) {
+        const [thing, day] = [thingOf(products.of(item.thing)?.name ?? item.name), today(new Date(item.updatedMilliseconds))];
+        const known = things.get(thing) ?? { list, thing, name: bareName(item.name), category: item.category, uses: 0, day, isHidden: false };
+        // It is bought, though nobody has put it away yet.
+        things.set(thing, isClearable(item) ? { ...known, uses: known.uses + 1, day: day > known.day ? day : known.day } : known);
+    }
+    const known = [...things.values()];
+    ofList.set(items, { products, known });
+    return known;
+}
+
+/** By thing, with the list that has bought it most often first. */
+function everywhere(library: Library): Map<string, Known[]> {
+    const lists = library.lists.get();
+    let things = ofLists.get(lists);
+    if (things) return things;
+    ofLists.set(lists, things = new Map());
+    for (const { id } of lists) {
+        for (const known of knownOn(library, id)) {
+            const others = things.get(known.thing);
+            if (!others) things.set(known.thing, [known]);
+            else if (known.uses > others[0].uses) others.unshift(known);
+            else others.push(known);
+        }
+    }
+    return things;
+}
+
+/** One for each thing that is not hidden: the list's own, if it has one. */
+function offered(library: Library, list: ID): Known[] {
+    const products = library.products(list);
+    return [...everywhere(library)].flatMap(([thing, all]) => {
+        const own = all.find((known) => known.list === list);
+        return own?.isHidden || !own && (products.of(thing) || all.some(({ isHidden }) => isHidden)) ? [] : own ?? all[0];
+    });
+}
+
+/** The lists that make a name be suggested for this one. */
+export function sources(library: Library, list: ID, name: string): ID[] {
+    const lists = [...new Set(everywhere(library).get(thingOf(name))?.map((known) => known.list))];
+    return lists.includes(list) ? [list] : lists;
+}
+
+/** Tells the category that an item of a name gets on the list if none is given. */
+export function categoriser(library: Library, list: ID): (name: string) => string | null {
+    const [categorise, products] = [groceries.get().categoriser(library.items(list)), library.products(list)];
+    const elsewhere = (thing: string): string | null => everywhere(library).get(thing)?.find(({ category }) => category !== null)?.category ?? null;
+    return (name) => categorise(name, products.of(thingOf(name))?.category ?? elsewhere(thingOf(name)));
+}
+
+/** Those of the catalogue's names that are not among `taken`, in singular or plural. */
+function without(names: readonly string[], taken: readonly string[]): string[] {
+    if (names.length === 0) return [];
+    const catalogue = groceries.get();
+    const [keys, takenKeys] = [catalogue.keys(names), new Set(catalogue.keys(taken))];
+    return names.filter((_, index) => !takenKeys.has(keys[index]));
+}
+
+const byName = (left: Known, right: Known): number => left.thing < right.thing ? -1 : 1;
+
+/**
+ * Suggests names that contain what was typed. Names that begin with it come first, then names with
+ * a word that does; within these, those of this list and often bought ones. What is left of `limit`
+ * is filled from the catalogue.
+ */
+export function suggest(library: Library, list: ID, typed: string, limit: number): Suggestion[] {
+    const wanted = fold(typed);
+    if (wanted === "") return [];
+    const open = library.items(list).filter(({ checked }) => !checked);
+    const openThings = new Set(open.map(({ thing }) => thing));
+    const found = offered(library, list).flatMap((known) => {
+        const name = foldedName(known);
+        const place = name.indexOf(wanted);
+        if (place < 0 || openThings.has(known.thing)) return [];
+        const starts = place === 0 ? 1_000 : name[place - 1] === " " ? 500 : 0;
+        return { known, rank: starts + (known.list === list ? 200 : 0) + Math.min(known.uses, 100) };
+    });
+    found.sort((left, right) => right.rank - left.rank || daysBetween(left.known.day, right.known.day) || byName(left.known, right.known));
+    const names = found.slice(0, limit).map(({ known }) => known.name);
+    const catalogue = groceries.get();
+    const more = names.length < limit && catalogue.isShopping(library.items(list)) ? catalogue.suggest(typed) : [];
+    names.push(...without(more, [...names, ...open.map(({ name }) => name)]).slice(0, limit - names.length));
+    const categoryOf = categoriser(library, list);
+    const isForgettable = (name: string): boolean => {
+        const good = catalogue.find(name);
+        return !(good && catalogue.key(good.name) === catalogue.key(name)) && sources(library, list, name).some((each) => library.mayEdit(each));
+    };
+    return names.map((name, place) => ({ name, category: categoryOf(name), isForgettable: place < found.length && isForgettable(name) }));
+}
+
+/**
+ * What may be wanted again, the most usual first: what is bought often and lately, then the commonest
+ * things of the catalogue. Of what was only on other lists, groceries are offered. All that was
+ * bought from this list in the week before its last trip is there.
+ */
+export function usual(library: Library, list: ID, day: string): Suggestion[] {
+    const catalogue = groceries.get();
+    const ranked = offered(library, list).map((known) =>
+        ({ known, rank: (known.uses || 0.5) * 0.5 ** (Math.max(0, daysBetween(known.day, day)) / halfLifeDays) * (known.list === list ? 3 : 1) }));
+    const all = ranked.sort((left, right) => right.rank - left.rank || byName(left.known, right.known)).map(({ known }) => known);
+    const bought = all.filter((known) => known.list === list && known.uses > 0);
+    const last = bought.reduce((last, known) => known.day > last ? known.day : last, "");
+    const lately = new Set(bought.filter((known) => daysBetween(known.day, last) < 7).slice(0, consideredMax));
+    const best = all.slice(0, consideredMax).filter((known) => known.list === list || catalogue.find(known.name)).slice(0, usualMax);
+    const own = [...new Set([...best, ...lately])];
+    const hidden = library.products(list).all.filter((product) => product.hidden);
+    const common = without(catalogue.common, [...own, ...hidden].map(({ name }) => name)).slice(0, Math.max(0, usualMax - own.length));
+    const categoryOf = categoriser(library, list);
+    const suggestion = (name: string): Suggestion => {
+        const aisle = catalogue.find(name)?.aisle;
+        return { name, category: categoryOf(name) ?? (aisle === undefined ? null : catalogue.aisles[aisle]) };
+    };
+    return [
+        ...own.map((known) => ({ ...suggestion(known.name), uses: known.uses, isRecent: lately.has(known), photo: known.photo })),
+        ...common.map(suggestion),
+    ];
+}
+
+export function categories(library: Library, list: ID): string[] {
+    const here = library.items(list).map(({ category }) => category);
+    const known = [...everywhere(library).values()].flat().sort((left, right) => Number(right.list === list) - Number(left.list === list) || right.uses - left.uses);
+    const used = [...new Set([...here, ...known.map(({ category }) => category)])].filter((category): category is string => Boolean(category));
+    const catalogue = groceries.get();
+    if (!catalogue.isShopping(library.items(list))) return used;
+    const named = new Set(used.map((category) => catalogue.aisleNamed(category)));
+    return [...used, ...catalogue.aisles.filter((_, aisle) => !named.has(aisle))];
+}

@@ -1,0 +1,11 @@
+// What the progress of a list counts.
+import { groceries } from "../../groceries/catalogue";
+import type { Item } from "../../model/types";
+
+const tripMilliseconds = 12 * 3_600_000;
+
+/** On a list for shopping, what was ticked on an earlier trip does not count. On a packing list it does. */
+export function counted(items: readonly Item[], now = Date.now()): readonly Item[] {
+    const current = items.filter(({ checked, updatedMilliseconds }) => !checked || now - updatedMilliseconds < tripMilliseconds);
+    return current.length < items.length && groceries.get().isShopping(items) ? current : items;
+}
