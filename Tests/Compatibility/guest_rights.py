@@ -60,7 +60,9 @@ def statuses(url: str, guest: Person, owner: Person, list_id: str) -> dict[str, 
     operations = [(m.upper(), p) for p in paths for m in paths[p] if m != "parameters"]
     # Removals come late, and the log-out last.
     last = [f"{LIST}/items/{{item}}", "/v1/sessions"]
-    operations.sort(key=lambda each: (each[0] == "DELETE", [each[1] == path for path in last][::-1]))
+    operations.sort(
+        key=lambda each: (each[0] == "DELETE", [each[1] == path for path in last][::-1])
+    )
     found = {}
     for method, path in operations:
         target = re.sub(r"\{(\w+)\}", lambda name: values.get(name[1], "0" * 32), path)

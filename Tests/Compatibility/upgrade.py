@@ -10,6 +10,7 @@ import guest_rights
 import releases
 import rolling
 import story
+import story_products
 import story_push
 import story_ring
 import story_rows
@@ -61,6 +62,8 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
     checks.command_line_delivers(kept, anna, unsent[kept])
     checks.command_line_goes_on(kept, anna)
     print("ok  the old command line delivers its edits once, refreshes, and syncs both ways")
+    story_products.command_line_goes_on(kept, anna)
+    print("ok  it syncs a list with products, a photo and weekdays, and keeps them")
     checks.command_line_delivers(CommandLine(TODAY, updated.folder), anna, unsent[updated])
     for larder in kept, updated:
         checks.command_line_goes_on(CommandLine(TODAY, larder.folder), anna)
@@ -94,8 +97,9 @@ def _test_browser(device: Device, person: Person, unsent: dict[str, Any], old: B
     device.go_online()
     checks.browser_delivers(device, person, unsent)
     checks.browser_goes_on(device, person, list_id, "before")
+    story_products.app_goes_on(device, person)
     assert page.evaluate("performance.timeOrigin") == loaded, "the old app was reloaded"
-    print("ok  the old web app delivers its edits once, refreshes, and syncs both ways")
+    print("ok  the old web app delivers its edits once, syncs both ways, and keeps products")
     if (old.webapp / "sw.js").read_bytes() != (TODAY.webapp / "sw.js").read_bytes():
         page.evaluate(UPDATE)
         with page.expect_event("load"):

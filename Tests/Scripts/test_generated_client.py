@@ -10,7 +10,10 @@ from deployment import deployed
 from programs import TODAY, run
 
 # As Services/Gateway/HTTP/README.md has it.
-CONFIGURATION = "content_type_overrides: {application/vnd.larder.sync: application/octet-stream}"
+CONFIGURATION = (
+    "content_type_overrides: {application/vnd.larder.sync: application/octet-stream,"
+    " image/jpeg: application/octet-stream}"
+)
 
 
 def test_it_has_every_operation_and_edits_a_list(tmp_path, monkeypatch):

@@ -1,0 +1,45 @@
+"""Devices of a release on a list that has products, a photo and a chore on several days."""
+
+import photos
+from api import Person
+from command_line import CommandLine
+from device import Device
+from waiting import equals
+from web_app import show_list
+
+
+def fill(person: Person, name: str) -> str:
+    list_id = person.create_list(name)
+    items = f"/lists/{list_id}/items"
+    coffee = person.call("POST", items, {"text": "500 g coffee", "checked": True})["id"]
+    assert photos.request(person, "PUT", list_id, coffee, photos.taken())[0] == 200
+    person.remove(list_id, coffee)
+    person.call("POST", items, {"text": "coffee\nbins every Monday and Thursday"})
+    return list_id
+
+
+def is_kept(person: Person, list_id: str) -> None:
+    """After the device has ticked both items."""
+    equals(lambda: person.item(list_id, "coffee")["checked"], True, "its tick arrives")
+    coffee, bins = (person.item(list_id, name) for name in ("coffee", "bins"))
+    (product,) = person.call("GET", f"/lists/{list_id}/products")["products"]
+    assert coffee["photo"] and product["photo"] == coffee["photo"] and product["target"] == 500
+    assert (bins["checked"], bins["weekdays"]) == (False, ["MO", "TH"])
+
+
+def command_line_goes_on(larder: CommandLine, person: Person) -> None:
+    list_id = fill(person, "Remembered")
+    larder.sync()
+    assert [item["name"] for item in larder("show", list_id)["items"]] == ["coffee", "bins"]
+    larder("check", list_id, "bins", "coffee")
+    larder.sync()
+    is_kept(person, list_id)
+
+
+def app_goes_on(device: Device, person: Person) -> None:
+    list_id = fill(person, "Recalled")
+    show_list(device, list_id, "Recalled").wait_names("coffee", "bins")
+    device.checkbox("bins").click()
+    device.check("coffee")
+    device.wait_saved()
+    is_kept(person, list_id)
