@@ -308,7 +308,7 @@ class Tour:
         expect(page.locator(".item:has(.plan-due)")).to_have_count(len(WORDS[self.language].chores))
         page.locator(".item:has(.plan-due) .item-name").first.click()
         page.locator(".plan-fields .choice:has(.avatar)").first.click()
-        page.locator(".plan-fields .choice").last.click()
+        self.button("plan.own").click()
         expect(page.locator(".plan-own")).to_be_visible()
         yield "who, when and how often"
         page.locator(".dialog-foot [type=submit]").click()

@@ -8,7 +8,9 @@ from playwright.sync_api import expect
 
 def products(tour) -> Iterator[str]:
     page, person, list_id = tour.page, tour.person, tour.home.shopping
-    first, second = [item for item in person.items(list_id) if not item["checked"]][:2]
+    first, second = [
+        item for item in person.items(list_id) if not item["checked"] and not item["shops"]
+    ][:2]
     photos.request(person, "PUT", list_id, first["id"], photos.taken())
     for item in first, second:
         person.remove(list_id, person.add(list_id, item["name"], checked=True, target=2)["id"])
