@@ -5,7 +5,7 @@ internal import Observability
 /// Keeps each photo as a document in the ring.
 struct PhotoStore: Sendable {
     /// A tick that meets an upload on its way to the shards waits for one part at most.
-    private static let partBytes = 32 << 10
+    private static let partBytes = 16 << 10
     private static let restMax = Duration.milliseconds(50)
     private static let readsAtOnce: UInt64 = 4
     /// An upload may be under way for so long, or be waiting for the edit that refers to it.
