@@ -73,8 +73,9 @@ package struct Adding: Sendable {
             guard let old = Recall(draft, from: ticked, by: hand) else {
                 return (.added, make(product?.recalled(for: draft) ?? draft))
             }
-            let wish = product?.completing(old.draft) ?? old.draft
-            return (.reopened, make(wish, inPlaceOf: old.place))
+            let isOverruled = ticked.contains { product?.overrules($0) == true }
+            let wish = isOverruled ? product?.recalled(for: draft) : product?.completing(old.draft)
+            return (.reopened, make(wish ?? old.draft, inPlaceOf: old.place))
         }
         var wish = draft
         wish.category = table.rows[first].details.category ?? draft.category

@@ -17,6 +17,9 @@ package struct Product: Sendable {
     /// The name of the product that stands for this one.
     package var mergedInto: String?
 
+    /// The wishes that were listed when somebody edited it. What they say is older than that.
+    var overruled: [EntryID] = []
+
     static let usesMax: Int64 = 1_000_000
 
     package init(name: String) { details = ItemDraft(name: name) }
@@ -30,6 +33,7 @@ package struct Product: Sendable {
         (self.id, mergedInto) = (id, value(.mergedInto)?.text)
         uses = max(0, min(Self.usesMax, value(.uses)?.integer ?? 0))
         lastUsed = value(.lastUsed)?.text.flatMap { CivilDate($0) }
+        overruled = Text(value(.overruled)?.text ?? "").words.compactMap { EntryID(hex: $0.string) }
         isHidden = value(.hidden)?.truth == true
         guard let (origin, amount) = Text(value(.usual)?.text ?? "").cut(at: " ") else { return }
         let (count, unit) = amount.cut(at: " ") ?? (amount, "")
@@ -59,6 +63,7 @@ package struct Product: Sendable {
             .text(.usual, hasAmount ? amount.phrase.string : nil),
             .set(.uses, uses == 0 ? .null : .int(uses)), .text(.lastUsed, lastUsed?.text),
             .set(.hidden, isHidden ? .bool(true) : .null), .text(.mergedInto, mergedInto),
+            .text(.overruled, overruled.map { Text($0.hex) }.phrase.nonEmpty?.string),
         ]
     }
 
@@ -91,6 +96,8 @@ package struct Product: Sendable {
         if let day = other.lastUsed { lastUsed = max(day, lastUsed ?? day) }
     }
 
+    func overrules(_ row: ItemRow) -> Bool { row.wishes.contains { overruled.contains($0.id) } }
+
     mutating func setAmount(of draft: ItemDraft) {
         (details.target, details.unit, details.origin) = (draft.target, draft.unit, draft.origin)
     }
@@ -103,12 +110,15 @@ package struct Product: Sendable {
         return draft
     }
 
-    /// The same for a thing that is not listed. A bare name gets the usual amount too.
+    /// The same for a thing that is not listed. A bare name gets the usual amount too, but no alias:
+    /// it makes a row of its own, which would ask for that a second time.
     func recalled(for asked: ItemDraft) -> ItemDraft {
         var draft = completing(asked)
         // Phones begin a line with a capital.
         if Text(asked.name).caseless == Text(details.name).caseless { draft.name = details.name }
-        guard asked.said.amount == nil, details.target != nil || !details.note.isBlank else {
+        guard Sameness.thing(asked.said.name) == Sameness.thing(Text(details.name)),
+            asked.said.amount == nil, details.target != nil || !details.note.isBlank
+        else {
             return draft
         }
         if details.target != nil { (draft.target, draft.unit) = (details.target, details.unit) }

@@ -5,6 +5,7 @@ package import PlainText
 extension Products {
     /// A longer one is no lasting note, and would fill the list.
     package static let noteBytesMax = 1_000
+    private static let overruledMax = 16
 
     /// Whether the action may change a product, so that they have to be read.
     package static func follow(_ action: RowAction, on row: ItemRow) -> Bool {
@@ -35,7 +36,7 @@ extension Products {
         for row in ItemRow.all(wishes.filter { $0.draft.checked }, today: today).reversed() {
             let isNew = count(row.name)
             change(row.name) { product in
-                product.take(row)
+                if !product.overrules(row) { product.take(row) }
                 product.uses = min(Product.usesMax, product.uses + (isNew ? 1 : 0))
                 product.lastUsed = max(today, product.lastUsed ?? today)
             }
@@ -74,6 +75,9 @@ extension Products {
             let isSame = new.target == old.target && new.unit.words == old.unit.words
             (product.details, product.details.name) = (new, old.name)
             product.details.origin = isSame ? old.origin : nil
+            if !isSame || new.note.words != old.note.words || new.shops != old.shops {
+                product.overruled = wishes.prefix(Self.overruledMax).map { $0.id }
+            }
         }
         let (was, made) = (old.texts, new.texts)
         return wishes.compactMap { wish in

@@ -89,12 +89,13 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// The days of a weekly `Repetition`: “MO,TH”.
     package static let weekdays = Field(rawValue: 46)
 
-    /// Set on a `Product` of ItemRules, like the next four.
+    /// Set on a `Product` of ItemRules, like the next five.
     package static let usual = Field(rawValue: 65)
     package static let uses = Field(rawValue: 66)
     package static let lastUsed = Field(rawValue: 67)
     package static let hidden = Field(rawValue: 68)
     package static let mergedInto = Field(rawValue: 69)
+    package static let overruled = Field(rawValue: 70)
 
     package static let username = Field(rawValue: 48)
     package static let passwordVerifier = Field(rawValue: 49)

@@ -80,6 +80,26 @@ struct ProductTests {
         #expect(drafts == [ItemDraft(name: "coffee")] && anna.rows[0].details == drafts[0])
     }
 
+    @Test(
+        "An edit of a product outlasts the item that was listed, whether cleared or replaced",
+        arguments: [true, false])
+    func edited(isCleared: Bool) {
+        var anna = Self.afterCoffee()
+        anna.add("1 kg coffee")
+        anna.act(.change(details: [.set(.note, .string("for the party"))]))
+        anna.tick()
+        var products = anna.products
+        let new = ItemDraft(name: "coffee", target: 250, unit: "g", note: "decaf")
+        let following = products.edit("coffee", to: new, listed: anna.wishes)
+        anna.apply(following + products.edits)
+        if isCleared { anna.act(.remove) }
+        anna.add("coffee")
+        #expect(anna.shown == ["250 g coffee"] && anna.rows[0].details.note == "decaf")
+        anna.act(.change(amount: .typed(Amount(750, "g"))))
+        anna.buyAll()
+        #expect(anna.products.named("coffee")?.details.target == 750)
+    }
+
     @Test("Concurrent amounts end at one of them, with its unit")
     func amounts() {
         var (anna, ben) = (Phone(1), Phone(2, now: 9_000))
@@ -101,7 +121,7 @@ struct ProductTests {
         anna.remember { $0.rename("cofee", to: "coffee") }
         #expect(anna.names == ["coffee"] && anna.products.named("kofi")?.uses == 3)
         anna.add("cofee")
-        #expect(anna.shown == ["500 g cofee"])
+        #expect(anna.shown == ["cofee"] && anna.rows[0].details.note == "beans")
         anna.buyAll()
         anna.remember { $0.rename("coffee", to: "Kofi") }
         #expect(anna.names == ["Kofi"] && anna.products.named("coffee")?.uses == 4)
