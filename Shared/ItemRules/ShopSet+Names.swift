@@ -5,7 +5,12 @@ extension [ShopView] {
     /// Whatever the case. Two people may each have added a shop of that name.
     package func named(_ name: String) -> [ShopView] {
         let wanted = Text(name).trimmed.caseless
-        return filter { $0.name.map { Text($0).caseless } == wanted }
+        return filter { Text($0.title).caseless == wanted }
+    }
+
+    package func isFree(_ name: String, for shop: EntryID) -> Bool {
+        let namesakes = named(name)
+        return namesakes.isEmpty || namesakes.contains { $0.id == shop }
     }
 
     /// The fields of a new shop. It begins with the order of the first.

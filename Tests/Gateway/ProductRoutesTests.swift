@@ -69,6 +69,7 @@ struct ProductRoutesTests {
             )
             #expect(try await send("PATCH", shop, #"{"name":"Bakery"}"#).text("name") == "Bakery")
             #expect(try await send("PATCH", usual, #"{"name":"Corner"}"#).text("name") == "Corner")
+            #expect(try await send("PATCH", shop, #"{"name":"corner"}"#).status == 422)
             for name in [" ", String(repeating: "n", count: 501)] {
                 #expect(try await send("POST", "/shops", #"{"name":"\#(name)"}"#).status == 422)
             }

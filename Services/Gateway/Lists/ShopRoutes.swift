@@ -36,6 +36,9 @@ struct ShopRoutes: Sendable {
                 let name = try ListHandler.name(await call.json(Named.self).name, of: "a shop")
                 let list = try await edit(call, by: caller) { edit, shops in
                     _ = try Self.answer(id, in: shops)
+                    guard shops.isFree(name.text ?? "", for: id) else {
+                        throw APIError(.invalidField, "Another shop of this list has this `name`.")
+                    }
                     edit.change(EntryKey(.shops, id), [.set(.name, name)])
                 }
                 return .json(try Self.answer(id, in: list))

@@ -52,12 +52,16 @@ extension ReplicaWriter {
         -> String
     {
         try editable(list)
-        let all = try db.view(of: require(list)).list.allShops.map {
+        let shops = try db.view(of: require(list)).list.allShops
+        let all = shops.map {
             NameChoice.Candidate(id: $0.id, name: $0.title)
         }
         let id = try NameChoice.choose(
             name, "shop", from: all, to: .destroy, exactly: takesExactNames)
         if let new {
+            guard shops.isFree(new, for: id) else {
+                throw DeviceError.refused("shop_exists", "Another shop of this list has that name.")
+            }
             try edit(
                 list, EntryKey(.shops, id), [.set(.name, .string(Self.checked(new, of: "shop")))])
         } else if id == .zero {

@@ -2,7 +2,7 @@
 import { collections, fields, type Change, type Key } from "../../core/forms";
 import { checked, type DeedWriter } from "./deeds";
 import type { Steps } from "./steps";
-import type { ID, Item, Shop } from "../types";
+import { ModelError, type ID, type Item, type Shop } from "../types";
 
 /** The server takes no longer values. */
 const aislesBytesMax = 65_536;
@@ -49,9 +49,16 @@ export class ShopCommands {
         });
     }
 
+    private free(list: ID, typed: string, id?: ID): string {
+        const name = checked(typed, "name");
+        const namesakes = this.steps.library.shops(list).filter((shop) => shop.name?.toLowerCase() === name.toLowerCase());
+        if (namesakes.length > 0 && !namesakes.some((shop) => shop.id === id)) throw new ModelError("shop_exists", "Another shop has this name.");
+        return name;
+    }
+
     async addShop(list: ID, name: string): Promise<void> {
         this.steps.require(list, "edit");
-        const changes = changesOfShop({ name: checked(name, "name"), aisles: this.steps.library.shop(list).aisles });
+        const changes = changesOfShop({ name: this.free(list, name), aisles: this.steps.library.shop(list).aisles });
         await this.steps.perform({ kind: "add", params: { name }, list }, async (writer) => {
             const id = await writer.add(list, changes, collections.shops);
             (await writer.here(list)).shop = id;
@@ -60,7 +67,7 @@ export class ShopCommands {
 
     async renameShop(list: ID, id: ID, name: string): Promise<void> {
         this.steps.require(list, "edit");
-        const set = checked(name, "name");
+        const set = this.free(list, name, id);
         await this.steps.perform({ kind: "edit", params: { name }, list }, (writer) => writer.edit(list, shop(id), [{ field: fields.name, set }]));
     }
 
