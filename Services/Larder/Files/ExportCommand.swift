@@ -30,6 +30,11 @@ struct ExportCommand: AsyncParsableCommand {
     func run() async throws {
         let copy = try await options.open(pulling: list.map { .named([$0]) } ?? .all)
         try write(await text(copy))
+        if list != nil, format == nil, !options.device.json,
+            ["json", "csv", "md"].contains(URL(filePath: output ?? "").pathExtension.lowercased())
+        {
+            Terminal.err("larder: the file is plain text, whatever its name. See --format.")
+        }
         // Also with --json, because the output is a file to keep.
         try await copy.staleness()?.warn()
     }
