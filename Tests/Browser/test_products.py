@@ -92,14 +92,18 @@ def test_last_weeks_twenty_things_are_back_on_a_new_phone_with_their_details(
 
 def test_done_shopping_leaves_what_was_not_found_and_can_be_undone(device, person, groceries):
     page = device.open_list(groceries).page
+    device.wait_saved()
+    device.go_offline()
     page.get_by_role("button", name="Shop with this list").click()
     shop = page.get_by_role("dialog", name="Groceries")
-    expect(shop.get_by_role("button", name="Done shopping")).to_have_count(0)
+    expect(shop.get_by_role("button", name="Done shopping")).to_be_disabled()
     for name in "milk", "apples, 3":
         shop.get_by_role("checkbox", name=name).click()
         expect(shop.get_by_role("checkbox", name=name)).to_be_checked()
     shop.get_by_role("button", name="Done shopping").click()
     expect(shop).to_have_count(0)
+    device.wait_sync("Offline · 4 waiting")
+    device.go_online()
     device.wait_names("bread")
     expect(page.locator(".list-progress")).to_contain_text(words("0 of 1 done"))
     equals(lambda: uses(person, groceries), {"apples": 1, "milk": 1}, "both are remembered")
@@ -161,7 +165,7 @@ def test_products_are_edited_merged_and_forgotten(device, person, groceries):
     expect(form.get_by_role("button", name="Save")).to_be_disabled()
     form.get_by_label("Usual amount").fill("1.5 l")
     form.get_by_label("Note").fill("<b>whole</b>")
-    form.get_by_role("button", name="Save").click()
+    device.page.go_back()
     expect(dialog.get_by_text("<b>whole</b>")).to_be_visible()
     for is_undone in True, False:
         product_editor(device, "secret").get_by_role("button", name="Forget").click()

@@ -135,7 +135,7 @@ export class Library {
         const photos = this.device.unsentPhotos ?? [];
         let [count, since] = [photos.length, (photos[0]?.at ?? null) as number | null];
         for (const shown of this.documents.values()) {
-            count += shown.pending;
+            count += shown.changes;
             if (shown.pendingSince !== null) since = Math.min(since ?? Infinity, shown.pendingSince);
         }
         return { count, since };
@@ -238,7 +238,7 @@ export class Library {
         return {
             id, name: this.name(id), role: this.role(id), itemCount, openCount, due, memberCount: members.length, others,
             pinned: truth(shelf, fields.pinned), ...place,
-            updatedMilliseconds: updated || null, pending: shown.pending, trouble: troubleOf(shown),
+            updatedMilliseconds: updated || null, pending: shown.changes, trouble: troubleOf(shown),
         };
     }
 

@@ -29,6 +29,8 @@ export class Shown {
     readonly waiting = new Map<string, number>();
     pending = 0;
     pendingSince: number | null = null;
+    /** Those of the waiting operations that only keep the list's memory. */
+    private unseen = 0;
     readonly rows = new ListRows(this, (left, right) => compare(this.placeOf(left), this.placeOf(right)));
     /** The photo of each item and product that has one, by `keyText`. */
     readonly photos = new Map<string, string>();
@@ -57,8 +59,14 @@ export class Shown {
             else this.waiting.delete(key);
             this.touch(key);
             this.pending += more;
+            if (Number(key.slice(0, -32)) >= collections.retired) this.unseen += more;
         }
         this.pendingSince = reading.pendingSince;
+    }
+
+    /** How many changes wait, as people count them. 0 only if no operation does. */
+    get changes(): number {
+        return Math.max(this.pending - this.unseen, Math.min(1, this.pending));
     }
 
     private touch(key: string): void {

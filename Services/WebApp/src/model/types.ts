@@ -279,7 +279,7 @@ export interface RemoteChange {
 export interface UndoStep {
     id: number;
     kind: "add" | "edit" | "check" | "uncheck" | "repeat" | "take" | "remove" | "move" | "clear" | "resolve"
-        | "transfer" | "copy" | "aisles" | "create" | "rename" | "trash" | "archive" | "pin" | "template";
+        | "product" | "forget" | "transfer" | "copy" | "aisles" | "create" | "rename" | "trash" | "archive" | "pin" | "template";
     /** `off`: the step took a list out of the trash or the archive, unpinned it, or made it no template. */
     params: { count?: number; name?: string; due?: string; to?: string; off?: boolean };
     list: ID;
@@ -300,7 +300,7 @@ export interface Suggestion {
 /**
  * An error with a code: one of the server's, or `offline`, `proxy_login`, `storage_full`,
  * `storage_refused`, `forbidden`, `empty_name`, `too_long`, `too_many`, `name_needed`, `photo_unreadable`,
- * `photo_too_large`, `photo_blocked`, `photos_full`, or `unknown_account` for an account that is not on this device any more.
+ * `photo_too_large`, `photo_blocked`, `photos_full`, `shop_exists`, or `unknown_account` for an account that is not on this device any more.
  */
 export class ModelError extends Error {
     constructor(readonly code: string, message: string) {

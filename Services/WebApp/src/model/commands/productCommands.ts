@@ -33,7 +33,7 @@ export class ProductCommands {
         const draft = { ...given, name: checked(given.name, "name") };
         for (const what of ["note", "category", "unit"] as const) draft[what] &&= checked(draft[what] ?? "", what);
         const { library } = this.steps;
-        await this.steps.perform({ kind: "edit", params: counted(1, draft.name), list }, (writer) => {
+        await this.steps.perform({ kind: "product", params: counted(1, name), list }, (writer) => {
             const products = library.products(list);
             const product = products.of(thingOf(name));
             const wishes = product ? thingsOf(product).flatMap((thing) => library.wishesFor(list, thing)) : [];
@@ -43,7 +43,7 @@ export class ProductCommands {
 
     async forgetProduct(list: ID, name: string): Promise<void> {
         this.steps.require(list, "edit");
-        await this.steps.perform({ kind: "remove", params: counted(1, name), list }, (writer) =>
+        await this.steps.perform({ kind: "forget", params: counted(1, name), list }, (writer) =>
             writer.apply(list, productRules.forget(this.steps.library.products(list).stored, name)));
     }
 

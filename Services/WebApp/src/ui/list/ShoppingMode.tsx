@@ -81,11 +81,8 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
         if (row.kind === "group") return <GroupHead key={row.key} row={row} {...place} />;
         if (row.kind === "completed") {
             return (
-                <div key={row.key} role="listitem" className="group-head shopping-done" data-key={row.key} aria-posinset={index + 1} aria-setsize={rows.length}>
+                <div key={row.key} role="listitem" className="group-head" data-key={row.key} aria-posinset={index + 1} aria-setsize={rows.length}>
                     <h2><span>{plural("list.completed", row.count)}</span></h2>
-                    {!readOnly && content.items.some(isClearable) && (
-                        <Button kind={left === 0 ? "primary" : "plain"} icon="check" label={t("shopping.finish")} onClick={() => void finish()} />
-                    )}
                 </div>
             );
         }
@@ -103,7 +100,12 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
                 <Unsynced model={model} />
                 <ShopChoice model={model} content={content} />
             </div>
-        } footer={!readOnly && <AddBox model={model} list={content.id} items={content.items} shops={pictures} onAdded={onAdded} onLeave={onClose} />}>
+        } footer={!readOnly && <>
+            {/* It is there from the start, so that it never appears under a finger. */}
+            <Button kind={left === 0 ? "primary" : "ghost"} className="shopping-done" icon="check" label={t("shopping.finish")}
+                disabled={!content.items.some(isClearable)} onClick={() => void finish()} />
+            <AddBox model={model} list={content.id} items={content.items} shops={pictures} onAdded={onAdded} onLeave={onClose} />
+        </>}>
             {(elsewhere > 0 || showsAll) && (
                 <Button kind="ghost" className="shopping-elsewhere" icon={showsAll ? "eyeOff" : "eye"} aria-expanded={showsAll}
                     label={t("shopping.elsewhere", { count: elsewhere })} onClick={() => setShowsAll(!showsAll)} />

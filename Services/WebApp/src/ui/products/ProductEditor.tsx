@@ -1,12 +1,13 @@
-// The sheet that edits a product. Giving it the name of another merges the two.
+// The sheet that edits a product. Giving it the name of another merges the two. As in the editor of
+// an item, only Escape and Cancel leave it as it was.
 import { useId, useRef, useState } from "react";
-import type { ReactElement } from "react";
+import type { KeyboardEvent, ReactElement } from "react";
 import { rules } from "../../core/rules";
 import { thingOf } from "../../core/things";
 import { t } from "../../i18n/i18n";
 import { thingsOf } from "../../model/products/listProducts";
 import type { ListContent, Model, Product, ProductDraft } from "../../model/types";
-import { Button, Checkbox, Dialog, Field } from "../kit";
+import { Button, Checkbox, Dialog, Field, IconButton, toast } from "../kit";
 import { CategoryChips } from "../list/CategoryChips";
 import { ShopChips } from "../list/ItemShops";
 import { cut } from "../list/words";
@@ -43,12 +44,23 @@ export function ProductEditor({ model, content, product, onClose }: ProductEdito
         if (await done(command())) onClose();
         isSaving.current = false;
     };
+    const save = (): void => {
+        if (!whole) toast({ kind: "error", text: t("products.amountUnclear") });
+        if (Object.keys(typed).length === 0 && amount === null) onClose();
+        else void finish(() => model.editProduct(content.id, product.name, { ...draft, name: name || product.name }));
+    };
+    const press = (event: KeyboardEvent): void => {
+        if (event.key !== "Escape") return;
+        event.preventDefault();
+        event.stopPropagation();
+        onClose();
+    };
     return (
-        <Dialog title={t("list.editItem", { name: cut(product.name) })} onClose={onClose}
-            onSubmit={() => name && whole && void finish(() => model.editProduct(content.id, product.name, draft))}
+        <Dialog title={t("list.editItem", { name: cut(product.name) })} onClose={save} onKeyDown={press} onSubmit={() => name && whole && save()}
             footer={<>
-                <Button kind="ghost" icon="trash" label={t("products.forget")} onClick={() => void finish(() => model.forgetProduct(content.id, product.name))} />
+                <IconButton icon="trash" label={t("products.forget")} onClick={() => void finish(() => model.forgetProduct(content.id, product.name))} />
                 <span className="spacer" />
+                <Button kind="ghost" label={t("common.cancel")} onClick={onClose} />
                 <Button kind="primary" type="submit" label={t(merged ? "products.merge" : "common.save")} disabled={!name || !whole} />
             </>}>
             <div className="editor">

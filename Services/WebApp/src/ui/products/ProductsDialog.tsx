@@ -5,6 +5,7 @@ import { fold } from "../../core/fold";
 import { compareNames, t } from "../../i18n/i18n";
 import type { ID, ListContent, Model, Product } from "../../model/types";
 import { Button, Dialog, Empty, Field, useStore } from "../kit";
+import { Category } from "../list/Category";
 import { formatAmount } from "../list/format";
 import { Picture } from "../list/Picture";
 import { shopNames } from "../list/shopWords";
@@ -59,7 +60,8 @@ interface ProductRowProps {
 function ProductRow({ model, content, product, onEdit }: ProductRowProps): ReactElement {
     const { name, target, unit = null, category, shops, note = "", photo, uses, hidden } = product;
     const details = [
-        target && formatAmount(target, unit), category, shopNames(shops?.join(" ") ?? null, content.shops), cut(note, 60), hidden && t("products.hidden"),
+        target && formatAmount(target, unit), category && <Category key="category" name={category} />,
+        shopNames(shops?.join(" ") ?? null, content.shops), cut(note, 60), hidden && t("products.hidden"),
     ].filter(Boolean);
     const face = <>
         {photo ? <Photo photos={model} id={photo} /> : <Picture name={name} />}

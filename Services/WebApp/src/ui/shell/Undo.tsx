@@ -82,7 +82,7 @@ async function turn(command: () => Promise<boolean>, success: string, what: stri
     busy = false;
 }
 
-const counted: readonly UndoStep["kind"][] = ["add", "edit", "check", "uncheck", "repeat", "take", "remove", "move", "clear", "transfer", "copy"];
+const counted: readonly UndoStep["kind"][] = ["add", "edit", "check", "uncheck", "repeat", "take", "remove", "move", "clear", "transfer", "copy", "product", "forget"];
 
 function words(model: Model, { kind, params: { count = 1, name, due, to = "", off }, list }: UndoStep): string {
     if (kind === "repeat" && count === 1 && due) return t("undo.repeat", { name: name ?? "", date: dayWords(due) });
