@@ -117,7 +117,9 @@ def test_progress_counts_this_trip_but_all_of_a_packing_list(device, person, gro
     for name in "passport", "charger", "socks", "tent":
         person.add(packing, name, checked=name == "tent")
     person.edit(groceries, person.item(groceries, "milk")["id"], checked=True)
-    progress = device.open_list(groceries).page.locator(".list-progress")
+    progress = device.open_list(packing).page.locator(".list-progress")
+    expect(progress).to_contain_text(words("1 of 4 done"))
+    device.open_list(groceries)
     expect(progress).to_contain_text(words("1 of 3 done"))
     device.wait_installed()
     device.go_offline()
