@@ -1,9 +1,12 @@
 """Devices of a release on a list that has products, a photo and a chore on several days."""
 
+from typing import Any
+
 import photos
 from api import Person
 from command_line import CommandLine
 from device import Device
+from story import read_list
 from waiting import equals
 from web_app import show_list
 
@@ -43,3 +46,15 @@ def app_goes_on(device: Device, person: Person) -> None:
     device.check("coffee")
     device.wait_saved()
     is_kept(person, list_id)
+
+
+def habits_have_moved(person: Person, household: dict[str, Any]) -> None:
+    """The browser of 0.3.0 noted its eggs for its own list and for the one where it first saw
+    them. Moving them there is an edit, which changes that list's version and time, and no more."""
+    own, first = (household["rows"][name]["ids"][0] for name in ("browser", "servers"))
+    for list_id in own, first:
+        products = person.call("GET", f"/lists/{list_id}/products")["products"]
+        assert "eggs" in [product["name"] for product in products], products
+    stored, found = household["lists"][first], read_list(person, first)
+    for part, field in ("list", "version"), ("summary", "updatedAt"):
+        stored[part][field] = found[part][field]

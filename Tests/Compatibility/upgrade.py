@@ -24,7 +24,7 @@ from web_app import browser_of
 
 # Services of earlier releases do not understand today's.
 FIRST_ROLLING = "4ff584e"
-LAST_WITHOUT_LINKS = "d2f27eb"
+LAST_WITHOUT_LINKS = LAST_WITH_HABITS = "d2f27eb"
 UPDATE = "async () => { await (await navigator.serviceWorker.ready).update(); }"
 
 
@@ -85,6 +85,9 @@ def _test_since_030(
     story_tokens.keep_their_scopes(anna, household["tokens"])
     story_push.phone_is_notified(anna, household["push"])
     print("ok  personal tokens keep their scopes, and a subscription gets its notification")
+    if release == LAST_WITH_HABITS:
+        story_products.habits_have_moved(anna, household)
+        print("ok  the browser's habits have become products")
     story_ring.is_as_grown(servers, household["ring"])
     story_ring.drain(servers)
     checks.lists_are_whole(release, servers.url, household)
