@@ -12,6 +12,7 @@ import photos
 from api import Person
 from device import Device
 from test_products import offered, products
+from waiting import eventually
 
 EMPTY_CONTEXT = "EQA="
 BASKETS_EACH, ROUNDS, UPLOADS = 2, 30, 50
@@ -60,7 +61,7 @@ def size(person: Person, list_id: str) -> int:
 def costs(device: Device, list_id: str) -> dict[str, float]:
     person, page = device.person, device.page
     page.reload()
-    opening = page.wait_for_function("window.openedAt").json_value()
+    opening = eventually(lambda: page.evaluate("window.openedAt"), "the list opens")
     device.wait_saved()
     device.add_box().fill("whole milk")
     adding = device.add_box().evaluate(ADD)
