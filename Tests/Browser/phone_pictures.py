@@ -34,6 +34,7 @@ def test_phones(register, open_device, browser, measured, width):
         measured(f"{width} px, {locale}: names get {mean(shares):.0%}, at least {min(shares):.0%}")
         pictures.append(page.screenshot(path=FOLDER / f"{width}-{locale}-{theme}-list.png"))
         page.locator(".list-head [aria-haspopup=menu]").tap()
+        expect(page.get_by_role("menu")).to_be_visible()
         pictures.append(page.screenshot(path=FOLDER / f"{width}-{locale}-{theme}-menu.png"))
         page.keyboard.press("Escape")
         page.locator(".list-progress > button").last.tap()
