@@ -162,15 +162,13 @@ def test_several_are_selected_and_get_a_category(typed):
     expect(page.get_by_role("heading", level=2, name="Breakfast")).to_have_count(0)
 
 
-def test_suggestions_are_chosen_by_arrows(typed):
-    """The name of a removed item is suggested again. Escape first closes the suggestions and
+def test_suggestions_are_chosen_by_arrows(typed, person, groceries):
+    """The name of a bought item is suggested again. Escape first closes the suggestions and
     keeps what was typed."""
     page = typed.page
-    type_items(page, "confetti")
-    typed.wait_names("milk", "bread", "apples", "confetti")
-    page.keyboard.press("End")
-    page.keyboard.press("Delete")
-    typed.wait_names("milk", "bread", "apples")
+    person.remove(groceries, person.add(groceries, "confetti", checked=True)["id"])
+    person.add(groceries, "tape")
+    typed.wait_names("milk", "bread", "apples", "tape")
     page.keyboard.press("a")
     page.keyboard.type("conf")
     option = page.get_by_role("option", name="confetti")
