@@ -52,7 +52,6 @@ def statuses(url: str, guest: Person, owner: Person, list_id: str) -> dict[str, 
         "username": owner.username,
     }
     body = {
-        "name": "pepper",
         "role": "editor",
         "replica": "0" * 16,
         "documents": [{"id": list_id, "kind": "list", "context": EMPTY_CONTEXT}],
@@ -66,7 +65,9 @@ def statuses(url: str, guest: Person, owner: Person, list_id: str) -> dict[str, 
     found = {}
     for method, path in operations:
         target = re.sub(r"\{(\w+)\}", lambda name: values.get(name[1], "0" * 32), path)
-        request = (url, method, target, None if method in ("GET", "DELETE") else body)
+        # Two shops cannot have the same name.
+        named = body | {"name": f"pepper by {method}"}
+        request = (url, method, target, None if method in ("GET", "DELETE") else named)
         status = ask(*request, {"Authorization": f"Bearer {guest.token}"})[0]
         if paths[path][method.lower()].get("security") == []:
             assert status == ask(*request)[0], f"{method} {path}"
