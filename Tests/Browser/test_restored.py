@@ -36,17 +36,19 @@ def test_five_devices_come_back_one_after_the_other_and_nothing_is_missing(open_
     first, second, third, fourth, fifth = devices
     first.add("tea")
     second.wait_names("milk", "bread", "apples", "tea")
+    second.add("jam")
+    first.wait_names("milk", "bread", "apples", "tea", "jam")
     first.wait_saved()
     first.go_offline()
     second.rename("milk", "oat milk")
     second.wait_saved()
-    third.wait_names("oat milk", "bread", "apples", "tea")
+    third.wait_names("oat milk", "bread", "apples", "tea", "jam")
     second.go_offline()
     third.remove("bread")
     third.take("apples")
     third.wait_saved()
-    fourth.wait_names("oat milk", "apples", "tea")
-    fifth.wait_names("oat milk", "apples", "tea")
+    fourth.wait_names("oat milk", "apples", "tea", "jam")
+    fifth.wait_names("oat milk", "apples", "tea", "jam")
     for device in third, fourth, fifth:
         device.go_offline()
     for number, device in enumerate(devices):
@@ -60,18 +62,19 @@ def test_five_devices_come_back_one_after_the_other_and_nothing_is_missing(open_
         device.wait_saved(within=60)
     # Redis has kept the latest live updates. If they arrive before the device returns anything, the
     # first one also returns what others did.
-    sentence = re.compile(r"^The server had lost changes( since (today|yesterday))?\. This device returned [1-4]\.$")
+    sentence = re.compile(r"^The server had lost changes( since (today|yesterday))?\. This device returned [2-5]\.$")
     expect(told(first).locator(".notice-text")).to_have_text(sentence)
     told(first).get_by_role("button", name="Dismiss").click()
     expect(told(first)).to_have_count(0)
     first.page.reload()
-    names = ["oat milk", "apples", "tea", *(f"number {number}" for number in range(5))]
+    names = ["oat milk", "apples", "tea", "jam", *(f"number {number}" for number in range(5))]
     for device in [*devices, open_device(person).open_list(groceries)]:
         device.wait_names(*names, within=60)
         device.wait_checked("tea")
     expect(told(first)).to_have_count(0)
     assert person.item(groceries, "apples")["quantity"]["acquired"] == 1
-    assert {change["returnedBy"] for change in person.history(groceries)} > {None}
+    told_of = {change["to"]: (change["by"], change["returnedBy"]) for change in person.history(groceries)}
+    assert (told_of["jam"], told_of["number 1"]) == ((other.username, person.username), (other.username, None))
 
 
 def test_a_list_made_after_the_backup_is_there_again_before_its_device_logs_out(device, person, stack):
