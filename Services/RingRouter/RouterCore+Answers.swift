@@ -71,7 +71,9 @@ extension RouterCore {
         let delta = result.delta ?? Delta(kind: operation.kind)
         let event: ReadQuorum.Event
         switch ask.purpose {
-        case .context: event = .context(ask.shard, result.context)
+        case .context:
+            operation.history?.add(result)
+            event = .context(ask.shard, result.context)
         case .missing:
             operation.missing += result.operations
             var told = Delta(kind: operation.kind, joining: result.operations)
@@ -81,10 +83,7 @@ extension RouterCore {
             }
             event = .missing(ask.shard, told)
         case .answer, .apply, .mend, .survey, .change:
-            if operation.history.isEmpty {
-                operation.history = result.operations
-                operation.knownSinceMilliseconds = result.knownSinceMilliseconds
-            }
+            operation.history?.add(result)
             event = .answered(ask.shard, context: result.context, delta: delta)
         }
         advance(read: ask.operation, event, now, &effects)

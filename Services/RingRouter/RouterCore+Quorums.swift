@@ -48,9 +48,7 @@ extension RouterCore {
             case .fetch(let shard):
                 ask(shard, .answer, .fetch, operation.part.payload, of: id, now, &effects)
             case .fetchContext(let shard):
-                ask(
-                    shard, .context, .fetch, ReadPayload(operation.kind, .context).encoded, of: id,
-                    now, &effects)
+                ask(shard, .context, .fetch, operation.questionToVoters, of: id, now, &effects)
             case .fetchMissing(let shard, let since):
                 ask(
                     shard, .missing, .fetch,
@@ -73,8 +71,8 @@ extension RouterCore {
             case .answer(let context, let delta):
                 var result = ReadResult(
                     .found, context: context, weight: operation.weight, delta: delta,
-                    operations: operation.history)
-                result.knownSinceMilliseconds = operation.knownSinceMilliseconds
+                    operations: operation.history?.operations ?? [])
+                result.knownSinceMilliseconds = operation.history?.knownSinceMilliseconds ?? 0
                 reply(id, .answer, result.encoded, &effects)
                 forget(id)
                 if let behind = operation.behind, !context.isSubset(of: behind) {

@@ -31,10 +31,8 @@ extension RouterCore {
         var weight = 0
         /// Reads: what a home holds that was asked and has no vote, since it is behind.
         var behind: Context?
-        /// Reads: the operations of the history, if one was requested, and since when it is
-        /// complete.
-        var history: [LoggedOperation] = []
-        var knownSinceMilliseconds: UInt64 = 0
+        /// Reads: the history, if one was requested.
+        var history: GatheredHistory?
         /// Refusals by shards. If they make a quorum impossible, the sender of the request is told
         /// the reason.
         var refusals: [(shard: ShardID, status: WriteResult.Status)] = []
@@ -45,8 +43,14 @@ extension RouterCore {
 
         var isJoin: Bool { if case .join = asker { true } else { false } }
 
+        /// Reads: what the shards are asked whose context would do for the quorum.
+        var questionToVoters: [UInt8] {
+            history == nil ? ReadPayload(kind, .context).encoded : part.payload
+        }
+
         init(_ course: Course, _ kind: DocumentKind, _ part: MessagePart, _ asker: Asker) {
             (self.course, self.kind, self.part, self.asker) = (course, kind, part, asker)
+            if case .read = course { history = GatheredHistory(askedBy: part.payload) }
         }
     }
 }

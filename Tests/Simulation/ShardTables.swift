@@ -147,7 +147,8 @@ struct ShardTables {
             for key in keys { rows.entries[key] = entries[id]?[key] }
         case .history(let limit):
             rows.entries = access(to: id)
-            rows.operations = Array(log.map(\.operation).sorted(by: Self.isNewer).prefix(limit))
+            let newestFirst = log.map(\.operation).sorted(by: LoggedOperation.isNewer)
+            rows.operations = Array(newestFirst.prefix(limit))
         case .operations(let missing):
             rows.operations = log.filter { !$0.isReturned && missing.contains($0.operation.dot) }
                 .map(\.operation).sorted { $0.dot < $1.dot }
@@ -159,13 +160,6 @@ struct ShardTables {
     /// Head and members, which tell who may do what.
     private func access(to id: DocumentID) -> [EntryKey: Entry] {
         entries(of: id).filter { [.head, .members].contains($0.key.collection) }
-    }
-
-    /// The order of the history.
-    private static func isNewer(_ left: LoggedOperation, _ right: LoggedOperation) -> Bool {
-        let times = [left, right].map { ($0.atMilliseconds, $0.delta.latestStamp?.time ?? 0) }
-        if times[0] != times[1] { return times[0] > times[1] }
-        return (left.dot.replica, right.dot.counter) < (right.dot.replica, left.dot.counter)
     }
 
     var sums: [UInt64] {

@@ -25,6 +25,13 @@ package struct LoggedOperation: Sendable, Equatable {
         self.encodedDelta = encodedDelta ?? delta.encoded()
     }
 
+    /// The order of a history, as `ShardStatements.history` has it.
+    package static func isNewer(_ left: LoggedOperation, _ right: LoggedOperation) -> Bool {
+        let times = [left, right].map { ($0.atMilliseconds, $0.delta.latestStamp?.time ?? 0) }
+        if times[0] != times[1] { return times[0] > times[1] }
+        return (left.dot.replica, right.dot.counter) < (right.dot.replica, left.dot.counter)
+    }
+
     /// The operations of one replica in a delta, in the order of its entries, at most one for each
     /// entry.
     ///
