@@ -18,6 +18,33 @@ package enum CalendarWords {
     private static let and: Vocabulary = "and & und e و"
     private static let until: Vocabulary = "to through bis a إلى"
 
+    private static let weekend: Vocabulary =
+        "weekend weekends wochenende fim_de_semana fins_de_semana"
+    private static let usuallyOn: Vocabulary = "on às nas aos nos"
+    private static let adverbs: Vocabulary = """
+        montags dienstags mittwochs donnerstags freitags samstags sonnabends sonntags werktags wochentags
+        """
+
+    /// The day that comes once a week. Of a weekend that is Saturday.
+    static func weekly(_ text: Text) -> Int? { weekend.has(text) ? 5 : weekday(text) }
+
+    /// Reads “Mondays”, also before a comma.
+    static func plural(_ word: Text) -> Int? {
+        let day = word.before(",") ?? word
+        return day.before("s").flatMap { weekday($0) ?? weekday(day) }
+    }
+
+    /// Reads “on weekdays”, “montags” and “Mondays and Thursdays”. One day without “on” may be a name.
+    static func habit(_ words: [Text]) -> Repetition? {
+        if words.count > 1, usuallyOn.has(words[0]) {
+            let text = Array(words.dropFirst()).phrase
+            if weekend.has(text) { return words[1].hasSuffix("s") ? Repetition(days: 1 << 5) : nil }
+            return plural(words[1]) != nil || workdays.has(text) ? days(text) : nil
+        }
+        let isHabit = words.count == 1 ? adverbs.has(words[0]) : plural(words[0]) != nil
+        return isHabit ? days(words.phrase) : nil
+    }
+
     /// Reads “weekday”, “Monday, Wednesday and Friday” and “Monday to Thursday”.
     static func days(_ text: Text) -> Repetition? {
         if workdays.has(text) { return Repetition(days: 0b11111) }
@@ -25,7 +52,8 @@ package enum CalendarWords {
         var (days, last, isRange, isOpen): (UInt8, Int?, Bool, Bool) = (0, nil, false, true)
         for word in words {
             let short = words.count > 1 ? shortDays.rank(word) : nil
-            if let day = weekday(word) ?? word.after("و").flatMap(weekday) ?? short {
+            if let day = weekday(word) ?? plural(word) ?? word.after("و").flatMap(weekday) ?? short
+            {
                 let first = isRange ? last ?? day : day
                 for step in 0...(day - first + 7) % 7 { days |= 1 << UInt8((first + step) % 7) }
                 (last, isRange, isOpen) = (day, false, false)

@@ -15,11 +15,15 @@ package struct Plan: Sendable {
     private static let every: Vocabulary = """
         every jede jeden jedes alle toda todo toda_a todo_o todas_as todos_os cada a_cada كل كل_يوم
         """
-    /// The first words of `every`.
-    private static let begins: Vocabulary = "every jede jeden toda todo todas todos cada كل"
+    /// The first words of a plan that is longer than `wordsMax`, besides days.
+    private static let begins: Vocabulary = """
+        every jede jeden alle toda todo todas todos a cada كل on às nas aos nos
+        """
     /// A line that breaks off so says something else: “a paper for every day”, “jeden morgen”.
-    private static let dangling: Vocabulary =
-        "for of from the für von am jeden guten heute para de do da"
+    private static let dangling: Vocabulary = """
+        for of from the and or not except für von am jeden guten heute und oder nicht außer
+        para de do da
+        """
     private static let wordsMax = 4
     /// Of a list of days.
     private static let dayWordsMax = 9
@@ -39,14 +43,36 @@ package struct Plan: Sendable {
             due = today.adding(days: away)
         } else if let weekday = CalendarWords.weekday(last), Self.on.has(lead) {
             due = today.adding(days: 1).next(weekday: weekday)
-        } else if let weekday = CalendarWords.weekday(last), Self.every.has(lead) {
-            (due, repetition) = (today.next(weekday: weekday), Repetition(every: 1, .week))
+        } else if let days = CalendarWords.habit(words) {
+            let isOneDay = days.days.nonzeroBitCount == 1
+            (due, repetition) = (
+                days.first(from: today), isOneDay ? Repetition(every: 1, .week) : days
+            )
         } else {
-            let spans = (1..<min(3, words.count))
+            let plans = (1..<min(3, words.count))
                 .filter { Self.every.has(Array(words[..<$0]).phrase) }
-                .compactMap { Repetition(span: Array(words[$0...]).phrase) }
-            guard let span = spans.first else { return nil }
+                .compactMap { Plan(every: Array(words[$0...]), today: today) }
+            guard let plan = plans.first else { return nil }
+            self = plan
+        }
+    }
+
+    /// Reads “Tuesday”, “other weekend”, “2 weeks” and “2 weeks on Tuesday”.
+    private init?(every words: [Text], today: CivilDate) {
+        let isOther = Repetition.other.has(words[0])
+        if let weekday = CalendarWords.weekly(Array(words.dropFirst(isOther ? 1 : 0)).phrase) {
+            due = today.next(weekday: weekday)
+            repetition = Repetition(every: isOther ? 2 : 1, .week)
+        } else if let span = Repetition(span: words.phrase) {
             (due, repetition) = (span.first(from: today), span)
+        } else if words.count > 2, Self.on.has(words[words.count - 2]),
+            let weekday = CalendarWords.weekday(words[words.count - 1]),
+            let span = Repetition(span: Array(words.dropLast(2)).phrase),
+            span.unit == .week, span.days == 0
+        {
+            (due, repetition) = (today.next(weekday: weekday), span)
+        } else {
+            return nil
         }
     }
 
@@ -54,8 +80,10 @@ package struct Plan: Sendable {
     static func ending(_ line: Text, today: CivilDate) -> (plan: Plan, rest: Text)? {
         let words = line.words
         for start in words.indices.suffix(dayWordsMax) where start > 0 {
-            guard words.count - start <= wordsMax || begins.has(words[start]),
-                !dangling.has(words[start - 1]),
+            let mayBegin =
+                words.count - start <= wordsMax || begins.has(words[start])
+                || CalendarWords.plural(words[start]) != nil
+            guard mayBegin, !dangling.has(words[start - 1]),
                 let plan = Plan(Array(words[start...]).phrase, today: today)
             else { continue }
             return (plan, Array(words[..<start]).phrase)
@@ -75,6 +103,7 @@ extension Repetition {
         يوميا أسبوعيا شهريا سنويا
         """
 
+    fileprivate static let other: Vocabulary = "other zweite zweiten zweites"
     private static let dayNames: Text = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday"
 
     /// The day itself, or the first after it that is one of its `days`.
@@ -98,7 +127,7 @@ extension Repetition {
             return
         }
         let (count, word) = text.cut(at: " ") ?? ("1", text)
-        guard let count = count == "other" ? 2 : count.latinDigits.integer,
+        guard let count = Self.other.has(count) ? 2 : count.latinDigits.integer,
             let unit = CalendarWords.span(word)
         else { return nil }
         self.init(every: Int(clamping: count), unit)

@@ -27,6 +27,43 @@ struct WeekdayTests {
         #expect("\(draft.name) \(draft.repetition?.weekdays ?? "-")" == read)
     }
 
+    @Test(
+        "So are their neighbours: the name, the rule, and the days from Monday to the first time",
+        arguments: [
+            ("bins every Tuesday", "bins P1W 1"), ("bins every other Tuesday", "bins P2W 1"),
+            ("bins every 3 weeks on Friday", "bins P3W 4"), ("mow every weekend", "mow P1W 5"),
+            ("mow every other weekend", "mow P2W 5"), ("mow on weekends", "mow P1W 5"),
+            ("bins on Thursdays", "bins P1W 3"),
+            ("pills on weekdays", "pills P1W:MO,TU,WE,TH,FR 0"),
+            ("gym Tuesdays and Thursdays", "gym P1W:TU,TH 1"),
+            ("gym on Tuesdays, Fridays and Sundays", "gym P1W:TU,FR,SU 1"),
+            ("gym Mondays, Tuesdays, Fridays and Sundays", "gym P1W:MO,TU,FR,SU 0"),
+            ("Müll dienstags", "Müll P1W 1"), ("Müll dienstags und freitags", "Müll P1W:TU,FR 1"),
+            ("Papier jeden zweiten Mittwoch", "Papier P2W 2"),
+            ("Papier alle 4 Wochen am Mittwoch", "Papier P4W 2"),
+            ("gießen jeden zweiten Tag", "gießen P2D 0"), ("Bad jedes Wochenende", "Bad P1W 5"),
+            ("lixo às terças e sextas", "lixo P1W:TU,FR 1"),
+            ("loiça nos dias úteis", "loiça P1W:MO,TU,WE,TH,FR 0"),
+            ("relva todos os fins de semana", "relva P1W 5"),
+        ])
+    func neighbours(line: String, read: String) throws {
+        let draft = ItemDraft(typed: Text(line), today: monday)
+        let days = try #require(draft.due).daysSince1970 - monday.daysSince1970
+        #expect("\(draft.name) \(draft.repetition?.rule ?? "-") \(days)" == read)
+    }
+
+    @Test(
+        "What may mean something else stays as typed",
+        arguments: [
+            "Happy Mondays", "call gran not on Sundays", "flowers for Mondays and Fridays",
+            "Brot für montags und freitags", "entrega em dias úteis", "bins every second Tuesday",
+            "a list of weekdays", "pills every day except Sundays", "mow on weekend",
+        ])
+    func plain(line: String) {
+        let draft = ItemDraft(typed: Text(line), today: monday)
+        #expect(draft.name == line && draft.due == nil && draft.repetition == nil)
+    }
+
     @Test("Every set of days is due on just those, however late it is done, and reads back")
     func allSets() throws {
         for days in UInt8(1)...127 {
