@@ -5,21 +5,21 @@ import { Button } from "../kit/Button";
 import { Icon } from "../kit/Icon";
 import { Menu } from "../kit/Menu";
 import { Progress } from "../kit/Show";
-import { counted } from "../list/progress";
+import { useProgress } from "../list/progress";
 import { showOverlay } from "../overlay";
 import { Link } from "../router";
 import { run } from "../run";
 import { listMenu } from "./listMenu";
 
-export function openWords({ openCount }: ListSummary): string {
-    return openCount ? t("dashboard.open", { count: openCount }) : t("dashboard.done");
+export function stateWords({ role, itemCount, openCount }: ListSummary): string {
+    if (role === null) return t("dashboard.arriving");
+    return openCount ? t("dashboard.open", { count: openCount }) : t(itemCount ? "dashboard.done" : "dashboard.empty");
 }
 
 export function ListCard({ model, list }: { model: Model; list: ListSummary }) {
-    const { id, name, itemCount, openCount, role } = list;
-    const count = openCount > 0 && openCount < itemCount ? counted(model.peek(id)?.items ?? []).length : itemCount;
-    const done = count - openCount;
-    const state = role === null ? t("dashboard.arriving") : itemCount === 0 ? t("dashboard.empty") : openWords(list);
+    const { id, name, role } = list;
+    const { done, count } = useProgress(model, list);
+    const state = stateWords(list);
     return (
         <li className="card list-card">
             <Progress ring value={done} max={count} label={t("dashboard.progress", { done, count })} />

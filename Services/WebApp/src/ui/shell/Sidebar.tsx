@@ -11,7 +11,8 @@ import { showOverlay } from "../overlay";
 import { dueNow } from "../plan/words";
 import { Link } from "../router";
 import type { Route } from "../router";
-import { openWords } from "../dashboard/ListCard";
+import { stateWords } from "../dashboard/ListCard";
+import { useProgress } from "../list/progress";
 import { accountMenu } from "./accountMenu";
 import { Brand } from "./Brand";
 import { SyncBadge } from "./SyncBadge";
@@ -31,7 +32,7 @@ export function Sidebar({ model, accounts, route }: { model: Model; accounts: Ac
                     </Link>
                     <DueLink lists={lists} current={route.name === "dashboard" && route.section === "today"} />
                 </>}
-                {lists.map((list) => <SideList key={list.id} list={list} current={route.name === "list" && route.id === list.id} />)}
+                {lists.map((list) => <SideList key={list.id} model={model} list={list} current={route.name === "list" && route.id === list.id} />)}
             </nav>
             <SyncBadge model={model} />
             <Menu className="account-button" label={t("account.menu", { name: username })} items={accountMenu(accounts, model, known)}>
@@ -54,11 +55,11 @@ function DueLink({ lists, current }: { lists: readonly ListSummary[]; current: b
     );
 }
 
-function SideList({ list, current }: { list: ListSummary; current: boolean }) {
-    const label = openWords(list);
+function SideList({ model, list, current }: { model: Model; list: ListSummary; current: boolean }) {
+    const { done, count } = useProgress(model, list);
     return (
         <Link className="side-link" to={`/list/${list.id}`} aria-current={current ? "page" : undefined}>
-            <Progress ring value={list.itemCount - list.openCount} max={list.itemCount} label={label} />
+            <Progress ring value={done} max={count} label={stateWords(list)} />
             <span className="side-name"><bdi>{list.name}</bdi></span>
             {list.pinned && <Icon name="pin" size={14} />}
             {list.openCount > 0 && <span className="count" aria-hidden="true">{formatNumber(list.openCount)}</span>}
