@@ -11,6 +11,7 @@ from clients import CommandLine
 from photos import expect_shown, give, stored, taken, thumbnail
 from PIL import Image
 from playwright.sync_api import expect
+from test_products import buy, product_editor, products
 from test_transfer import transfer
 from waiting import equals, eventually
 
@@ -21,6 +22,12 @@ PASTE = """(field, base64) => {
     clipboardData.items.add(new File([bytes], "image.png", { type: "image/png" }));
     const how = { clipboardData, bubbles: true, cancelable: true };
     field.dispatchEvent(new ClipboardEvent("paste", how));
+}"""
+HOLD_SCALING = """{
+    const { toBlob } = HTMLCanvasElement.prototype;
+    HTMLCanvasElement.prototype.toBlob = function (...given) {
+        window.goOn = () => toBlob.apply(this, given);
+    };
 }"""
 
 
@@ -103,6 +110,29 @@ def test_a_browser_that_garbles_its_canvas_says_so(open_device, person, grocerie
         photos.choose(form, taken())
         expect(form.get_by_role("alert")).to_contain_text("privacy protection")
     assert person.item(groceries, "milk")["photo"] is None
+
+
+@pytest.mark.parametrize("name", ["milk", "coffee"], ids=["item", "product"])
+def test_a_photo_that_is_still_being_scaled_outlasts_its_sheet(
+    open_device, person, groceries, name
+):
+    buy(person, groceries, "coffee")
+    device = open_device(person, f"/list/{groceries}", init=HOLD_SCALING)
+    if name == "coffee":
+        device.choose("Products")
+        form = product_editor(device, name)
+    else:
+        device.name_button(name).click()
+        form = device.page.get_by_role("dialog", name=f"Edit {name}")
+    form.get_by_label("Note").fill("the blue one")
+    photos.choose(form, taken())
+    eventually(lambda: device.page.evaluate("'goOn' in window"), "scaling has begun")
+    form.get_by_role("button", name="Save", exact=True).click()
+    expect(form).to_have_count(0)
+    device.page.evaluate("goOn()")
+    eventually(lambda: products(person, groceries).get(name, {}).get("photo"), "it has the photo")
+    noted = person.item(groceries, name) if name == "milk" else products(person, groceries)[name]
+    assert noted["note"] == "the blue one"
 
 
 def test_a_photo_that_is_not_sent_is_not_saved_and_outlasts_a_log_out(device, person, groceries):

@@ -6,13 +6,13 @@ import { rules } from "../../core/rules";
 import { thingOf } from "../../core/things";
 import { t } from "../../i18n/i18n";
 import { thingsOf } from "../../model/products/listProducts";
-import type { ListContent, Model, Product, ProductDraft } from "../../model/types";
+import type { ID, ListContent, Model, Product, ProductDraft } from "../../model/types";
 import { Button, Checkbox, Dialog, Field, IconButton, toast } from "../kit";
 import { CategoryChips } from "../list/CategoryChips";
 import { ShopChips } from "../list/ItemShops";
 import { cut } from "../list/words";
 import { PhotoField } from "../photos/PhotoField";
-import { done } from "../run";
+import { done, run } from "../run";
 
 interface ProductEditorProps {
     model: Model;
@@ -26,6 +26,14 @@ function amountText({ target, unit = null }: ProductDraft): string {
     return target ? [said.amount, said.unit].filter(Boolean).join(" ") : "";
 }
 
+const draftOf = (product: Product): ProductDraft => ({ ...product, shops: product.shops?.join(" ") });
+
+/** For a photo that was still being scaled when the sheet was closed. */
+function givePhoto(model: Model, list: ID, name: string, photo: ID | null): void {
+    const product = model.products(list).find((each) => thingsOf(each).includes(thingOf(name)));
+    if (product) void run(model.editProduct(list, product.name, { ...draftOf(product), photo }));
+}
+
 export function ProductEditor({ model, content, product, onClose }: ProductEditorProps): ReactElement {
     /** The other fields follow what others change meanwhile. */
     const [typed, setTyped] = useState<Partial<ProductDraft>>({});
@@ -33,7 +41,7 @@ export function ProductEditor({ model, content, product, onClose }: ProductEdito
     const names = useId();
     const set = (change: Partial<ProductDraft>): void => setTyped((now) => ({ ...now, ...change }));
     const whole = amount === null ? {} : amount.trim() === "" ? { target: null, unit: null } : rules.amount(amount, null)?.whole;
-    const draft: ProductDraft = { ...product, shops: product.shops?.join(" "), ...typed, ...whole && amount !== null && { unit: null, ...whole } };
+    const draft: ProductDraft = { ...draftOf(product), ...typed, ...whole && amount !== null && { unit: null, ...whole } };
     const others = model.products(content.id).filter((other) => other !== product);
     const name = draft.name.trim();
     const merged = name && name !== product.name && others.find((other) => thingsOf(other).includes(thingOf(name)));
@@ -42,9 +50,13 @@ export function ProductEditor({ model, content, product, onClose }: ProductEdito
         if (isSaving.current) return;
         isSaving.current = true;
         if (await done(command())) onClose();
+        else savedAs.current = null;
         isSaving.current = false;
     };
+    const savedAs = useRef<string | null>(null);
+    const setPhoto = (photo: ID | null): void => savedAs.current === null ? set({ photo }) : givePhoto(model, content.id, savedAs.current, photo);
     const save = (): void => {
+        savedAs.current = name || product.name;
         if (!whole) toast({ kind: "error", text: t("products.amountUnclear") });
         if (Object.keys(typed).length === 0 && amount === null) onClose();
         else void finish(() => model.editProduct(content.id, product.name, { ...draft, name: name || product.name }));
@@ -77,7 +89,7 @@ export function ProductEditor({ model, content, product, onClose }: ProductEdito
                     <textarea className="input" rows={2} maxLength={250} dir={draft.note ? "auto" : undefined} value={draft.note ?? ""}
                         onChange={({ target }) => set({ note: target.value })} />
                 </label>
-                <PhotoField photos={model} value={draft.photo ?? null} onChange={(photo) => set({ photo })} />
+                <PhotoField photos={model} value={draft.photo ?? null} onChange={setPhoto} />
                 <Checkbox label={t("products.suggest")} checked={!draft.hidden} onChange={(isSuggested) => set({ hidden: !isSuggested })} />
             </div>
         </Dialog>
