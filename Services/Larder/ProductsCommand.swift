@@ -20,7 +20,9 @@ struct ProductsCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp("The new name. Another product's merges the two.", valueName: "name"))
     var to: String?
-    @Option(help: ArgumentHelp("A product to delete.", valueName: "product")) var forget: String?
+    @Option(
+        help: ArgumentHelp("A product to delete, or a former name of one.", valueName: "product"))
+    var forget: String?
 
     func validate() throws {
         guard rename == nil || forget == nil else {
@@ -36,11 +38,8 @@ struct ProductsCommand: AsyncParsableCommand {
         guard let name = rename ?? forget else { return try await show(copy) }
         let new = try to.map { Text(try ReplicaWriter.checked($0, of: "product")).trimmed }
         let (id, old) = try await copy.edit(list, to: .destroy) { writer, list in
-            let old = try writer.product(named: name, in: list)
-            try writer.changeProducts(of: list) { products in
-                if let new { products.rename(old, to: new) } else { products.forget(old) }
-            }
-            return old.string
+            guard let new else { return try writer.forgetProduct(named: name, of: list).string }
+            return try writer.renameProduct(named: name, of: list, to: new).string
         }
         try await copy.finish(id, [new.map { "\(old) is now \($0.string)" } ?? "forgot \(old)"])
     }

@@ -66,6 +66,22 @@ extension Products {
         }
     }
 
+    /// The wishes for it get its new name, unless theirs says more, as “onions, chopped” does.
+    package mutating func rename(_ name: Text, to new: Text, listed wishes: [Wish], by hand: Hand)
+        -> [EntryEdit]
+    {
+        guard let old = named(name).map({ Sameness.thing(Text($0.details.name)) }) else {
+            return []
+        }
+        rename(name, to: new)
+        let change = RowAction.change(name: named(new).map { Text($0.details.name) })
+        return wishes.flatMap { wish -> [EntryEdit] in
+            let own = wish.draft.said.name
+            guard Sameness.thing(own) == old, Sameness.bare(own) == own else { return [] }
+            return ItemRow(seen: [wish])?.edits(change, by: hand) ?? []
+        }
+    }
+
     /// Gives a product other details. The wishes for it follow, unless they have their own.
     package mutating func edit(_ name: Text, to new: ItemDraft, listed wishes: [Wish])
         -> [EntryEdit]

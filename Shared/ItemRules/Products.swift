@@ -134,11 +134,17 @@ package struct Products: Sendable {
         put(product, at: target)
     }
 
-    /// Removes it, with the names that lead to it.
+    /// Whether the name only leads to a product.
+    package func isAlias(_ name: Text) -> Bool {
+        places[Sameness.thing(name)].map { resolved($0) != $0 } ?? false
+    }
+
+    /// Removes a product with the names that lead to it, or one of those names.
     package mutating func forget(_ name: Text) {
         guard let known = places[Sameness.thing(name)] else { return }
-        let end = resolved(known)
-        for place in slots.indices.filter({ resolved($0) == end }) { put(nil, at: place) }
+        for place in slots.indices.filter({ $0 == known || resolved($0) == known }) {
+            put(nil, at: place)
+        }
     }
 
     /// Takes what a file or a browser knew. What the list knows already stands.
@@ -192,7 +198,7 @@ package struct Products: Sendable {
     }
 
     /// The same on all devices, so that two which learn a thing at once make one entry.
-    private static func id(of thing: Text) -> EntryID {
+    static func id(of thing: Text) -> EntryID {
         let halves = [1, 2].map { (seed: UInt64) in
             thing.bytes.reduce(seed) { ($0 ^ $0 >> 29 ^ UInt64($1) &+ seed << 8).scattered }
         }

@@ -1,5 +1,5 @@
 package import ListCRDT
-internal import PlainText
+package import PlainText
 
 extension [ShopView] {
     /// Whatever the case. Two people may each have added a shop of that name.
@@ -11,6 +11,13 @@ extension [ShopView] {
     package func isFree(_ name: String, for shop: EntryID) -> Bool {
         let namesakes = named(name)
         return namesakes.isEmpty || namesakes.contains { $0.id == shop }
+    }
+
+    /// The same on all devices, so that two people who add a shop at once make one.
+    package func id(forNew name: Text) -> EntryID {
+        var id = Products.id(of: name.trimmed.caseless)
+        while contains(where: { $0.id == id }) { id = EntryID(high: id.high, low: id.low &+ 1) }
+        return id
     }
 
     /// The fields of a new shop. It begins with the order of the first.

@@ -178,3 +178,48 @@ def test_the_command_line_imports_sets_shows_and_exports_shops(person, tmp_path)
     exported = json.loads(larder("export", "Food", "--format", "json"))
     assert [item.get("shops") for item in exported["items"]] == [None, [USUAL, bakery]]
     assert "rolls: shops Bakery → none" in larder("history", "Food")
+
+
+def test_two_people_who_add_one_shop_offline_have_one(
+    device, other_device, person, other, groceries
+):
+    other.join(person.invite(groceries))
+    for each, item in (device, "milk"), (other_device, "bread"):
+        each.open_list(groceries).wait_names("milk", "bread", "apples")
+        each.wait_installed()
+        each.go_offline()
+        add_shops(each, "Lidl")
+        choose_shops(each, item, "Lidl")
+    for each in device, other_device:
+        each.go_online()
+        each.wait_saved()
+    lidl = person.call("POST", f"/lists/{groceries}/shops", {"name": "lidl"})["id"]
+    assert [shop["id"] for shop in person.call("GET", f"/lists/{groceries}")["shops"]] == [
+        USUAL,
+        lidl,
+    ]
+    assert [person.item(groceries, name)["shops"] for name in ("milk", "bread")] == [[lidl]] * 2
+
+
+def test_an_import_into_a_list_finds_its_shops_by_name(device, person, groceries):
+    pharmacy = person.call("POST", f"/lists/{groceries}/shops", {"name": "Pharmacy"})["id"]
+    shops = [{"id": "a" * 32, "name": "pharmacy"}, {"id": "b" * 32, "name": "Market"}]
+    items = [{"name": "plasters", "shops": ["a" * 32]}, {"name": "eggs", "shops": ["b" * 32]}]
+    device.open_list(groceries).choose("Import into this list")
+    dialog = device.page.get_by_role("dialog", name="Import")
+    dialog.get_by_role("textbox").fill(json.dumps({"name": "Old", "shops": shops, "items": items}))
+    dialog.get_by_role("button", name="Import", exact=True).click()
+    expect(device.row("plasters")).to_contain_text("Pharmacy")
+    device.wait_saved()
+    assert [person.item(groceries, item["name"])["shops"] for item in items] == [[pharmacy], []]
+
+
+def test_a_small_phone_shows_three_shops_in_shopping_mode(open_device, person, groceries):
+    for name in "Pharmacy", "Farmers market on Saturday":
+        person.call("POST", f"/lists/{groceries}/shops", {"name": name})
+    page = open_device(person, f"/list/{groceries}", viewport={"width": 320, "height": 568}).page
+    page.get_by_role("button", name="Shop with this list").click()
+    tabs = page.locator(".shopping-head .segment")
+    expect(tabs).to_have_count(3)
+    for tab in tabs.all():
+        expect(tab).to_be_in_viewport(ratio=1)

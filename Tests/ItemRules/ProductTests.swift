@@ -126,7 +126,30 @@ struct ProductTests {
         anna.remember { $0.rename("coffee", to: "Kofi") }
         #expect(anna.names == ["Kofi"] && anna.products.named("coffee")?.uses == 4)
         anna.remember { $0.forget("cofee") }
+        #expect(anna.products.named("cofee") == nil && anna.products.named("coffee")?.uses == 4)
+        anna.remember { $0.forget("Kofi") }
         #expect(!anna.document.entries.keys.contains { $0.collection == .products })
+    }
+
+    @Test("Listed wishes follow a new name, so that adding it does not ask for them twice")
+    func followed() {
+        var anna = Phone(1)
+        anna.add("2 onions")
+        anna.buyAll()
+        anna.add("onions\n1 onion, chopped")
+        var products = anna.products
+        let edits = products.rename("onion", to: "shallots", listed: anna.wishes, by: anna.hand)
+        anna.apply(edits + products.edits)
+        anna.add("shallots")
+        #expect(anna.shown == ["2 shallots", "1 onion, chopped"])
+    }
+
+    @Test("Two who add a shop of one name make one, and a renamed one keeps its place")
+    func shopIDs() {
+        let first = [ShopView]().id(forNew: "Lidl")
+        #expect([ShopView]().id(forNew: " lidl ") == first)
+        #expect([ShopView]().id(forNew: "Aldi") != first)
+        #expect([ShopView(id: first, name: "Aldi", aisles: [])].id(forNew: "Lidl") != first)
     }
 
     @Test("Two who merge in opposite directions lose neither")

@@ -3,6 +3,7 @@ internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
+internal import PlainText
 internal import Ring
 
 /// The routes `/v1/lists/{list}/shops` and `/v1/lists/{list}/shops/{shop}`.
@@ -27,7 +28,8 @@ struct ShopRoutes: Sendable {
                         throw APIError(
                             .limitExceeded, "A list has at most \(GatewayLimits.shopsMax) shops.")
                     }
-                    (id, isNew) = (edit.add(to: .shops) { _ in shops.adding(name) }.id, true)
+                    (id, isNew) = (shops.id(forNew: Text(name.text ?? "")), true)
+                    edit.change(EntryKey(.shops, id), shops.adding(name))
                 }
                 return .json(try Self.answer(id, in: list), status: isNew ? .created : .ok)
             },

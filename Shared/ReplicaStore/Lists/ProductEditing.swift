@@ -15,7 +15,7 @@ extension ReplicaWriter {
             })
     }
 
-    package mutating func changeProducts(of list: DocumentID, _ change: (inout Products) -> Void)
+    mutating func changeProducts(of list: DocumentID, _ change: (inout Products) -> Void)
         throws
     {
         var products = try products(of: list)
@@ -23,9 +23,33 @@ extension ReplicaWriter {
         try apply(products.edits, to: list)
     }
 
+    /// Returns the name that it had.
+    package mutating func renameProduct(named name: String, of list: DocumentID, to new: Text)
+        throws -> Text
+    {
+        var products = try products(of: list)
+        let old = try product(named: name, among: products)
+        guard !products.isAlias(Text(name)) else {
+            throw DeviceError.refused("alias", "“\(name)” is another name of “\(old.string)”.")
+        }
+        let wishes = try db.wishes(for: [ItemDraft(name: old.string)], in: list)
+        let edits = products.rename(old, to: new, listed: wishes, by: Hand(user, on: .today))
+        try apply(edits + products.edits, to: list)
+        return old
+    }
+
+    /// Returns the name of the product or alias that is gone.
+    package mutating func forgetProduct(named name: String, of list: DocumentID) throws -> Text {
+        var products = try products(of: list)
+        let old =
+            try products.isAlias(Text(name)) ? Text(name) : product(named: name, among: products)
+        products.forget(old)
+        try apply(products.edits, to: list)
+        return old
+    }
+
     /// The name that the product has.
-    package func product(named name: String, in list: DocumentID) throws -> Text {
-        let products = try products(of: list)
+    private func product(named name: String, among products: Products) throws -> Text {
         if let known = products.named(Text(name)) { return Text(known.details.name) }
         let all = products.all.map {
             NameChoice.Candidate(id: $0.product.id, name: $0.product.details.name)
@@ -41,8 +65,7 @@ extension ReplicaWriter {
         let name = Text(try Self.checked(name, of: "shop")).trimmed.string
         let shops = try db.view(of: require(list)).list.allShops
         guard shops.named(name).isEmpty else { return false }
-        try edit(
-            list, EntryKey(.shops, EntryID(dot: nextDot(of: list))), shops.adding(.string(name)))
+        try edit(list, EntryKey(.shops, shops.id(forNew: Text(name))), shops.adding(.string(name)))
         return true
     }
 

@@ -159,7 +159,7 @@ extension NameChoice {
 
 extension Database {
     /// Those for the same things as the drafts, in their order. The others need not be decoded.
-    fileprivate func wishes(for drafts: [ItemDraft], in list: DocumentID) throws -> [Wish] {
+    func wishes(for drafts: [ItemDraft], in list: DocumentID) throws -> [Wish] {
         let things = Set(
             drafts.flatMap { [Sameness.thing($0.said.name), Sameness.thing(Text($0.name))] })
         let named = try rows(

@@ -45,6 +45,7 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
                 id, named: request["name"].string, movedTo: list,
                 isTaken: request["isTaken"].isTrue,
                 follows: request["follows"].isTrue))
+    case "shopID": return JSON(request.shops.id(forNew: request["name"].text ?? "").hex)
     case "forget":
         return JSON(
             edits: Mending.forgetting(
@@ -60,7 +61,7 @@ func editAnswer(to request: JSON, by hand: Hand) -> JSON? {
             JSON(members: [("edits", JSON(edits: [edit])), ("waits", .bool(true))])
         case .follow(let list): JSON(members: [("follow", JSON(list.hex))])
         }
-    default: return productAnswer(to: request, today: hand.today)
+    default: return productAnswer(to: request, by: hand)
     }
 }
 
@@ -80,12 +81,15 @@ extension JSON {
         return amount.map { .change(name: name, amount: .typed($0)) }
     }
 
+    fileprivate var shops: [ShopView] {
+        self["shops"].all.map {
+            ShopView(id: $0["id"].identifier ?? .zero, name: $0["name"].string, aisles: [])
+        }
+    }
+
     fileprivate var side: Transfer.Side {
         Transfer.Side(
-            self["id"].identifier ?? .zero,
-            shops: self["shops"].all.map {
-                ShopView(id: $0["id"].identifier ?? .zero, name: $0["name"].string, aisles: [])
-            },
+            self["id"].identifier ?? .zero, shops: shops,
             members: self["members"].all.compactMap { $0.identifier })
     }
 

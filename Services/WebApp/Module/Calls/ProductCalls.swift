@@ -3,7 +3,8 @@ import ListCRDT
 import PlainText
 
 /// The calls about the products of a list. `src/core/products.ts` describes them.
-func productAnswer(to request: JSON, today: CivilDate) -> JSON? {
+func productAnswer(to request: JSON, by hand: Hand) -> JSON? {
+    let today = hand.today
     var (products, edits): (Products, [EntryEdit]) = (request.products, [])
     let (name, wishes) = (request["name"].text ?? "", request["wishes"].wishes)
     switch request["call"].text ?? "" {
@@ -29,7 +30,9 @@ func productAnswer(to request: JSON, today: CivilDate) -> JSON? {
         draft.category = request["draft"]["category"].text?.string
         edits = products.edit(name, to: draft, listed: wishes)
         products.change(name) { $0.isHidden = request["draft"]["hidden"].isTrue }
-        if Text(draft.name) != name { products.rename(name, to: Text(draft.name)) }
+        if Text(draft.name) != name {
+            edits += products.rename(name, to: Text(draft.name), listed: wishes, by: hand)
+        }
     case "hide": products.change(name) { $0.isHidden = request["hidden"].isTrue }
     case "forgetProduct": products.forget(name)
     case "adopt":

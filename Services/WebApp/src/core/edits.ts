@@ -67,6 +67,8 @@ export const edits = {
     follow: (way: Way, wish: Wish): Edit => ask<Edit[]>("follow", { ...way, wishes: [wish] })[0],
     note: (id: string, name: string | null, list: string, isTaken: boolean, follows: boolean): Edit[] => ask("note", { id, name, list, isTaken, follows }),
 
+    shopID: (shops: Side["shops"], name: string): string => ask("shopID", { shops, name }),
+
     mend: (trail: readonly Trace[]): { look?: [list: string, id: string]; edits?: Edit[]; waits?: true; follow?: string } => ask("mend", { trail }),
     /** Takes ids with the newest last. */
     forget: (retired: readonly string[], moved: readonly string[]): Edit[] => ask("forget", { retired, moved }),

@@ -8,6 +8,8 @@ interface Named {
 
 export const shopsText = (shops: readonly Named[]): string | null => shops.map(({ id }) => id).sort().join(" ") || null;
 
+export const isSameShop = (shop: { name: string | null }, name: string): boolean => shop.name?.toLowerCase() === name.toLowerCase();
+
 /** Those of a list's shops that the text names. */
 export function shopsIn<Shop extends Named>(text: string | null | undefined, shops: readonly Shop[]): Shop[] {
     const ids = text?.split(" ");

@@ -1,5 +1,6 @@
 // What lies between the lists of the app and those of a file: their shapes and their names.
-import { isStored, photoBytesMax, type ListContent, type ListDraft, type ListSummary, type Model } from "../model/types";
+import { isSameShop, shopsIn, shopsText } from "../core/shops";
+import { isStored, photoBytesMax, type ItemDraft, type ListContent, type ListDraft, type ListSummary, type Model, type Shop } from "../model/types";
 import type { FileList, Format } from "./files";
 
 const extensions: Record<Format, string> = { json: "json", csv: "csv", text: "txt", markdown: "md" };
@@ -32,6 +33,15 @@ export async function memoryOf(model: Model, list: ListContent): Promise<Pick<Fi
 const jpegs = (photos: FileList["photos"] = {}): Uint8Array[] => Object.values(photos)
     .filter((text) => text.length % 4 === 0 && text.length * 0.75 <= photoBytesMax + 2 && /^\/9j\/[A-Za-z0-9+/]*={0,2}$/.test(text))
     .map((text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0))).filter(({ length }) => length <= photoBytesMax);
+
+/** The items of a file for a list that has these shops. They keep each shop whose name it has too. */
+export function itemsFor(shops: readonly Shop[], { items, shops: filed = [] }: ListDraft): ItemDraft[] {
+    return items.map((item) => {
+        const named = shopsIn(item.shops, filed);
+        const known = shops.filter((shop) => named.some(({ name }) => name !== null && isSameShop(shop, name)));
+        return named.length > 0 ? { ...item, shops: shopsText([...new Set([...known, ...shopsIn(item.shops, shops)])]) } : item;
+    });
+}
 
 /** A list that the file does not name is called after the file, or `unnamed` if the text was pasted. */
 export function listDrafts(lists: readonly FileList[], file: string, unnamed: string): ListDraft[] {

@@ -1,5 +1,7 @@
 // The commands about the shops of a list, and what is remembered of a trip to learn from it.
+import { edits } from "../../core/edits";
 import { collections, fields, type Change, type Key } from "../../core/forms";
+import { isSameShop } from "../../core/shops";
 import { checked, type DeedWriter } from "./deeds";
 import type { Steps } from "./steps";
 import { ModelError, type ID, type Item, type Shop } from "../types";
@@ -51,7 +53,7 @@ export class ShopCommands {
 
     private free(list: ID, typed: string, id?: ID): string {
         const name = checked(typed, "name");
-        const namesakes = this.steps.library.shops(list).filter((shop) => shop.name?.toLowerCase() === name.toLowerCase());
+        const namesakes = this.steps.library.shops(list).filter((shop) => isSameShop(shop, name));
         if (namesakes.length > 0 && !namesakes.some((shop) => shop.id === id)) throw new ModelError("shop_exists", "Another shop has this name.");
         return name;
     }
@@ -60,7 +62,8 @@ export class ShopCommands {
         this.steps.require(list, "edit");
         const changes = changesOfShop({ name: this.free(list, name), aisles: this.steps.library.shop(list).aisles });
         await this.steps.perform({ kind: "add", params: { name }, list }, async (writer) => {
-            const id = await writer.add(list, changes, collections.shops);
+            const id = edits.shopID(this.steps.library.shops(list), name);
+            await writer.edit(list, shop(id), changes);
             (await writer.here(list)).shop = id;
         });
     }

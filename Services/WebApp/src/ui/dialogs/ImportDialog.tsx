@@ -4,7 +4,7 @@ import { useMemo, useState } from "react";
 import type { DragEvent } from "react";
 import { t } from "../../i18n/i18n";
 import type { Options } from "../../io/files";
-import { listDrafts } from "../../io/lists";
+import { itemsFor, listDrafts } from "../../io/lists";
 import type { ID, ListDraft, Model } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Dialog } from "../kit/Dialog";
@@ -85,7 +85,7 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
 async function store(model: Model, lists: readonly ListDraft[], into: ID): Promise<ID | undefined> {
     if (!into) return (await model.createLists(lists)).at(-1);
     for (const jpeg of lists.flatMap(({ photos = [] }) => photos)) await model.keepPhoto(jpeg);
-    await model.addItems(into, lists.flatMap(({ items }) => items));
+    await model.addItems(into, lists.flatMap((list) => itemsFor(model.peek(into)?.shops ?? [], list)));
     return into;
 }
 
