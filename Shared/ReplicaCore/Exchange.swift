@@ -115,7 +115,20 @@ package struct Exchange: Sendable {
         }
         guard parts.isEmpty || weight <= room.operations else { return nil }
         room = (room.operations - weight, room.bytes - bytes)
+        if taken.count < stored.waiting { Self.leaveUnfinished(&taken, keeping: stored.pushedMin) }
         return taken
+    }
+
+    /// An entry changes its collection in a run of operations: adoptions, and then a removal. Other
+    /// devices would mend a run that is cut, and their edit would outlive that removal.
+    private static func leaveUnfinished(_ taken: inout [PendingOperation], keeping least: Int) {
+        var count = taken.count
+        while count > 0, taken[count - 1].intent.adopts,
+            taken[count - 1].key.id == taken[taken.count - 1].key.id
+        {
+            count -= 1
+        }
+        while count >= least, taken.count > count { taken.removeLast() }
     }
 
     /// Returns to the server a part of what it has lost. That includes what waits in the outbox,

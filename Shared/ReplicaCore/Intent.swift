@@ -9,6 +9,12 @@ package enum Intent: Hashable, Sendable {
 
     var removes: Bool { if case .change = self { false } else { true } }
 
+    var adopts: Bool {
+        guard case .change(let changes) = self else { return false }
+        for case .adopt in changes { return true }
+        return false
+    }
+
     package func encoded() -> [UInt8] {
         var writer = ByteWriter()
         switch self {

@@ -42,6 +42,17 @@ private struct Host {
         rows[number] = stored
     }
 
+    /// Makes these operations of a document adopt the entry that the one after them removes.
+    mutating func join(_ run: Range<Int>, of number: UInt64) throws {
+        let all = try #require(rows[number]).operations
+        for index in run {
+            rows[number]?.operations[index] = PendingOperation(
+                sequence: Int64(index), dot: all[index].dot,
+                key: EntryKey(.retired, all[run.upperBound].key.id), intent: .change([.adopt([])]),
+                delta: all[index].delta, stampTime: 0, atMilliseconds: 0)
+        }
+    }
+
     /// The steps up to a wait for an event. `send 0+0 1+3` has document 0 without operations, and
     /// document 1 with three.
     mutating func steps(at time: UInt64? = nil) -> [String] {
@@ -105,6 +116,15 @@ struct SyncMachineTests {
         var host = Host([0: 0, 1: 3])
         #expect(host.steps() == ["send 0+0 1+3"])
         #expect(host.answer() == ["complete"])
+    }
+
+    @Test(
+        "A push ends before an item that is half put away, unless it would be empty",
+        arguments: [(5..<6, 5), (4..<6, 4), (5..<7, 5), (4..<5, 6), (6..<7, 6), (0..<6, 6)])
+    func wholeRuns(run: Range<Int>, sent: Int) throws {
+        var host = Host([1: 9]) { $0.operations = 6 }
+        try host.join(run, of: 1)
+        #expect(host.steps() == ["send 1+\(sent)"])
     }
 
     @Test(

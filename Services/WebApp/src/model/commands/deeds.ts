@@ -13,6 +13,7 @@ import {
     ModelError, type Conflict, type ID, type InvitationLink, type ItemDraft, type ItemPatch, type ListDraft, type Wish,
 } from "../types";
 import type { Deed } from "./undo";
+import { mend } from "../sync/mending";
 import { intentOf, productIn, wishIn } from "../storage/wishes";
 
 const ownerRole = 1;
@@ -58,7 +59,11 @@ export class DeedWriter {
     async undo(list: ID, writes: ReadonlyMap<ID, Write>, isRedo: boolean): Promise<void> {
         const now = new Map((await this.wishes(list, [...writes.keys()])).map((wish) => [wish.id, wish]));
         const items = [...writes].map(([id, { before, after }]) => ({ before: wishIn(before), after: wishIn(after), now: now.get(id) }));
-        for (const edit of edits.undo(items, isRedo)) await this.edit(list, edit, intentOf(edit, edit.source && writes.get(edit.id)?.before));
+        for (const edit of edits.undo(items, isRedo)) {
+            await this.edit(list, edit, intentOf(edit, edit.source && writes.get(edit.id)?.before));
+            // At once, so that no push has it both on the list and put away.
+            if (edit.source && (await this.writer.entry(list, edit.id, collections.retired))?.view) await mend(this.writer);
+        }
         for (const [id, { before, after }] of writes) {
             const set = bytes(before?.view, fields.position);
             const hasMoved = before?.view && after?.view && !equalBytes(set, bytes(after.view, fields.position));
@@ -117,9 +122,9 @@ export class DeedWriter {
     }
 
     /** Adds an item or a shop. Its id is made of the dot of the operation that adds it. */
-    async add(list: ID, changes: readonly Change[], collection: number = collections.items): Promise<ID> {
+    async add(list: ID, changes: readonly Change[]): Promise<ID> {
         const id = idOfDot(await this.writer.nextDot(list));
-        await this.do(list, 0, { collection, id }, changes, true);
+        await this.do(list, 0, item(id), changes, true);
         return id;
     }
 
