@@ -61,7 +61,8 @@ struct AddCommand: AsyncParsableCommand {
             (draft.note, draft.category, draft.assignee) = (note, category, assignee)
             draft.shops = shops
             (draft.due, draft.repetition) = (
-                plan.date ?? draft.due, plan.repetition ?? draft.repetition
+                plan.date ?? plan.date(inPlaceOf: draft.due) ?? draft.due,
+                plan.repetition ?? draft.repetition
             )
             return draft
         }
@@ -232,7 +233,8 @@ struct EditCommand: AsyncParsableCommand {
         let (list, before) = try await copy.edit(list, to: .destroy) { writer, list in
             let row = try writer.rows(named: [item], in: list, to: .destroy)[0]
             let details =
-                try others + plan.changes(in: list, writer) + shops.changes(in: list, writer)
+                try others + plan.changes(of: row, in: list, writer)
+                + shops.changes(in: list, writer)
             let amount = NewAmount.stored(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
             try writer.perform(.change(amount: amount, details: details), on: row, of: list)
             return row

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ItemRules
 import ListCRDT
+import PlainText
 import ReplicaStore
 
 /// The options that say who does an item, when, and how often.
@@ -31,7 +32,18 @@ struct PlanOptions: ParsableArguments {
     }
 
     var date: CivilDate? { due.flatMap { CivilDate(typed: $0, today: .today) } }
-    var repetition: Repetition? { every.flatMap(Repetition.init(typed:)) }
+    var repetition: Repetition? { every.flatMap(Repetition.init(typed:)) ?? named?.repetition }
+
+    /// “weekend” and “other Tuesday”, which say a date too.
+    private var named: Plan? {
+        guard let every, Repetition(typed: every) == nil else { return nil }
+        return Plan("every " + Text(every), today: .today)
+    }
+
+    /// The date that the days of --every ask for, if the item needs another and --due gives none.
+    func date(inPlaceOf old: CivilDate?) -> CivilDate? {
+        due == nil ? named?.due ?? repetition?.date(inPlaceOf: old, today: .today) : nil
+    }
 
     func assignee(in list: DocumentID, _ writer: ReplicaWriter) throws -> UserID? {
         guard let assign, !assign.isEmpty else { return nil }
@@ -39,13 +51,18 @@ struct PlanOptions: ParsableArguments {
     }
 
     /// What the options change in an item that is there already.
-    func changes(in list: DocumentID, _ writer: ReplicaWriter) throws -> [FieldChange] {
+    func changes(of row: ItemRow, in list: DocumentID, _ writer: ReplicaWriter) throws
+        -> [FieldChange]
+    {
         var changes: [FieldChange] = []
         if assign != nil {
             let user = try assignee(in: list, writer)
             changes.append(.set(.assignee, user.map { .bytes($0.bytes) } ?? .null))
         }
         if due != nil { changes.append(.set(.due, date.map { .string($0.text) } ?? .null)) }
+        if let day = date(inPlaceOf: row.details.due) {
+            changes.append(.set(.due, .string(day.text)))
+        }
         if every != nil { changes += Repetition.changes(to: repetition) }
         return changes
     }

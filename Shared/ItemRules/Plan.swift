@@ -111,6 +111,11 @@ extension Repetition {
         days == 0 ? day : next(after: day.adding(days: -1), from: nil)
     }
 
+    /// The date that an item needs if it is to repeat on certain days, and `due` is none of them.
+    package func date(inPlaceOf due: CivilDate?, today: CivilDate) -> CivilDate? {
+        days == 0 || due.map { has(weekday: $0.weekday) } == true ? nil : first(from: today)
+    }
+
     /// What an item is given to repeat so, or not at all.
     package static func changes(to repetition: Repetition?) -> [FieldChange] {
         [.text(.repetition, repetition?.text), .text(.weekdays, repetition?.weekdays)]

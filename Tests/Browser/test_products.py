@@ -5,9 +5,10 @@ import time
 from datetime import datetime, timedelta
 
 import profile_copy
+import pytest
 from clients import CommandLine
 from device import Device, words
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import Locator, Route, expect
 from test_again import COUNT_TAPS, SMALL, grid
 from waiting import equals
 
@@ -110,6 +111,44 @@ def test_done_shopping_leaves_what_was_not_found_and_can_be_undone(device, perso
     device.undo("Cleared 2 items")
     device.wait_checked("apples")
     equals(lambda: uses(person, groceries), {}, "nothing was bought")
+
+
+@pytest.mark.parametrize("is_undone", [False, True], ids=["done", "undone"])
+def test_a_trip_of_two_pushes_leaves_the_partner_nothing_to_mend(
+    device, other_device, person, other, is_undone
+):
+    """An edit by the partner's phone would outlive the item's removal."""
+    list_id = person.create_list("Shopping")
+    lines = "\n".join(f"thing{number}" for number in range(110))
+    person.call("POST", f"/lists/{list_id}/items", {"text": lines, "checked": True})
+    other.join(person.invite(list_id))
+    for each in device, other_device:
+        expect(each.open_list(list_id).page.locator(".list-progress")).to_contain_text("All done")
+        each.wait_live()
+        each.wait_saved()
+
+    def slowly(route: Route) -> None:
+        time.sleep(1)
+        route.continue_()
+
+    other_device.expects_no_server()
+    other_device.page.route("**/v1/sync", lambda route: route.abort())
+    if is_undone:
+        device.choose("Clear completed")
+        equals(lambda: len(uses(person, list_id)), 110, "all are put away")
+    device.go_offline()
+    if is_undone:
+        device.undo("Cleared 110 items")
+    device.add("bread")
+    if not is_undone:
+        device.choose("Clear completed")
+        device.wait_names("bread")
+    device.page.route("**/v1/sync", slowly)
+    device.go_online()
+    device.wait_saved(within=60)
+    progress = other_device.page.locator(".list-progress")
+    expect(progress).to_contain_text(words("110 of 111 done" if is_undone else "0 of 1 done"))
+    assert profile_copy.operations(other_device.page, other.user) == []
 
 
 def test_progress_counts_this_trip_but_all_of_a_packing_list(device, person, groceries):
@@ -218,10 +257,27 @@ def test_the_command_line_manages_products_and_shops(person, groceries, tmp_path
         larder.run(command, "Groceries", "coffee", "cofee", "tea")
     larder.run("products", "Groceries", "--rename", "cofee", "--to", "coffee")
     larder.run("products", "Groceries", "--forget", "tea")
+    larder.run("products", "Groceries", "--forget", "cofee")
     assert larder.run("products", "Groceries") == "2×  500 g coffee · Coffee & tea · Roastery\n"
     assert uses(person, groceries) == {"coffee": 2}
+    assert products(person, groceries)["coffee"]["aliases"] == []
+    larder.run("add", "Groceries", "coffee")
+    larder.run("products", "Groceries", "--rename", "coffee", "--to", "espresso")
+    assert person.item(groceries, "espresso")["quantity"]["target"] == 500
     larder.run("shops", "Groceries", "--remove", "Roastery")
     assert json.loads(larder.run("shops", "Groceries", "--json"))["shops"] == [{"id": "0" * 32}]
+
+
+def test_the_command_line_dates_a_chore_by_its_days(person, groceries, tmp_path):
+    larder = CommandLine(person, tmp_path)
+    for command, every, repeat, weekday in [
+        ("add", "Wednesday", "P1W", 2),
+        ("edit", "Friday", "P1W", 4),
+        ("edit", "other Tuesday", "P2W", 1),
+    ]:
+        larder.run(command, "Groceries", "bins", "--every", every)
+        bins = person.item(groceries, "bins")
+        assert (bins["repeat"], datetime.fromisoformat(bins["due"]).weekday()) == (repeat, weekday)
 
 
 def test_a_chore_is_typed_and_edited_with_its_days(device, person, groceries):

@@ -106,4 +106,21 @@ struct ProductRoutesTests {
             #expect(try await send("PATCH", item, #"{"weekdays":["Monday"]}"#).status == 422)
         }
     }
+
+    @Test("An item that is given days is due on one of them, unless it is given a date too")
+    func dated() async throws {
+        try await Self.run { send async throws in
+            let made = try await send(
+                "POST", "/items", #"{"name":"bins","weekdays":["MO","TH"],"today":"2026-03-03"}"#)
+            #expect(made.text("due") == "2026-03-05")
+            for (body, due) in [
+                (#""weekdays":["WE","TH"]"#, "2026-03-05"), (#""weekdays":["FR"]"#, "2026-03-06"),
+                (#""weekdays":["SA"],"due":"2026-03-04""#, "2026-03-04"),
+            ] {
+                let json = #"{\#(body),"today":"2026-03-03"}"#
+                #expect(
+                    try await send("PATCH", "/items/\(made.text("id"))", json).text("due") == due)
+            }
+        }
+    }
 }

@@ -64,8 +64,9 @@ struct NewItemBody: Decodable, Sendable {
             if let wanted { (draft.target, draft.acquired) = (wanted, acquired) }
             (draft.unit, draft.note, draft.category) = (unit ?? draft.unit, note, category)
             (draft.checked, draft.assignee) = (checked ?? draft.checked, given.assignee)
+            let fitting = given.repetition?.date(inPlaceOf: draft.due, today: today)
             (draft.due, draft.repetition) = (
-                given.due ?? draft.due, given.repetition ?? draft.repetition
+                given.due ?? fitting ?? draft.due, given.repetition ?? draft.repetition
             )
             return draft
         }

@@ -39,8 +39,10 @@ extension DocumentEdit {
 
     /// - Parameter ids: the item, and then the other wishes of its row that the caller has named.
     mutating func change(_ ids: [EntryID], _ body: ItemChanges, by user: UserID) throws {
-        let details = try body.details(in: document)
         let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
+        let details =
+            try body.details(in: document)
+            + body.plan.fitting(document.item(ids[0]), today: hand.today)
         func perform(_ action: RowAction, on ids: [EntryID]) {
             if let row = row(ids) { self.perform(action, on: row, by: hand) }
         }

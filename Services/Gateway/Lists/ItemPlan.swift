@@ -34,6 +34,13 @@ struct ItemPlan: Sendable {
         return changes
     }
 
+    /// Moves an item to one of the `weekdays`, unless the body has a date.
+    func fitting(_ item: ItemView?, today: CivilDate) throws -> [FieldChange] {
+        let date =
+            due == nil ? try askedRepetition()?.date(inPlaceOf: item?.due, today: today) : nil
+        return date.map { [.set(.due, .string($0.text))] } ?? []
+    }
+
     /// An item that has these, and nothing else.
     func draft(in list: Document) throws -> ItemDraft {
         var draft = ItemDraft(name: "")
