@@ -103,7 +103,7 @@ extension HTTPFields {
         guard types.contains(type) else {
             throw APIError(
                 .unsupportedMediaType,
-                "The content type of this request is \(types.joined(separator: " or ")).")
+                "The content type of this request must be \(types.joined(separator: " or ")).")
         }
         if let length = value(of: .contentLength).flatMap({ Int($0) }),
             length > GatewayLimits.bodyBytesMax
