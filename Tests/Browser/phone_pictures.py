@@ -39,7 +39,8 @@ def test_phones(register, open_device, browser, measured, width):
         page.keyboard.press("Escape")
         page.locator(".list-progress > button").last.tap()
         expect(page.locator(".shop-item").first).to_be_visible()
-        pictures.append(page.screenshot(path=FOLDER / f"{width}-{locale}-{theme}-shopping.png"))
+        path = FOLDER / f"{width}-{locale}-{theme}-shopping.png"
+        pictures.append(page.screenshot(path=path, animations="disabled"))
     sheet = browser.new_page(viewport={"width": 5 * (width + 8) + 16, "height": 760})
     sources = (base64.b64encode(picture).decode() for picture in pictures)
     sheet.set_content(" ".join(f'<img src="data:image/png;base64,{data}">' for data in sources))
