@@ -1,5 +1,5 @@
 internal import GRDB
-package import ItemRules
+internal import ItemRules
 package import ListCRDT
 package import PlainText
 
