@@ -34,6 +34,17 @@ def add(preview: Locator) -> None:
     preview.get_by_role("button", name="Add", exact=True).click()
 
 
+def test_a_page_that_loaded_past_the_service_worker_receives_text_offline(device, groceries):
+    device.open_list(groceries).wait_saved()
+    device.wait_installed()
+    with device.page.expect_event("load"):
+        device.context.new_cdp_session(device.page).send("Page.reload", {"ignoreCache": True})
+    device.wait_saved()
+    device.wait_installed()
+    device.go_offline()
+    expect(share(device, text=RECIPE)).to_contain_text("flour")
+
+
 def test_the_person_picks_a_list_and_the_lines_also_offline(device, person, other, groceries):
     party = person.create_list("Party")
     person.join(other.invite(other.create_list("Theirs"), "viewer"))

@@ -32,7 +32,9 @@ async function start(): Promise<void> {
 }
 
 async function keepForOffline(): Promise<void> {
-    await navigator.serviceWorker?.register(addressOf("/sw.js"), { updateViaCache: "none" });
+    const registration = await navigator.serviceWorker?.register(addressOf("/sw.js"), { updateViaCache: "none" });
+    // A page that was loading while the worker claimed its pages has none, like one after a forced reload.
+    if (!navigator.serviceWorker?.controller) registration?.active?.postMessage("claim");
 }
 
 start().catch((error: unknown) => createRoot(page).render(<Failure error={error} />))

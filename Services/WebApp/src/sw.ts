@@ -101,5 +101,6 @@ async function answerAndKeep(path: string, request: Request): Promise<Response> 
 handleNotifications();
 
 worker.addEventListener("message", (event) => {
+    if (event.data === "claim") void worker.clients.claim();
     if (event.data === "skipWaiting") void worker.skipWaiting();
 });
