@@ -121,7 +121,7 @@ export class DeedWriter {
         }
     }
 
-    /** Adds an item or a shop. Its id is made of the dot of the operation that adds it. */
+    /** Adds an item. Its id is made of the dot of the operation that adds it. */
     async add(list: ID, changes: readonly Change[]): Promise<ID> {
         const id = idOfDot(await this.writer.nextDot(list));
         await this.do(list, 0, item(id), changes, true);
