@@ -121,7 +121,7 @@ def test_a_typo_is_removed_from_the_suggestions_for_good(open_device, person, gr
     typo, meant = (page.get_by_role("option", name=name) for name in ("mlik", "mlinci"))
     for option in typo, meant:
         option.get_by_title("Never suggest this again").tap()
-        expect(option.get_by_title("Suggest this again (")).to_be_visible()
+        expect(option.get_by_title(re.compile("^Suggest this again"))).to_be_visible()
     for _ in range(page.get_by_role("option").all_inner_texts().index("mlinci") + 1):
         box.press("ArrowDown")
     box.press("Shift+Delete")
@@ -135,3 +135,8 @@ def test_a_typo_is_removed_from_the_suggestions_for_good(open_device, person, gr
     box.fill("")
     page.get_by_role("button", name="Buy again").tap()
     expect(page.locator(".again-name").filter(has_text="mli")).to_have_text(["mlinci"])
+
+    box.fill("mli")
+    meant.get_by_title("Never suggest this again").evaluate("(x) => { x.click(); x.click(); }")
+    expect(page.get_by_role("status").filter(has_text=re.compile("^mlinci$"))).to_be_attached()
+    expect(meant.get_by_title("Never suggest this again")).to_be_visible()

@@ -40,6 +40,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);
     /** They stay in sight until the text changes, so that a slip can be taken back. */
     const [forgotten, setForgotten] = useState<readonly string[]>([]);
+    const forgetting = useRef(Promise.resolve(forgotten));
     const [previewed, setPreviewed] = useState<readonly ItemDraft[] | null>(null);
     const catalogue = useStore(groceries);
     const form = useRef<HTMLFormElement>(null);
@@ -49,11 +50,16 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
     const suggestions = useMemo(() => (sought === "" ? [] : model.suggest(list, sought, suggestionsMax)), [model, list, sought, catalogue]);
     const category = useMemo(() => (sought === "" ? null : model.categoryOf(list, sought)), [model, list, sought, catalogue]);
 
-    const forget = async (name: string) => {
-        const forgets = !forgotten.includes(name);
-        if (!await done(model.setForgotten(list, name, forgets))) return;
-        setForgotten((now) => forgets ? [...now, name] : now.filter((other) => other !== name));
-        announce(forgets ? t("list.forgotten", { name }) : name);
+    /** A second press takes the first one back, also while that is being written. */
+    const forget = (name: string) => {
+        forgetting.current = forgetting.current.then(async (names) => {
+            const forgets = !names.includes(name);
+            if (!await done(model.setForgotten(list, name, forgets))) return names;
+            const next = forgets ? [...names, name] : names.filter((other) => other !== name);
+            setForgotten(next);
+            announce(forgets ? t("list.forgotten", { name }) : name);
+            return next;
+        });
     };
     const focus = () => form.current?.querySelector<HTMLElement>("[data-add]")?.focus();
     const change = (value: string) => {
@@ -125,7 +131,7 @@ export function AddBox({ model, list, items, shops, inputRef, onAdded, onLeave }
                     key: name, text: name, hint: category, picture: shops ? catalogue.find(name)?.picture ?? "" : undefined,
                     isRemoved: isForgettable ? forgotten.includes(name) : undefined,
                 }))}
-                onRemove={(option) => void forget(option.text)}
+                onRemove={(option) => forget(option.text)}
                 onPick={(option) => void add([withName(draft, option.text)])} />
             {understood && draft.name === text.trim() && <span className="chip chip-quantity"><bdi>{understood}</bdi></span>}
             {understood && draft.name !== text.trim() && (
