@@ -72,10 +72,10 @@ package struct ApplyPlan {
         hadEntryRow.reserveCapacity(entries.count)
     }
 
-    /// Documents of which a part of the state is joined. All their entries have to be read, since
-    /// the state also names operations that were replaced or removed, and not in which entry.
+    /// Documents into which a state with loose dots is joined. All their entries have to be read,
+    /// since those name operations that were replaced or removed, and not in which entry.
     package static func joined(in requests: [ApplyRequest]) -> Set<DocumentID> {
-        Set(requests.lazy.filter { $0.payload.state != nil }.map(\.document))
+        Set(requests.lazy.filter { $0.payload.state?.loose.isEmpty == false }.map(\.document))
     }
 
     /// The entries that a batch touches, each once, in the order of the batch.
@@ -85,6 +85,11 @@ package struct ApplyPlan {
         for request in requests {
             for operation in request.payload.operations {
                 let place = EntryPlace(request.document, operation.key)
+                if seen.insert(place).inserted { places.append(place) }
+            }
+            guard let state = request.payload.state, state.loose.isEmpty else { continue }
+            for (key, _) in state.entries {
+                let place = EntryPlace(request.document, key)
                 if seen.insert(place).inserted { places.append(place) }
             }
         }

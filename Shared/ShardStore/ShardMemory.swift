@@ -90,7 +90,7 @@ package final class ShardMemory: Sendable {
         versions.forget(requests.map(\.document))
         entries.forget(ApplyPlan.places(of: requests))
         if isCertain { return }
-        // A joined state may have changed any entry of its document.
+        // Loose dots may have changed any entry of its document.
         if !ApplyPlan.joined(in: requests).isEmpty { entries.forgetAll() }
         standing.withLock { standing in
             standing.batches = standing.batches.lowerBound...standing.batches.upperBound + 1

@@ -143,12 +143,19 @@ struct RestoredShardTests {
         }
     }
 
-    @Test("A joined state that may have been committed leaves no entry that could be out of date")
-    func uncertainState() {
+    @Test(
+        "A joined state that may have been committed leaves no entry that could be out of date",
+        arguments: [true, false])
+    func uncertainState(namesEntry: Bool) {
         let memory = ShardMemory(ShardOwner(number: 1, batch: 1, behind: []))
         let place = ApplyPlan.EntryPlace(list, .head)
         memory.entries.keep([place: Entry()])
-        let state = WritePayload(kind: .list, operations: [], state: Delta(kind: .list))
+        let dots = Context(Dot(ReplicaID(rawValue: 1), 1))
+        let delta =
+            namesEntry
+            ? Delta(kind: .list, entries: [(.head, EntryDelta(covered: Context(), replaced: dots))])
+            : Delta(kind: .list, entries: [], loose: dots)
+        let state = WritePayload(kind: .list, operations: [], state: delta)
         memory.failed([.init(document: list, payload: state, isMend: true)], isCertain: false)
         #expect(memory.entries[place] == nil)
         #expect(memory.batches == 1...2)
