@@ -1,7 +1,10 @@
+import Accounts
 import Foundation
 import Gateway
 import ListCRDT
+import Ring
 import SyncProtocol
+import TestSupport
 import Testing
 
 @Suite("What one account may store")
@@ -11,7 +14,9 @@ struct StorageQuotaTests {
         #"{"name":"Milk","note":"\#(String(repeating: "n", count: 10_000))"}"#
 
     /// Fills two lists, and returns the paths of the items.
-    private static func fill(_ gateway: GatewayHarness, _ token: String) async throws -> [String] {
+    private static func fill(_ gateway: GatewayHarness, _ token: String, from least: Int = 90)
+        async throws -> [String]
+    {
         let lists = [
             try await gateway.groceries(of: token), try await gateway.groceries(of: token),
         ]
@@ -26,7 +31,7 @@ struct StorageQuotaTests {
             }
             items.append("\(path)/\(added.text("id"))")
         }
-        #expect((90...105).contains(items.count))
+        #expect((least...105).contains(items.count))
         return items
     }
 
@@ -57,6 +62,42 @@ struct StorageQuotaTests {
                 #expect(
                     try await gateway.send("POST", adding, Self.heavy, token: ada).status == 201)
             }
+        }
+    }
+
+    @Test("Many new lists are counted without reading the whole ledger again")
+    func manyLists() async throws {
+        try await GatewayHarness.run(accountBytes: 16 << 20) { gateway in
+            let (ada, user) = try await gateway.register("ada")
+            let ledger = DocumentID.storageDocument(of: user)
+            for count in 1...20 {
+                if count == 2 { gateway.ring.forgetCounts() }
+                let list = try await gateway.groceries(of: ada)
+                try await eventually("the ledger has the list") {
+                    gateway.ring.document(ledger)?.entries[
+                        EntryKey(.items, DocumentID(hex: list) ?? .zero)] != nil
+                }
+            }
+            #expect(!gateway.ring.reads.contains { $0.kind == .account && $0.what == .whole })
+            let used = try await gateway.send("GET", "/v1/storage", token: ada).json
+            #expect(used["usedBytes"] as? Int == 20 * 64 << 10)
+        }
+    }
+
+    @Test("A gateway that has counted for an account notices what another one adds")
+    func twoGateways() async throws {
+        try await GatewayHarness.run(accountBytes: Self.quota) { first in
+            let (ada, _) = try await first.register("ada")
+            let adding = "/v1/lists/\(try await first.groceries(of: ada))/items"
+            try await GatewayHarness.run(key: first.key, accountBytes: Self.quota, ring: first.ring)
+            { second in _ = try await Self.fill(second, ada, from: 80) }
+            var taken = 0
+            while taken < 50,
+                try await first.send("POST", adding, Self.heavy, token: ada).status == 201
+            {
+                taken += 1
+            }
+            #expect(taken < 15)
         }
     }
 

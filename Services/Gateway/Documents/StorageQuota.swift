@@ -22,6 +22,8 @@ final class StorageQuota: Sendable {
         /// What the ledger lacks, and by how much that has raised `total`.
         var unsaved: [DocumentID: Int] = [:]
         var unsavedTotal = 0
+        /// How many operations the ledger has, unless another gateway has written to it since.
+        var ledgerDots: UInt64?
         var isSaving = false
         var restsUntil = ContinuousClock.now
 
@@ -31,6 +33,12 @@ final class StorageQuota: Sendable {
             unsaved[list, default: 0] += more
             let growth = StorageQuota.counted(bytes[list] ?? 0) - before
             (total, unsavedTotal) = (total + growth, unsavedTotal + growth)
+        }
+
+        /// The ledger has got what an earlier state had not saved.
+        mutating func noteSaved(_ earlier: Account) {
+            unsaved = unsaved.merging(earlier.unsaved, uniquingKeysWith: -).filter { $0.value > 0 }
+            unsavedTotal -= earlier.unsavedTotal
         }
     }
 
@@ -87,8 +95,12 @@ final class StorageQuota: Sendable {
     /// - Parameter list: or the `Album` of one.
     func wrote(_ weight: Int, to list: DocumentID, by user: UserID) {
         guard weight > 0 else { return }
+        accounts.withLock { $0[user]?.add(weight, to: list) }
+        saveIfDue(user)
+    }
+
+    private func saveIfDue(_ user: UserID) {
         let isDue = accounts.withLock { accounts in
-            accounts[user]?.add(weight, to: list)
             guard accounts[user]?.isSaving == false,
                 accounts[user]?.unsavedTotal ?? 0 >= bytesMax / Self.steps
             else { return false }
@@ -97,11 +109,33 @@ final class StorageQuota: Sendable {
         }
         guard isDue else { return }
         Task {
-            try? await turns.withLock(.init(document: user, entry: .head)) {
-                await count(user, isExact: false)
+            let isSaved = try? await turns.withLock(.init(document: user, entry: .head)) {
+                if await !addToLedger(of: user) { await count(user, isExact: false) }
+                return accounts.withLock { $0[user]?.ledgerDots != nil }
             }
             accounts.withLock { $0[user]?.isSaving = false }
+            // More may have been written meanwhile.
+            if isSaved == true { saveIfDue(user) }
         }
+    }
+
+    /// Saves without reading the whole ledger. Returns false if memory may not have all of that.
+    private func addToLedger(of user: UserID) async -> Bool {
+        guard let account = accounts.withLock({ $0[user] }), account.total < bytesMax,
+            let dots = account.ledgerDots, 1...ReadPayload.entriesMax ~= account.unsaved.count
+        else { return false }
+        let id = DocumentID.storageDocument(of: user)
+        let keys = account.unsaved.keys.sorted().map { EntryKey(.items, $0) }
+        guard let part = try? await library.read(id, .account, .entries(keys), trace: 0),
+            part.context.dotCount == dots
+        else { return false }
+        let changed = account.bytes.filter { account.unsaved[$0.key] != nil }
+        let saved = await save(changed, over: [:], part, id)
+        accounts.withLock { accounts in
+            accounts[user]?.ledgerDots = saved
+            if saved != nil { accounts[user]?.noteSaved(account) }
+        }
+        return true
     }
 
     /// Brings the ledger and the memory up to date. While the ledger cannot be read, memory decides.
@@ -113,10 +147,10 @@ final class StorageQuota: Sendable {
             }
             return accounts[user]?.unsaved ?? [:]
         }
-        guard let ledger = await documents.read(id, entries: nil) else {
-            return accounts.withLock { if $0[user] == nil { $0[user] = Account() } }
+        guard let ledger = try? await library.whole(id, .account, trace: 0) else {
+            return accounts.withLock { $0[user, default: Account()].ledgerDots = nil }
         }
-        let stored = ledger.entries.reduce(into: [DocumentID: Int]()) { stored, entry in
+        let stored = ledger.document.entries.reduce(into: [DocumentID: Int]()) { stored, entry in
             let told = entry.value.versions.compactMap { $0.fields[.storedBytes]?.integer }
             stored[entry.key.id] = Int(told.max() ?? 0)
         }
@@ -127,10 +161,10 @@ final class StorageQuota: Sendable {
             if count > Self.listsWithoutRest { account.restsUntil = .now + Self.rest * count }
         }
         account.total = account.bytes.values.map(Self.counted).reduce(0, +)
-        let isSaved = await save(account.bytes, over: stored, ledger, id)
+        account.ledgerDots = await save(account.bytes, over: stored, ledger, id)
         accounts.withLock { accounts in
             account.isSaving = accounts[user]?.isSaving ?? false
-            if !isSaved { account.unsaved = unsaved }
+            if account.ledgerDots == nil { account.unsaved = unsaved }
             for (list, bytes) in accounts[user]?.unsaved ?? [:] where bytes > unsaved[list] ?? 0 {
                 account.add(bytes - (unsaved[list] ?? 0), to: list)
             }
@@ -155,10 +189,11 @@ final class StorageQuota: Sendable {
         }
     }
 
+    /// Returns how many operations the ledger has then, or nil if it is not confirmed.
     private func save(
-        _ bytes: [DocumentID: Int], over stored: [DocumentID: Int], _ ledger: Document,
+        _ bytes: [DocumentID: Int], over stored: [DocumentID: Int], _ ledger: DocumentReading,
         _ id: DocumentID
-    ) async -> Bool {
+    ) async -> UInt64? {
         let changed = Set(bytes.keys).union(stored.keys).filter { bytes[$0] != stored[$0] }.sorted()
         for start in stride(from: 0, to: changed.count, by: Self.entriesAtOnceMax) {
             let contents = changed[start...].prefix(Self.entriesAtOnceMax).map {
@@ -168,9 +203,11 @@ final class StorageQuota: Sendable {
                     bytes[list].map { [(.storedBytes, .int(Int64($0)))] } ?? []
                 )
             }
-            guard await documents.replace(contents, over: ledger, in: id) else { return false }
+            guard await documents.replace(contents, over: ledger.document, in: id) else {
+                return nil
+            }
         }
-        return true
+        return ledger.context.dotCount + UInt64(changed.count)
     }
 }
 
