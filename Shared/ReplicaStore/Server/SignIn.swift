@@ -95,7 +95,11 @@ extension ReplicaStore {
     }
 
     package func gateway() async throws -> GatewayClient {
-        GatewayClient(server: try await status().server)
+        let server = try await read { db in
+            try String.fetchOne(db, sql: "SELECT server FROM device")
+        }
+        guard let server else { throw DecodingFailure.malformed(.shape) }
+        return GatewayClient(server: server)
     }
 
     /// The current access token, which may have expired.
