@@ -337,7 +337,8 @@ let package = Package(
             tests(
                 "Gateway",
                 [
-                    "Accounts", "Bus", "Gateway", "JobQueue", "ListCRDT", "Observability", "Redis",
+                    "Accounts", "Bus", "Gateway", "ItemRules", "JobQueue", "ListCRDT",
+                    "Observability", "PlainText", "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestSupport", crypto, hummingbird,
                     jwtKit, logging, serviceLifecycle,
                 ]),

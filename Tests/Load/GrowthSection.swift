@@ -16,6 +16,7 @@ struct GrowthSection: Section {
         defer { report = copy }
         try await Stack.loaded { stack, fleet in
             try await sizes(fleet, bench, &copy)
+            try await addsByText(stack, fleet, bench, &copy)
             try await behind(stack, fleet, &copy)
         }
     }
@@ -45,6 +46,38 @@ struct GrowthSection: Section {
                 axis: "items",
                 categories: sizes.map { Double($0).short }, series: [.init("8 connections", times)])
         )
+    }
+
+    /// Each add takes the place of the one before, so that the lists stay as long as they are.
+    private static func addsByText(
+        _ stack: Stack, _ fleet: Fleet, _ bench: Bench, _ report: inout Report
+    ) async throws {
+        let sizes = [50, 500, 5_000]
+        var costs = sizes.map { _ in [Double]() }
+        func cpu() -> Double { ProcessUse(stack.processID(of: "gateway") ?? 0).cpuSeconds }
+        for round in 1...bench.rounds {
+            bench.progress("adds by text, round \(round)")
+            for (index, items) in sizes.enumerated() {
+                let (person, device) = try await fleet.lists(connections: 1, items: items)[0]
+                let add = APICall(
+                    method: "POST", path: "/v1/lists/\(device.list.hex)/items",
+                    body: #"{"text":"milk","category":"Dairy"}"#)
+                let before = cpu()
+                let run = try await fleet.call(
+                    [person], warmUp: .zero, measured: bench.duration(seconds: 3)
+                ) { _, _, _ in add }
+                try run.requireNoFailures()
+                costs[index].append((cpu() - before) * 1e3 / Double(run.result.edits))
+            }
+        }
+        for index in sizes.indices.dropFirst() {
+            report.add(
+                section: title,
+                label:
+                    "the gateway's CPU for an add by text to \(Double(sizes[index]).readable) items",
+                value: costs[index].median, unit: "ms",
+                peer: Peer("a tenth as many", costs[index - 1].median), goal: .atMostOfPeer(2))
+        }
     }
 
     private static func behind(_ stack: Stack, _ fleet: Fleet, _ report: inout Report) async throws

@@ -10,10 +10,15 @@ package final class RecentDocuments: Sendable {
     private struct Kept {
         var document: Document
         var weight: Int
-        var lastUse: UInt64
+        /// With the weight that the list had then, since it holds on to that state.
+        var outline: (value: ListOutline, weight: Int)?
+        var lastUse: UInt64 = 0
 
         /// About the memory that it takes.
-        var bytes: Int { 1 << 10 + weight + 24 * document.context.rangeCount }
+        var bytes: Int {
+            documentBytes + (outline.map { $0.value.bytes + max(0, $0.weight - weight) } ?? 0)
+        }
+        var documentBytes: Int { 1 << 10 + weight + 24 * document.context.rangeCount }
     }
 
     private struct State {
@@ -30,11 +35,11 @@ package final class RecentDocuments: Sendable {
 
         /// Keeps a document that is not there. One that would need more than a quarter of the room
         /// is not kept.
-        mutating func put(_ document: Document, weight: Int, _ id: DocumentID) {
+        mutating func put(_ new: Kept, _ id: DocumentID) {
+            guard new.documentBytes <= bytesMax / 4 else { return }
             uses += 1
-            let new = Kept(document: document, weight: weight, lastUse: uses)
-            guard new.bytes <= bytesMax / 4 else { return }
             kept[id] = new
+            kept[id]?.lastUse = uses
             bytes += new.bytes
             if bytes > bytesMax { makeRoom() }
         }
@@ -67,8 +72,8 @@ package final class RecentDocuments: Sendable {
         state.withLock { state in
             let known = state.kept[id]?.document.context ?? Context()
             guard !document.context.isSubset(of: known) else { return }
-            _ = state.take(id)
-            state.put(document, weight: weight, id)
+            state.put(
+                Kept(document: document, weight: weight, outline: state.take(id)?.outline), id)
         }
     }
 
@@ -78,7 +83,21 @@ package final class RecentDocuments: Sendable {
             guard var known = state.take(id) else { return }
             known.weight += known.document.growth(by: delta, seen: known.document.context)
             known.document.merge(delta)
-            state.put(known.document, weight: known.weight, id)
+            state.put(known, id)
+        }
+    }
+
+    /// The outline of any state of a list. It is made anew unless the list is kept.
+    package func outline(of list: Document, _ id: DocumentID) -> ListOutline {
+        state.withLock { state in
+            var known = state.take(id)
+            var outline = known?.outline.take()?.value ?? ListOutline()
+            outline.update(to: list)
+            if var known {
+                known.outline = (outline, known.weight)
+                state.put(known, id)
+            }
+            return outline
         }
     }
 

@@ -5,21 +5,27 @@ internal import PlainText
 /// What the requests that add and change items do to a list.
 extension DocumentEdit {
     /// Returns the entry of the first item.
-    mutating func add(_ body: NewItemBody, by user: UserID) throws -> EntryKey {
+    ///
+    /// - Parameter outline: nil for a `name`, which is taken literally and always makes an entry.
+    mutating func add(_ body: NewItemBody, to outline: ListOutline?, by user: UserID) throws
+        -> EntryKey
+    {
         let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
         let drafts = try body.drafts(in: document, today: hand.today)
-        let order = ItemOrder(document)
-        var gap = try order.gap(after: body.after)
-        // A name is taken literally, and always makes an entry.
-        let wishes = body.text == nil ? [] : document.list.items.map(Wish.init)
-        var products = body.text == nil ? Products([]) : Products(of: document)
-        let adding = body.text.map { _ in
-            let sorted = Aisles.sorting(drafts, beside: wishes, knowing: products)
-            return Adding(sorted, to: wishes, knowing: products, by: hand)
+        var gap: (left: [UInt8]?, right: [UInt8]?) =
+            if let outline, body.after == nil {
+                (outline.lastPosition, nil)
+            } else {
+                try ItemOrder(document).gap(after: body.after)
+            }
+        let wishes = outline?.wishes(like: drafts) ?? []
+        var products = outline?.products ?? Products([])
+        let adding = outline.map {
+            Adding($0.sorting(drafts), to: wishes, knowing: products, by: hand)
         }
         let fresh = adding?.fresh ?? drafts.map { ($0, nil) }
         let replaced = adding?.edits.count { $0.removesItem } ?? 0
-        try order.requireRoom(for: fresh.count - replaced)
+        try ItemOrder.requireRoom(for: fresh.count - replaced, in: document)
         let made = fresh.map { draft, old in
             let kept = body.after == nil ? old.flatMap { document.item($0)?.position } : nil
             return add(to: .items) { dot in
@@ -109,7 +115,10 @@ extension DocumentEdit {
     }
 
     /// A removal may read only its item, so it forgets nothing.
-    mutating func forget() { applyAsFarAsFits(Mending.forgetting(in: document)) }
+    mutating func forget() {
+        let most = max(document.entries.count(in: .retired), document.entries.count(in: .moved))
+        if most > Mending.rememberedMax { applyAsFarAsFits(Mending.forgetting(in: document)) }
+    }
 
     /// As much as one push has room for.
     private mutating func applyAsFarAsFits(_ edits: [EntryEdit]) {

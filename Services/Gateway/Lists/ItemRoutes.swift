@@ -4,7 +4,6 @@ internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
-internal import PlainText
 internal import Ring
 
 /// The routes `/v1/lists/{list}/items` and `/v1/lists/{list}/items/{item}`.
@@ -42,7 +41,8 @@ struct ItemRoutes: Sendable {
             once: request, list, at: place, reading: .whole, by: caller
         ) { edit in
             try ListHandler.editor(caller, in: edit.reading)
-            return try edit.add(item, by: caller.user)
+            let outline = item.text.map { _ in handler.library.outline(of: edit.document, list) }
+            return try edit.add(item, to: outline, by: caller.user)
         }
         guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
         // A repeated request has read only its first entry.
@@ -50,12 +50,10 @@ struct ItemRoutes: Sendable {
             request == nil
             ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
         let today = try ItemPlan.day(item.today, now: handler.library.now())
-        let things = Set(
-            try item.drafts(in: reading.document, today: today).map { Sameness.thing($0.said.name) }
-        )
+        let wishes = try handler.library.outline(of: reading.document, list)
+            .wishes(like: item.drafts(in: reading.document, today: today))
         var first = try answer(edited.key, reading, caller)
-        first.rows = ItemRow.all(reading.document.list.items.map(Wish.init), today: today)
-            .filter { things.contains(Sameness.thing($0.name)) }.map(RowAnswer.init)
+        first.rows = ItemRow.all(wishes, today: today).map(RowAnswer.init)
         return first
     }
 
@@ -139,46 +137,4 @@ struct ItemRoutes: Sendable {
 
 extension Call {
     var item: EntryID { get throws { try identifier("item", orElse: .itemNotFound) } }
-}
-
-/// Where the items of a list are.
-struct ItemOrder {
-    private struct Place: Comparable {
-        let position: [UInt8]
-        let id: EntryID
-
-        static func < (left: Place, right: Place) -> Bool {
-            left.position == right.position
-                ? left.id < right.id : left.position.lexicographicallyPrecedes(right.position)
-        }
-    }
-
-    private let places: [Place]
-
-    /// - Parameter moved: items that are left out, because they are to get another place.
-    init(_ document: Document, without moved: Set<EntryID> = []) {
-        places = document.entries.lazy
-            .filter { $0.key.collection == .items && !moved.contains($0.key.id) }
-            .map { Place(position: $0.value.shown[.position]?.data ?? [], id: $0.key.id) }
-    }
-
-    func requireRoom(for more: Int) throws {
-        guard places.count + more <= ListLimits.items else {
-            throw APIError(.limitExceeded, "A list holds at most \(ListLimits.items) items.")
-        }
-    }
-
-    /// The positions between which an item has to be placed: after the named item, at the top
-    /// (null), or at the end (field missing).
-    func gap(after: Given<String>?) throws -> (left: [UInt8]?, right: [UInt8]?) {
-        switch after {
-        case nil: return (places.max()?.position, nil)
-        case .null: return (nil, places.min()?.position)
-        case .value(let text):
-            guard let place = places.first(where: { $0.id.hex == text }) else {
-                throw APIError(.invalidField, "The field `after` names no other item on this list.")
-            }
-            return (place.position, places.lazy.filter { $0 > place }.min()?.position)
-        }
-    }
 }

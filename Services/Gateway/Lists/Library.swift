@@ -55,6 +55,11 @@ package struct Library: Sendable {
         try await read(id, kind, .whole, trace: trace)
     }
 
+    /// - Parameter list: all of it.
+    func outline(of list: Document, _ id: DocumentID) -> ListOutline {
+        recent.outline(of: list, id)
+    }
+
     /// Reads what an edit needs, lets `change` make the edit, and writes it. Returns the document
     /// as it is after two of its three shards have committed the edit.
     ///
@@ -177,6 +182,6 @@ extension ReadPayload.What {
 extension Document {
     /// Number of members and invitations.
     fileprivate var memberCount: Int {
-        entries.count { $0.key.collection == .members && !$0.value.shown.isDeparture }
+        entries.values[entries.range(of: .members)].count { !$0.shown.isDeparture }
     }
 }

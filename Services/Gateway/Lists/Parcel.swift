@@ -36,10 +36,10 @@ extension DocumentEdit {
         let there = document.list.items.map(Wish.init)
         let room = transfer.makingRoom(
             for: wishes, among: there, isCopy: parcel.isCopy, by: parcel.hand)
-        let order = ItemOrder(document)
-        try order.requireRoom(
-            for: arrivals.count { document.entries[$0.key] == nil } - room.count { $0.removesItem })
-        var last = try order.gap(after: nil).left
+        try ItemOrder.requireRoom(
+            for: arrivals.count { document.entries[$0.key] == nil } - room.count { $0.removesItem },
+            in: document)
+        var last = try ItemOrder(document).gap(after: nil).left
         apply(room)
         for (key, changes) in arrivals {
             change(key) { dot in
