@@ -9,7 +9,7 @@ import { PhotoStore } from "../photos/photoStore";
 import { Library } from "../library";
 import type { Reading } from "../shown";
 import { Locks } from "../tabs/locks";
-import { ReplicaWriter, randomReplica, readEntries, type Changed } from "./replicaWriter";
+import { ReplicaWriter, randomReplica, readEntries } from "./replicaWriter";
 import type { DeviceRow, DocumentRow, EntryRow, OperationRow } from "./rows";
 import { Cell } from "../stores";
 import type { TabMessage, Written } from "../tabs/tabMessages";
@@ -17,6 +17,12 @@ import { ModelError, type RemoteChange, type StorageStatus } from "../types";
 
 /** How long to wait for the message about another tab's change before reading everything again. */
 const patienceMilliseconds = 50;
+
+/** The rows that a transaction has changed. */
+interface News {
+    device: DeviceRow | undefined;
+    readings: Reading[];
+}
 
 export class Replica {
     readonly storage: Cell<StorageStatus>;
@@ -33,7 +39,7 @@ export class Replica {
     /** How many milliseconds the server's clock was ahead of this device's at the last sync. */
     serverAhead = 0;
     /** Changes that are not on the screen yet, by their revision. */
-    private readonly held = new Map<number, Written>();
+    private readonly held = new Map<number, { message: Written; news?: News }>();
     /** The revision that the screen shows. */
     private revision = 0;
     private isClosed = false;
@@ -98,22 +104,22 @@ export class Replica {
      * Runs `body` in one transaction. When this returns, its changes are on disk and on the screen.
      */
     async write<Result>(body: (writer: ReplicaWriter) => Promise<Result>, remote: RemoteChange[] = []): Promise<Result> {
-        let changed: Changed | null = null;
-        let revision = 0;
-        const result = await this.run(async (transaction) => {
+        const { result, message, news } = await this.run(async (transaction) => {
             const writer = await ReplicaWriter.open(this.module, transaction);
             const result = await body(writer);
             this.notePhotos(writer);
             writer.finish();
-            changed = writer.changed;
-            revision = writer.device.revision;
-            return result;
+            const { documents, entries, waiting } = writer.changed;
+            const message: Written = {
+                kind: "changed", revision: writer.device.revision, documents: [...documents], entries: [...entries].map(([id, keys]) => [id, [...keys]]),
+                waiting: [...waiting].map(([id, keys]) => [id, [...keys]]), remote,
+            };
+            // A transaction of its own would have to wait for the writes that are next in line.
+            return { result, message, news: await Replica.reread(transaction, message) };
         });
-        const { documents, entries, waiting } = changed as unknown as Changed;
-        await this.announce({
-            kind: "changed", revision, documents: [...documents], entries: [...entries].map(([id, keys]) => [id, [...keys]]),
-            waiting: [...waiting].map(([id, keys]) => [id, [...keys]]), remote,
-        });
+        this.tell(message);
+        await this.show(message, news);
+        this.onMessage(message);
         return result;
     }
 
@@ -144,12 +150,6 @@ export class Replica {
 
     // Tabs
 
-    private async announce(message: Written): Promise<void> {
-        this.tell(message);
-        await this.show(message);
-        this.onMessage(message);
-    }
-
     tell(message: TabMessage): void {
         if (!this.isClosed) this.channel?.postMessage(message);
     }
@@ -163,8 +163,8 @@ export class Replica {
         this.onMessage(message);
     }
 
-    private show(message: Written): Promise<void> {
-        this.held.set(message.revision, message);
+    private show(message: Written, news?: News): Promise<void> {
+        this.held.set(message.revision, { message, news });
         return this.next(async () => {
             await this.showUpTo(message.revision);
             for (const change of message.remote) for (const listener of this.remoteListeners) listener(change);
@@ -193,7 +193,7 @@ export class Replica {
         while (this.revision < revision) {
             const next = this.held.get(this.revision + 1);
             if (next) {
-                await this.showChanged(next);
+                await this.showChanged(next.message, next.news);
             } else if (hasWaited) {
                 await this.load();
             } else {
@@ -211,15 +211,15 @@ export class Replica {
         await this.next(() => this.load());
     }
 
-    private async showChanged(message: Written): Promise<void> {
-        const { device, readings } = await this.read((transaction) => Replica.reread(transaction, message));
+    private async showChanged(message: Written, news?: News): Promise<void> {
+        // Reading another tab's change may have brought a later state than `news` has.
+        const isFresh = news && this.library.device.revision < message.revision;
+        const { device, readings } = isFresh ? news : await this.read((transaction) => Replica.reread(transaction, message));
         this.revision = message.revision;
         if (device) this.library.take(device, readings);
     }
 
-    private static async reread(transaction: Transaction, { documents, entries, waiting }: Written): Promise<{
-        device: DeviceRow | undefined; readings: Reading[];
-    }> {
+    private static async reread(transaction: Transaction, { documents, entries, waiting }: Written): Promise<News> {
         const [keys, more] = [new Map(entries), new Map(waiting)];
         const reading = async (id: string): Promise<Reading[]> => {
             const named = keys.get(id) ?? [];

@@ -6,6 +6,7 @@ import { SyncMachine } from "../../core/syncMachine";
 import type { Gateway } from "../account/gateway";
 import { shownPerson } from "../guestNames";
 import { liveAddress } from "./liveAddress";
+import { restAfter } from "./liveRest";
 import { mend } from "./mending";
 import type { Replica } from "../storage/replica";
 import { statuses } from "../storage/rows";
@@ -27,11 +28,6 @@ const followMax = 100;
  * sync brings them.
  */
 const waitingMax = 5_000;
-/**
- * Pause between two transactions, so that more changes are written together. It is a timer, because
- * a tab in the background gets no animation frames.
- */
-const pauseMilliseconds = 16;
 
 /** How the bridge closes a connection whose token it does not accept any more. */
 const refusedCode = 1008;
@@ -273,8 +269,9 @@ export class Live {
             while (this.waiting.length > 0) {
                 const changes = this.waiting;
                 this.waiting = [];
+                const began = performance.now();
                 await this.joinAll(changes);
-                await new Promise((resolve) => setTimeout(resolve, pauseMilliseconds));
+                await restAfter(performance.now() - began, this.waiting.length > 0);
             }
         } catch {
             this.waiting = [];
