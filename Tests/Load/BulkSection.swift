@@ -15,40 +15,14 @@ struct BulkSection: Section {
         guard let baskets = bench.baskets else {
             return copy.note(section: title, "Imports were left out: `--baskets` names no file.")
         }
-        try await beside(baskets, bench, &copy)
-        try await idle(baskets, bench, &copy)
+        let sending = try await idle(baskets, bench, &copy)
+        try await beside(baskets, idle: sending, bench, &copy)
     }
 
     // MARK: Imports
 
-    /// One account's import, saved on its device and yet to be sent.
-    private struct Import {
-        let stack: Stack
-        let file: String
-        let person = "importer-\(UInt32.random(in: .min ... .max))"
-        private(set) var savingSeconds = 0.0
-
-        init(_ file: String, at stack: Stack) async throws {
-            (self.stack, self.file) = (stack, file)
-            _ = try await Person.registered(person, at: stack)
-            _ = try await seconds(["login", person])
-            savingSeconds = try await seconds(["import", file, "--offline"])
-        }
-
-        func send() async throws -> Double { try await seconds(["import", file]) }
-
-        private func seconds(_ arguments: [String]) async throws -> Double {
-            let began = ContinuousClock.now
-            let result = try await stack.larder(
-                arguments, as: person, environment: ["LARDER_PASSWORD": "a password of \(person)"])
-            guard result.status == 0 else {
-                throw TestSupportError("\(arguments): \(result.output)\(result.errors)")
-            }
-            return began.duration(to: .now) / .seconds(1)
-        }
-    }
-
-    private static func beside(_ file: String, _ bench: Bench, _ report: inout Report) async throws
+    private static func beside(_ file: String, idle: Double, _ bench: Bench, _ report: inout Report)
+        async throws
     {
         var (alone, beside, seconds) = ([Double](), [Double](), [Double]())
         try await Stack.loaded { stack, fleet in
@@ -67,7 +41,9 @@ struct BulkSection: Section {
         report.add(
             section: title, label: "p95 of a person's edits beside an import", value: beside.median,
             unit: "ms", peer: Peer("alone", alone.median), goal: .atMostOfPeer(2))
-        report.add(section: title, label: "sending that import", value: seconds.median, unit: "s")
+        report.add(
+            section: title, label: "sending that import", value: seconds.median, unit: "s",
+            peer: Peer("on an idle server", idle), goal: .atMostOfPeer(2))
     }
 
     private static func edits(by fleet: Fleet, during work: Import) async throws -> (
@@ -89,7 +65,10 @@ struct BulkSection: Section {
         return (try await editing.value, seconds)
     }
 
-    private static func idle(_ file: String, _ bench: Bench, _ report: inout Report) async throws {
+    /// Returns the seconds of sending.
+    private static func idle(_ file: String, _ bench: Bench, _ report: inout Report) async throws
+        -> Double
+    {
         var layouts = [Stack.Layout.measured]
         if let release = bench.release { layouts.append(.measured(release: release)) }
         var times = layouts.map { _ in (whole: [Double](), sending: [Double]()) }
@@ -115,6 +94,7 @@ struct BulkSection: Section {
                     label: label, value: values[0], unit: "s", peers: peers,
                     goals: peers.isEmpty ? [] : [.atMostOfPeer(1.1)]))
         }
+        return times[0].sending.median
     }
 
     // MARK: Devices that were away

@@ -69,8 +69,16 @@ final class CallConnection: ChannelInboundHandler {
                 }
             }
             lastAnswer = answer.body
-            send(context)
+            sendWhenDue(context)
         } catch { errorCaught(context: context, error: error) }
+    }
+
+    private func sendWhenDue(_ context: ChannelHandlerContext) {
+        guard case .every(let interval, _) = orders.pace else { return send(context) }
+        let bound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
+        context.eventLoop.scheduleTask(deadline: sentAt + interval) {
+            bound.value.0.send(bound.value.1)
+        }
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {

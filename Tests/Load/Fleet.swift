@@ -79,7 +79,8 @@ actor Fleet {
         let start = NIODeadline.now() + TimeAmount(warmUp)
         let orders = PushOrders(
             measuredFrom: start, until: start + TimeAmount(measured), port: stack.gatewayPort)
-        let results = try await connect(people.count) { program, done in
+        let results = try await group.connect(people.count, to: stack.gatewayPort) {
+            program, done in
             CallConnection(token: people[program].token, orders: orders, done: done) {
                 call(program, $0, $1)
             }
@@ -187,34 +188,12 @@ actor Fleet {
     private func run(_ work: [(device: Device, orders: PushOrders)]) async throws -> [(
         result: PushResult, device: Device
     )] {
-        let results = try await connect(work.count) { index, done in
+        let results = try await group.connect(work.count, to: stack.gatewayPort) { index, done in
             let (device, orders) = work[index]
             return PushConnection(
                 device.editors, token: device.person.token, orders: orders, done: done)
         }
         return zip(work, results).map { ($1.0, Device(person: $0.device.person, editors: $1.1)) }
-    }
-
-    /// Opens connections to the gateway, and returns what each handler has promised.
-    private func connect<Result: Sendable, Handler: ChannelInboundHandler>(
-        _ count: Int,
-        _ handler: @escaping @Sendable (_ index: Int, EventLoopPromise<Result>) -> Handler
-    ) async throws -> [Result] {
-        let loop = group.next()
-        let port = stack.gatewayPort
-        let ends = (0..<count).map { index in
-            let done = loop.makePromise(of: Result.self)
-            ClientBootstrap(group: loop)
-                .channelOption(.socketOption(.tcp_nodelay), value: 1)
-                .channelInitializer { channel in
-                    channel.eventLoop.makeCompletedFuture {
-                        try channel.pipeline.syncOperations.addHandler(handler(index, done))
-                    }
-                }
-                .connect(host: "127.0.0.1", port: port).whenFailure { done.fail($0) }
-            return done.futureResult
-        }
-        return try await EventLoopFuture.whenAllSucceed(ends, on: loop).get()
     }
 }
 

@@ -9,7 +9,7 @@ internal import TestSupport
 struct LiveSection: Section {
     static let name = "live"
     static let title = "Live updates"
-    private static let editsPerSecond = 50.0
+    static let editsPerSecond = 50.0
     private static let editors = 10
     /// Must differ from the size of the lists that the load beside it edits. `Fleet` finds lists by
     /// their size, so these are others.
@@ -61,7 +61,7 @@ struct LiveSection: Section {
         }
     }
 
-    private static func measure(
+    static func measure(
         _ stack: Stack, _ fleet: Fleet, _ bench: Bench, at address: String? = nil
     ) async throws
         -> Distribution

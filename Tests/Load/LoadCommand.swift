@@ -8,7 +8,8 @@ struct LoadCommand: AsyncParsableCommand {
     /// The order matters: some sections compare with figures of earlier ones.
     static var sections: [any Section.Type] {
         [
-            ThroughputSection.self, APISection.self, LiveSection.self, BroadcastSection.self,
+            ThroughputSection.self, CouchSection.self, APISection.self, LiveSection.self,
+            BroadcastSection.self,
             FollowingSection.self, AccountsSection.self, GrowthSection.self,
             ShardsSection.self, CostSection.self, ReleaseSection.self, BulkSection.self,
             HealingSection.self, StudioSection.self, AbuseSection.self,
@@ -32,6 +33,9 @@ struct LoadCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Where to write the plots.", valueName: "file"))
     var svg: String?
 
+    @Option(help: ArgumentHelp("Where to write the plot with both peers.", valueName: "file"))
+    var peersSvg: String?
+
     @Option(help: ArgumentHelp("Where to write the tables, as Markdown.", valueName: "file"))
     var markdown: String?
 
@@ -40,6 +44,10 @@ struct LoadCommand: AsyncParsableCommand {
 
     @Option(help: ArgumentHelp("What to import: a list of names on each line.", valueName: "file"))
     var baskets: String?
+
+    @Option(
+        help: ArgumentHelp("Where CouchDB is installed, with bin and etc.", valueName: "folder"))
+    var couchdb = "/opt/couchdb"
 
     func validate() throws {
         let names = LoadCommand.sections.map { $0.name }
@@ -53,7 +61,7 @@ struct LoadCommand: AsyncParsableCommand {
         let bench = Bench(
             quick: quick, python: ProcessInfo.processInfo.environment["LARDER_BENCH_PYTHON"],
             folder: URL(filePath: #filePath).deletingLastPathComponent(), release: release,
-            baskets: baskets)
+            baskets: baskets, couchdb: couchdb)
         var report = Report()
         var failed: [String] = []
         for section in LoadCommand.sections where only.isEmpty || only.contains(section.name) {
@@ -68,6 +76,12 @@ struct LoadCommand: AsyncParsableCommand {
         if let svg { try report.svg.write(toFile: svg, atomically: true, encoding: .utf8) }
         if let markdown {
             try report.markdown.write(toFile: markdown, atomically: true, encoding: .utf8)
+        }
+        if let peersSvg {
+            guard let plot = report.svg(of: CouchSection.title) else {
+                throw ValidationError("--peers-svg needs the section \(CouchSection.name).")
+            }
+            try plot.write(toFile: peersSvg, atomically: true, encoding: .utf8)
         }
         if !failed.isEmpty { throw ExitCode.failure }
     }

@@ -23,6 +23,8 @@ struct Bench: Sendable {
     let folder: URL
     /// A folder with the programs of a release, and a file of baskets to import.
     let release, baskets: String?
+    /// Where CouchDB is, if it is installed.
+    let couchdb: String
 
     /// Of how many measurements the median is taken.
     var rounds: Int { quick ? 1 : 3 }

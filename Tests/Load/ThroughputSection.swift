@@ -8,7 +8,7 @@ struct ThroughputSection: Section {
     private static let editsPerPush = 50
     private static let connections = [1, 8, 64, 256]
     /// Shares of the peer's rate, by connections.
-    private static let goals = [64: 0.8, 256: 1.0]
+    private static let goals = [1: 0.3, 8: 0.5, 64: 0.8, 256: 1.0]
     private static let quantiles = [("p50", 0.5), ("p99", 0.99), ("p99.9", 0.999)]
 
     /// The label under which `report.value(section:label:)` finds the rate with so many

@@ -55,7 +55,11 @@ struct Report: Sendable, Encodable {
 
     /// The value of a figure that was added before, for comparison with a later one.
     func value(section: String, label: String) -> Double? {
-        sections.first { $0.name == section }?.figures.first { $0.label == label }?.value
+        figure(section: section, label: label)?.value
+    }
+
+    func figure(section: String, label: String) -> Figure? {
+        sections.first { $0.name == section }?.figures.first { $0.label == label }
     }
 
     private mutating func index(of section: String) -> Int {

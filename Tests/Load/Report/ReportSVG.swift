@@ -16,16 +16,26 @@ extension Report {
                 "<g transform=\"translate(\(x) \(columns[column]))\">\n\(panel.drawing)\n</g>")
             columns[column] += panel.height + gap
         }
-        let height = columns.max() ?? top
-        return """
-            <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 \(width) \(height)" width="\(width)" height="\(height)">
-            <title>Larder, measured</title>
-            <style>\(Report.style)</style>
-            <rect class="ground" width="100%" height="100%"/>
-            \((drawing.elements + groups).joined(separator: "\n"))
-            </svg>
+        return Self.picture(drawing.elements + groups, width: width, height: columns.max() ?? top)
+    }
 
-            """
+    /// A picture of the section's first plot alone.
+    func svg(of section: String) -> String? {
+        guard let panel = sections.first(where: { $0.name == section })?.plots.first.map(Panel.init)
+        else { return nil }
+        return Self.picture(["\(panel.drawing)"], width: Panel.width, height: panel.height)
+    }
+
+    private static func picture(_ elements: [String], width: Double, height: Double) -> String {
+        """
+        <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 \(width) \(height)" width="\(width)" height="\(height)">
+        <title>Larder, measured</title>
+        <style>\(Report.style)</style>
+        <rect class="ground" width="100%" height="100%"/>
+        \(elements.joined(separator: "\n"))
+        </svg>
+
+        """
     }
 
     /// These colours can be told apart by colour-blind readers too, and have enough contrast on
