@@ -12,7 +12,12 @@ const restMillisecondsMax = 1_000;
 const waitMillisecondsMax = 2_500;
 
 let lastInput = -Infinity;
-for (const kind of ["keydown", "input", "pointerdown"]) addEventListener(kind, () => (lastInput = performance.now()), true);
+const noteInput = (): void => void (lastInput = performance.now());
+
+/** May be called again. */
+export function watchHands(): void {
+    for (const kind of ["keydown", "input", "pointerdown"]) addEventListener(kind, noteInput, true);
+}
 
 /** `isFlood` tells that more changes came during the `worked` milliseconds. */
 export async function restAfter(worked: number, isFlood: boolean): Promise<void> {

@@ -4,6 +4,7 @@ import { occasions } from "../../core/syncMachine";
 import type { Gateway } from "../account/gateway";
 import { StorageError } from "../storage/indexed";
 import { Live } from "./live";
+import { watchHands } from "./liveRest";
 import { OpenLists } from "../tabs/openLists";
 import { PhotoSync } from "../photos/photoSync";
 import type { Replica } from "../storage/replica";
@@ -59,6 +60,7 @@ export class Syncer {
         addEventListener("online", this.onOnline);
         addEventListener("offline", this.onOffline);
         document.addEventListener("visibilitychange", this.onVisible);
+        watchHands();
         this.openLists.start();
         void this.report.showSetAside();
         this.leadInTurns().catch(this.replica.locks.unlessClosed);
