@@ -102,13 +102,12 @@ package struct GatewayCommand: AsyncParsableCommand {
     }
 
     package func run() async throws {
-        try await ServiceRuntime.run(role: "gateway", options: common) { context in
+        try await ServiceRuntime.run(role: "gateway", options: common, suits: Keys.avoidsChanges) {
+            context in
             let bus = try BusServices(context, redisURL: common.redisURL.text)
             let requestClient = RequestClient(
                 redis: bus.redis, sender: bus.sender, logger: context.logger)
-            let changes = ChangeOutbox(
-                queue: try JobQueue(redis: bus.redis, name: SyncJob.queue, events: .none),
-                logger: context.logger)
+            let changes = try ChangeOutbox(redis: bus.redis, logger: context.logger)
             let shelfJobs = try JobQueue(redis: bus.redis, name: ShelfKeeper.queue)
             let trashJobs = try JobQueue(
                 redis: bus.redis, name: TrashKeeper.queue, events: .none)

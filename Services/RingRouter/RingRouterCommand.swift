@@ -36,7 +36,9 @@ package struct RingRouterCommand: AsyncParsableCommand {
 
     package func run() async throws {
         let quorum = try quorum
-        try await ServiceRuntime.run(role: "ring-router", options: common) { context in
+        try await ServiceRuntime.run(
+            role: "ring-router", options: common, suits: Keys.avoidsChanges
+        ) { context in
             legacy.warn(context.logger)
             LegacyRouterMetrics.register()
             let bus = try BusServices(context, redisURL: common.redisURL.text)

@@ -14,6 +14,8 @@ package final class Router: Service {
     /// How often the router looks at the ring while every shard has an owner.
     private static let calmInterval = Duration.seconds(1)
     private static let interval = Duration.milliseconds(250)
+    /// How soon a stream of requests that could not be read is tried again.
+    private static let retryPause = Duration.seconds(1)
     /// How often shutdown checks whether requests are still under way.
     private static let drainInterval = Duration.milliseconds(5)
 
@@ -118,27 +120,51 @@ package final class Router: Service {
 
     // MARK: - Receiving
 
-    /// Reads requests. They are acknowledged as soon as the core has them: if one is lost after
-    /// that, whoever sent it notices at its deadline.
     private func readRequests() async {
+        await withDiscardingTaskGroup { group in
+            for stream in redis.ringStreams { group.addTask { await self.read(stream) } }
+        }
+    }
+
+    /// Requests are acknowledged as soon as the core has them: if one is lost after that, whoever
+    /// sent it notices at its deadline.
+    private func read(_ stream: String) async {
         let requests = StreamConsumer(
-            redis, stream: Keys.ring, group: Keys.ringGroup, consumer: sender.instance,
+            redis, stream: stream, group: Keys.ringGroup, consumer: sender.instance,
             pastBytesMax: StreamBounds.readBytesMax)
-        let decoder = EnvelopeDecoder(stream: Keys.ring, sender: sender, logger: logger)
-        do {
-            while let entries = try await requests.next() {
-                for envelope in entries.lazy.compactMap({ decoder.envelope($0) }) {
-                    for part in envelope.parts {
-                        if envelope.kind == .tend {
-                            pass(.tend, part) { .shard($0.shard) }
-                        } else {
-                            feed(.request(envelope.kind, from: envelope.from, part))
-                        }
+        let decoder = EnvelopeDecoder(stream: stream, sender: sender, logger: logger)
+        var isTold = false
+        repeat {
+            do throws(RedisError) {
+                while let entries = try await requests.next() {
+                    for envelope in entries.lazy.compactMap({ decoder.envelope($0) }) {
+                        take(envelope)
                     }
+                    sender.post(requests.commandsForAck(entries.map(\.id)))
+                    isTold = false
                 }
-                sender.post(requests.commandsForAck(entries.map(\.id)))
+                return
+            } catch  where stream != Keys.ring && error.code == "NOPERM" {
+                if !isTold {
+                    logger.warning("\(stream) waits until Redis has this release's users")
+                }
+            } catch {
+                if !isTold {
+                    logger.error("Requests cannot be read", metadata: ["error": "\(error)"])
+                }
             }
-        } catch { logger.error("Requests cannot be read", metadata: ["error": "\(error)"]) }
+            isTold = true
+        } while (try? await ServiceThread.shared.sleep(for: Self.retryPause)) != nil
+    }
+
+    private func take(_ envelope: Envelope) {
+        for part in envelope.parts {
+            if envelope.kind == .tend {
+                pass(.tend, part) { .shard($0.shard) }
+            } else {
+                feed(.request(envelope.kind, from: envelope.from, part))
+            }
+        }
     }
 
     private func readAnswers() async {

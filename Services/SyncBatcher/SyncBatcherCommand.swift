@@ -41,8 +41,8 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
                 name: context.identity.instance, batchMax: batchJobs, inFlightMax: 2 * batchJobs)
             options.lockDuration = .seconds(15)
             options.stalledInterval = .seconds(5)
-            let worker = JobWorker(
-                queue: try JobQueue(redis: bus.redis, name: SyncJob.queue, events: .none),
+            let worker = PartedWorker(
+                queue: try PartedQueue(redis: bus.redis, name: SyncJob.queue, events: .none),
                 options: options,
                 logger: context.logger
             ) { changes.handle($0) }
@@ -63,13 +63,12 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
     /// Jobs whose worker has died need no haste: their gateways have asked the ring themselves.
     private static func bulkWorker(
         _ relay: BulkRelay, _ bus: BusServices, _ context: ServiceContext
-    ) throws -> GuardedWorker {
-        let worker = JobWorker(
-            queue: try JobQueue(redis: bus.redis, name: BulkJob.queue, events: .none),
+    ) throws -> PartedWorker {
+        PartedWorker(
+            queue: try PartedQueue(redis: bus.redis, name: BulkJob.queue, events: .none),
             options: WorkerOptions(name: context.identity.instance, batchMax: 32, inFlightMax: 128)
                 .unhurried,
             logger: context.logger
         ) { relay.handle($0) }
-        return GuardedWorker(worker, logger: context.logger)
     }
 }

@@ -37,11 +37,15 @@ package final class BusSender: Service {
     private let waiting = Mutex(Waiting())
     private let added = Mutex(AddedEntries())
     private let signal = AsyncSignal()
+    /// `RequestClient` runs it, since only those who ask the ring need it.
+    let ringParts: PartsWatch
+    private let ringTurn = Atomic(Int.random(in: 0..<ClusterParts.count))
 
     package init(redis: RedisClient, instance: String, logger: Logger) {
         self.redis = redis
         self.instance = instance
         self.logger = logger
+        ringParts = .ofRing(redis: redis, logger: logger)
     }
 
     /// Queues a message. False means that the queue is full and the message was not accepted.
@@ -151,8 +155,13 @@ package final class BusSender: Service {
         if !commands.isEmpty { await send(commands) }
     }
 
+    /// Entries for the ring go to its parts in turn. Routers keep no order among them anyway.
     private func command(for envelope: Envelope, to stream: String) -> RedisCommand {
-        .xadd(stream, envelope.fields)
+        guard ringParts.usesParts, stream == Keys.ring else {
+            return .xadd(stream, envelope.fields)
+        }
+        let turn = ringTurn.add(1, ordering: .relaxed).newValue
+        return .xadd(Keys.ringParts[turn % ClusterParts.count], envelope.fields)
     }
 
     /// Tries twice, since receiving a message twice is harmless. If both attempts fail the messages

@@ -7,7 +7,7 @@ extension Keys {
     private static let prefix = "larder:"
     /// These are used one at a time, and spread over the nodes.
     private static let spread = [ring, changes, deliveries, access, events, dead]
-    private static let spreadPrefixes = ["shard:", "reply:", "claim:"]
+    private static let spreadPrefixes = ["ring:", "shard:", "reply:", "claim:"]
     private static let tags = [
         ("session", "sessions"), ("limit:", "limits"), ("open:", "presence"),
         ("presence", "presence"),
@@ -26,6 +26,13 @@ extension Keys {
         return "\(prefix){\(tag)}:\(String(decoding: rest, as: UTF8.self))"
     }
 
+    /// Whether an instance's replies would avoid the third of the slots that has `larder:changes`.
+    /// That stream stays in one piece for its readers, so its primary is the busiest.
+    package static func avoidsChanges(_ instance: String) -> Bool {
+        func third(_ key: String) -> Int { RedisSlot.of(Array(key.utf8)) * 3 / RedisSlot.count }
+        return third(reply(instance)) != third(changes)
+    }
+
     /// The reverse of `inCluster`.
     package static func plain(_ stored: String) -> String {
         guard stored.hasPrefix(prefix + "{"), let end = stored.firstIndex(of: "}") else {
@@ -33,6 +40,11 @@ extension Keys {
         }
         return prefix + stored[end...].dropFirst(2)
     }
+}
+
+extension RedisClient {
+    /// The streams from which routers read requests.
+    package var ringStreams: [String] { [Keys.ring] + (isCluster ? Keys.ringParts : []) }
 }
 
 extension RedisConfiguration {

@@ -25,6 +25,8 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
     package var version = Release.description
     /// The newest version of placement tables that it reads. Nil if it knows no changes of the ring.
     package var placementVersion: UInt8? = PlacementTable.version
+    /// How many parts of a stream or queue it reads in a cluster. Nil if it knows of none.
+    package var clusterParts: Int? = ClusterParts.count
     /// By how much its machine's clock is ahead of Redis'.
     package var secondsAhead: Int64 = 0
     /// By server. Storage-replicas tell this and the next two.

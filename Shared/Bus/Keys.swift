@@ -1,3 +1,4 @@
+internal import Redis
 package import Ring
 
 /// The Redis keys that services share, except those of the job queue, which begin with `bull:`.
@@ -5,6 +6,8 @@ package import Ring
 package enum Keys {
     /// Stream: requests to the ring, that is, writes and reads of documents.
     package static let ring = "larder:ring"
+    /// The streams that take its place in a cluster. See `PartsWatch`.
+    package static let ringParts = ClusterParts.endings.map { "\(ring):\($0)" }
     package static let ringGroup = "routers"
     package static let shardGroup = "owner"
     /// Stream: one readable entry for each committed change, for people and tools.
@@ -47,6 +50,11 @@ package enum Keys {
     package static let instances = "larder:instances"
     /// Sorted set: the lists of whose edits somebody wants to be notified, by when that was renewed.
     package static let watchedLists = "larder:notify:lists"
+
+    /// Whether a stream carries requests to the ring.
+    package static func isRing(_ stream: String) -> Bool {
+        stream == ring || ringParts.contains(stream)
+    }
 
     /// Sorted set: what was added and assigned in a watched list since its last notification.
     package static func news(of list: String) -> String { "larder:notify:news:\(list)" }
@@ -91,7 +99,8 @@ package enum StreamBounds {
         switch stream {
         case Keys.changes: changesBytesMax
         case Keys.access, Keys.events, Keys.dead: newsBytesMax
-        default: carriedBytesMax
+        // Each of three primaries has two parts.
+        default: Keys.ringParts.contains(stream) ? carriedBytesMax / 2 : carriedBytesMax
         }
     }
 }

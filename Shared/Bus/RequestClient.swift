@@ -117,6 +117,7 @@ package final class RequestClient: Service {
             await withTaskGroup { group in
                 group.addTask { await self.readAnswers() }
                 group.addTask { await self.expire() }
+                group.addTask { await self.sender.ringParts.run() }
             }
         }
         let rest = open.withLock { open in

@@ -37,7 +37,6 @@ package struct GuardedWorker: Service {
     private func awaitRights() async -> Bool {
         var isTold = false
         while true {
-            var pause = Self.retryPause
             do throws(JobQueueError) {
                 _ = try await worker.queue.isPaused()
                 return true
@@ -46,12 +45,12 @@ package struct GuardedWorker: Service {
                     if !isTold {
                         logger.warning("The queue's jobs wait until Redis has this release's users")
                     }
-                    (isTold, pause) = (true, Self.refusedPause)
+                    isTold = true
                 } else {
                     logger.debug("The queue is out of reach", metadata: ["error": "\(error)"])
                 }
             }
-            guard (try? await Task.sleep(for: pause)) != nil else { return false }
+            guard (try? await Task.sleep(for: Self.retryPause)) != nil else { return false }
         }
     }
 

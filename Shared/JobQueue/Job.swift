@@ -2,7 +2,7 @@ internal import Foundation
 
 /// A job as it is stored in Redis.
 package struct Job: Sendable, Hashable, Identifiable {
-    package let id: String
+    package internal(set) var id: String
     package let name: String
     /// JSON text.
     package let data: String

@@ -37,6 +37,19 @@ package struct JobCounts: Sendable, Hashable {
         self.completed = completed
         self.failed = failed
     }
+
+    subscript(state: JobState) -> Int {
+        switch state {
+        case .waiting: waiting
+        case .paused: paused
+        case .active: active
+        case .delayed: delayed
+        case .prioritized: prioritized
+        case .waitingChildren: waitingChildren
+        case .completed: completed
+        case .failed: failed
+        }
+    }
 }
 
 // Looking into the queue.
@@ -56,9 +69,9 @@ extension JobQueue {
             completed: counts[6], failed: counts[7])
     }
 
-    /// Whether somebody has paused the queue.
+    /// Whether somebody has paused the queue. Throws if Redis does not let this user see it.
     package func isPaused() async throws(JobQueueError) -> Bool {
-        try await pipeline([pauseQuestion]).first?.int == 1
+        do { return try await redis.send(pauseQuestion).int == 1 } catch { throw .redis(error) }
     }
 
     private var pauseQuestion: RedisCommand {

@@ -14,6 +14,7 @@ package struct JobQueue: Sendable {
 
     /// Most jobs in one call.
     package static let jobsPerCallMax = 1_000
+    package static let usualBytesMax = 64 << 20
 
     /// About how many bytes a job takes in Redis besides its data.
     private static let jobOverhead = 512
@@ -31,7 +32,7 @@ package struct JobQueue: Sendable {
     ///   known, so a job is refused if that many jobs of its own size would exceed the limit. As
     ///   the queue fills, large jobs are therefore refused first.
     package init(
-        redis: RedisClient, name: String, events: Events = .all, bytesMax: Int = 64 << 20,
+        redis: RedisClient, name: String, events: Events = .all, bytesMax: Int = usualBytesMax,
         now: @escaping @Sendable () -> UInt64 = Self.systemTime
     ) throws(JobQueueError) {
         guard let keys = QueueKeys(queue: name, isInCluster: redis.isCluster) else {

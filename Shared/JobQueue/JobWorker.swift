@@ -27,11 +27,14 @@ package final class JobWorker: Service {
     private let logger: Logger
     private let mailbox: WorkerMailbox
     private let counts: WorkerCounts
+    private let counted: [JobQueue]
 
     /// - Parameter onLost: called for each job that another worker has taken over or will take
     ///   over. Its outcome here does not count.
+    /// - Parameter metrics: their label, and whose waiting jobs they show. By default the queue's.
     package init(
         queue: JobQueue, options: WorkerOptions, logger: Logger,
+        metrics: (label: String, waitingIn: [JobQueue])? = nil,
         onLost: @escaping @Sendable (Job) -> Void = { _ in },
         handler: @escaping Handler
     ) {
@@ -45,7 +48,8 @@ package final class JobWorker: Service {
         self.logger = logger
         let identity = String(UInt64.random(in: .min ... .max), radix: 16)
         mailbox = WorkerMailbox(identity: identity, limits: limits)
-        counts = WorkerCounts(queue: queue.keys.queue)
+        counts = WorkerCounts(queue: metrics?.label ?? queue.keys.queue)
+        counted = metrics?.waitingIn ?? [queue]
     }
 
     /// For handlers that work on one job at a time. All jobs that the worker holds are worked on
@@ -99,15 +103,22 @@ package final class JobWorker: Service {
 
     /// Shows in the metrics how many jobs wait, until cancelled.
     private func countWaiting() async {
-        let lengths = [
-            RedisCommand("LLEN", .string(queue.keys.wait)),
-            RedisCommand("LLEN", .string(queue.keys.paused)),
-            RedisCommand("ZCARD", .string(queue.keys.prioritized)),
-        ]
+        if counted.isEmpty { return }
         repeat {
-            guard let found = try? await queue.redis.poll(lengths) else { continue }
-            counts.waiting.record(found.compactMap(\.int).reduce(0, +))
+            if let count = try? await waitingCount() { counts.waiting.record(count) }
         } while (try? await ServiceThread.shared.sleep(untilNext: options.countInterval)) != nil
+    }
+
+    private func waitingCount() async throws(RedisError) -> Int64 {
+        var count: Int64 = 0
+        for keys in counted.map(\.keys) {
+            count += try await queue.redis.poll([
+                RedisCommand("LLEN", .string(keys.wait)),
+                RedisCommand("LLEN", .string(keys.paused)),
+                RedisCommand("ZCARD", .string(keys.prioritized)),
+            ]).compactMap(\.int).reduce(0, +)
+        }
+        return count
     }
 
     /// Keeps a second connection open, until cancelled. Bull's clients find workers by the names of

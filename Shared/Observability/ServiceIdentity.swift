@@ -15,10 +15,15 @@ package struct ServiceIdentity: Hashable, Sendable {
         return String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
     }()
 
-    /// If `instance` is empty, a random name is chosen.
-    package init(role: String, instance: String = "") {
+    /// If `instance` is empty, random names are drawn until one `suits`.
+    package init(role: String, instance: String = "", suits: (String) -> Bool = { _ in true }) {
         self.role = role
-        self.instance = instance.isEmpty ? "\(role)-\(Self.randomSuffix())" : instance
+        var name = instance
+        while name.isEmpty {
+            let drawn = "\(role)-\(Self.randomSuffix())"
+            if suits(drawn) { name = drawn }
+        }
+        self.instance = name
     }
 
     private static func randomSuffix() -> String {

@@ -50,12 +50,15 @@ package enum ServiceRuntime {
     ///
     /// `services` are stopped from last to first, each only after all later ones have ended, so put
     /// a client before the services that use it. May be called only once in a process.
+    ///
+    /// - Parameter suits: which random names the instance may get.
     package static func run(
-        role: String, options: CommonOptions,
+        role: String, options: CommonOptions, suits: (String) -> Bool = { _ in true },
         services: (ServiceContext) async throws -> [NamedService]
     ) async throws(ExitCode) {
         raiseDescriptorLimit()
-        let context = bootstrap(ServiceIdentity(role: role, instance: options.instance), options)
+        let context = bootstrap(
+            ServiceIdentity(role: role, instance: options.instance, suits: suits), options)
         do {
             try await withTaskExecutorPreference(ServiceThread.shared) {
                 let all = try await [NamedService("health", context.health)] + services(context)

@@ -15,7 +15,10 @@ extension Faults {
     package static func failovers(_ kind: RedisGroup.Kind) -> [Fault] {
         let keys =
             kind == .cluster
-            ? [("leases", Keys.placement), ("requests", Keys.ring), ("sessions", sessionsKey)]
+            ? [
+                ("leases", Keys.placement), ("requests", Keys.ringParts[0]),
+                ("sessions", sessionsKey),
+            ]
             : [("all", Keys.placement)]
         return Blow.allCases.flatMap { blow in keys.map { failover(blow, of: $0, $1) } }
             + (kind == .cluster ? [slotsMove] : [])
@@ -60,7 +63,8 @@ extension Faults {
         "slots move", of: "Redis", for: .zero, isAlone: true,
         inject: { stage in
             let keys = [
-                Keys.placement, Keys.ring, sessionsKey, "larder:shard:s1", "bull:{sync}:id",
+                Keys.placement, Keys.ringParts[0], sessionsKey, "larder:shard:s1",
+                "bull:{sync.part-0of6}:id",
             ]
             for key in keys { try await stage.stack.redisGroup?.moveSlot(of: Keys.inCluster(key)) }
         },

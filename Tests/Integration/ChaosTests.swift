@@ -56,7 +56,7 @@ extension Integration {
                 #expect(past.output.contains("→ shard s\(shard)"))
             }
             #expect(holders.count == 3)
-            #expect(try await stack.askRedis("EXISTS", "bull:{sync}:id") == "1")
+            #expect(try await stack.jobsInParts(of: "sync").contains { $0 > 0 })
             #expect(try await stack.larder("jobs", "pause", "trash").status == 0)
             #expect(try await stack.askRedis("HGET", "bull:{trash}:meta", "paused") == "1")
             #expect(try await stack.larder("ring", "status").output.contains("storage-replica-"))

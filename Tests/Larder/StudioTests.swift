@@ -74,13 +74,15 @@ struct StudioTests {
         #expect(point.editsPerSecond == 2_000 && point.slowestMilliseconds == 300)
     }
 
-    @Test("A waterfall pairs requests with answers, and names the slow shard and the silent one")
-    func waterfall() {
+    @Test(
+        "A waterfall pairs requests with answers, and names the slow shard and the silent one",
+        arguments: [Keys.ring, Keys.ringParts[3]])
+    func waterfall(ring: String) {
         let waterfall = Waterfall(
             7,
             [
-                (Keys.ring, entry(at: 100, .write, from: "g", id: 1, write())),
-                (Keys.ring, entry(at: 100, .write, from: "g", id: 2, write(), trace: 8)),
+                (ring, entry(at: 100, .write, from: "g", id: 1, write())),
+                (ring, entry(at: 100, .write, from: "g", id: 2, write(), trace: 8)),
                 ("larder:shard:s1", entry(at: 101, .apply, from: "r", id: 1, write())),
                 ("larder:shard:s2", entry(at: 101, .apply, from: "r", id: 2, write())),
                 ("larder:shard:s3", entry(at: 101, .apply, from: "r", id: 3, write())),

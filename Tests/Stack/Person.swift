@@ -16,16 +16,19 @@ package struct Person: Sendable {
     }
 
     /// A new session of somebody who has registered.
-    package static func loggedIn(_ name: String, at stack: Stack) async throws -> Person {
-        try await entered(name, by: "/v1/sessions", expecting: 200, stack)
+    package static func loggedIn(_ name: String, password: String? = nil, at stack: Stack)
+        async throws -> Person
+    {
+        try await entered(name, password: password, by: "/v1/sessions", expecting: 200, stack)
     }
 
     private static func entered(
-        _ name: String, by path: String, expecting status: Int, _ stack: Stack
+        _ name: String, password: String? = nil, by path: String, expecting status: Int,
+        _ stack: Stack
     ) async throws -> Person {
         let answer = try await HTTP.send(
             "POST", stack.address + path,
-            json: ["username": name, "password": "a password of \(name)"])
+            json: ["username": name, "password": password ?? "a password of \(name)"])
         guard answer.status == status, let token = answer.json["accessToken"] as? String,
             let user = (answer.json["user"] as? [String: Any])?["id"] as? String
         else {

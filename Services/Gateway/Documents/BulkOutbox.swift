@@ -41,7 +41,7 @@ package final class BulkOutbox: Service {
 
     /// The most documents and changed entries that a sync may have together without being bulk.
     let smallSyncMax: Int
-    private let queue: JobQueue
+    private let queue: BatcherQueue
     private let instances: Instances
     private let requests: RequestClient
     private let logger: Logger
@@ -56,7 +56,7 @@ package final class BulkOutbox: Service {
         throws(JobQueueError)
     {
         self.smallSyncMax = smallSyncMax
-        queue = try JobQueue(redis: redis, name: BulkJob.queue, events: .none)
+        queue = try BatcherQueue(BulkJob.queue, redis: redis, logger: logger)
         instances = Instances(redis: redis)
         self.requests = requests
         self.logger = logger
@@ -112,6 +112,7 @@ package final class BulkOutbox: Service {
 
     /// Start it before the server, so that it stops after the last sync was answered.
     package func run() async {
+        async let _ = queue.watch.run()
         await cancelWhenGracefulShutdown { [self] in
             var (isServed, believedUntil) = (false, ContinuousClock.now)
             while await alarm.wait() {
@@ -128,7 +129,7 @@ package final class BulkOutbox: Service {
 
     private func isQueueServed() async -> Bool {
         do {
-            guard try await !queue.isPaused() else { return false }
+            guard try await !queue.plain.isPaused() else { return false }
             return try await instances.live().contains(where: \.takesBulk)
         } catch {
             // During a rolling upgrade Redis still has the users of 0.2.0.
@@ -145,8 +146,15 @@ package final class BulkOutbox: Service {
         requests.giveUp(ids)
     }
 
+    /// An account's jobs go to the same queue, where their priorities count.
     private func enqueue() async {
         let jobs = state.withLock { Self.jobs(from: &$0, sender: requests.instance) }
+        for share in queue.divide(jobs, subject: { Array($0.job.username.utf8) }) {
+            await add(share.work, to: share.queue)
+        }
+    }
+
+    private func add(_ jobs: [(job: BulkJob, priority: UInt64)], to queue: JobQueue) async {
         for start in stride(from: 0, to: jobs.count, by: GatewayLimits.bulkJobsAtOnceMax) {
             let some = jobs[start...].prefix(GatewayLimits.bulkJobsAtOnceMax)
             do {

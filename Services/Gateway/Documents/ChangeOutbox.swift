@@ -3,6 +3,7 @@ package import JobQueue
 internal import ListCRDT
 package import Logging
 internal import Metrics
+package import Redis
 internal import Ring
 internal import ServiceLifecycle
 internal import Synchronization
@@ -29,14 +30,14 @@ package final class ChangeOutbox: Service {
         var hasInteractiveEdit = false
     }
 
-    private let queue: JobQueue
+    private let queue: BatcherQueue
     private let logger: Logger
     private let line = Mutex(Line())
     private let signal = AsyncSignal()
     private let dropped = Counter(label: "larder_changes_not_announced_total")
 
-    package init(queue: JobQueue, logger: Logger) {
-        self.queue = queue
+    package init(redis: RedisClient, logger: Logger) throws(JobQueueError) {
+        queue = try BatcherQueue(SyncJob.queue, redis: redis, logger: logger)
         self.logger = logger
     }
 
@@ -59,6 +60,7 @@ package final class ChangeOutbox: Service {
     /// Runs until graceful shutdown, then queues what is still waiting. Start it before the services
     /// that write, so that it stops after them.
     package func run() async {
+        async let _ = queue.watch.run()
         await withGracefulShutdownHandler {
             while await signal.wait() { await flush() }
             await flush()
@@ -67,11 +69,25 @@ package final class ChangeOutbox: Service {
         }
     }
 
+    /// The changes of one document go to the same queue, so that they are announced in order.
     private func flush() async {
-        var (rest, isBackground) = line.withLock { line in
+        let (changes, isBackground) = line.withLock { line in
             defer { line = Line() }
-            return (line.changes[...], !line.hasInteractiveEdit)
+            return (line.changes, !line.hasInteractiveEdit)
         }
+        let shares = queue.divide(changes, subject: \.document.bytes)
+        if shares.count == 1 {
+            return await add(shares[0].work, to: shares[0].queue, isBackground: isBackground)
+        }
+        await withDiscardingTaskGroup { group in
+            for (queue, changes) in shares {
+                group.addTask { await self.add(changes, to: queue, isBackground: isBackground) }
+            }
+        }
+    }
+
+    private func add(_ changes: [LiveChange], to queue: JobQueue, isBackground: Bool) async {
+        var rest = changes[...]
         while !rest.isEmpty {
             var weight = 0
             let job = rest.prefix(SyncJob.changesMax).prefix { change in
@@ -79,13 +95,13 @@ package final class ChangeOutbox: Service {
                 return weight < Self.jobWeightMax
             }
             rest = rest.dropFirst(job.count)
-            await add(SyncJob(changes: Array(job), isBackground: isBackground))
+            await add(SyncJob(changes: Array(job), isBackground: isBackground), to: queue)
         }
     }
 
     /// Adds a job to the queue, with a second try if the first one fails: announcing a change twice
     /// does no harm.
-    private func add(_ job: SyncJob) async {
+    private func add(_ job: SyncJob, to queue: JobQueue) async {
         for attempt in 1...2 {
             do {
                 _ = try await queue.add(

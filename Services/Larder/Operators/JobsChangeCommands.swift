@@ -24,11 +24,13 @@ enum JobChange: String {
     case retry, promote, remove
 
     /// Returns the ids of the jobs that it changed.
-    func apply(to jobs: [String], in queue: JobQueue) async throws -> [String] {
-        switch self {
-        case .retry: try await queue.retryFailed(jobs)
-        case .promote: try await queue.promote(jobs)
-        case .remove: try await queue.remove(jobs)
+    func apply(to jobs: [String], in queue: PartedQueue) async throws -> [String] {
+        try await queue.change(jobs) { queue, jobs in
+            switch self {
+            case .retry: try await queue.retryFailed(jobs)
+            case .promote: try await queue.promote(jobs)
+            case .remove: try await queue.remove(jobs)
+            }
         }
     }
 
@@ -96,13 +98,8 @@ struct JobsCleanCommand: AsyncParsableCommand {
 
     func run() async throws {
         let (state, age) = (state, min(days, 100_000) * 86_400_000)
-        let removed = try await redis.withQueue(queue) { queue in
-            var removed = 0
-            while true {
-                let count = try await queue.clean(state, olderThanMilliseconds: age)
-                removed += count
-                if count < JobQueue.jobsPerCallMax { return removed }
-            }
+        let removed = try await redis.withQueue(queue) {
+            try await $0.clean(state, olderThanMilliseconds: age)
         }
         try report.write(["removed": removed], "\(removed) jobs removed")
     }

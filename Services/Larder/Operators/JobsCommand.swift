@@ -19,16 +19,21 @@ struct JobsCommand: AsyncParsableCommand {
     static let queues = [
         SyncJob.queue, "membership", "trash", BulkJob.queue, "upkeep", NotificationJob.queue,
     ]
+
+    static func queue(_ name: String, _ redis: RedisClient) throws(JobQueueError) -> PartedQueue {
+        try PartedQueue(
+            redis: redis, name: name, hasParts: name == SyncJob.queue || name == BulkJob.queue)
+    }
 }
 
 extension RedisOptions {
     /// Runs `body` with one of the queues.
     func withQueue<Result: Sendable>(
-        _ name: String, _ body: @escaping @Sendable (JobQueue) async throws -> Result
+        _ name: String, _ body: @escaping @Sendable (PartedQueue) async throws -> Result
     ) async throws -> Result {
         try await withRedis { client in
             do {
-                return try await body(JobQueue(redis: client, name: name))
+                return try await body(JobsCommand.queue(name, client))
             } catch JobQueueError.redis(let error) { throw error }
         }
     }

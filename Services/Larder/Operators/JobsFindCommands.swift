@@ -35,12 +35,12 @@ struct JobReport: Encodable {
     }
 
     /// One job with its log. Throws if there is none.
-    init(_ id: String, in queue: JobQueue) async throws {
-        guard let state = try await queue.state(of: id), let job = try await queue.job(id) else {
+    init(_ id: String, in queue: PartedQueue) async throws {
+        guard let found = try await queue.find(id) else {
             throw DeviceError.refused("no_job", "There is no job \(id), or it was not kept.")
         }
-        self.init(job, state)
-        log = try await queue.log(of: id)
+        self.init(found.job, found.state)
+        log = found.log
     }
 
     var line: TerminalText {

@@ -37,10 +37,10 @@ struct QueuesReport: Encodable {
 
     init(_ redis: RedisClient) async throws {
         for name in JobsCommand.queues {
-            let queue = try JobQueue(redis: redis, name: name)
+            let queue = try JobsCommand.queue(name, redis)
             queues.append(
                 Queue(name, try await queue.counts(), isPaused: try await queue.isPaused()))
-            schedules += try await queue.schedules().map {
+            schedules += try await queue.plain.schedules().map {
                 ScheduleReport($0, queue: name, now: wallClockMilliseconds())
             }
         }

@@ -9,17 +9,17 @@ extension RingFacts {
         let shards = table.listedShards.map(\.id)
         let holders = try await RingView(redis: redis).holders(of: shards)
         let reports = try await ShardReport.read(shards, redis)
-        let waiting = try await backlogs(of: [Keys.ring] + shards.map(Keys.shard), redis)
+        let waiting = try await backlogs(of: shards.map(Keys.shard) + redis.ringStreams, redis)
         for (index, shard) in shards.enumerated() {
             facts.shards[index].owner = holders[shard]
-            facts.shards[index].backlog = waiting[index + 1]
+            facts.shards[index].backlog = waiting[index]
             // The last report may come from an earlier owner.
             if let report = reports[index], report.owner == holders[shard] {
                 facts.shards[index].sinceMilliseconds = report.sinceMilliseconds
                 facts.shards[index].partitionsBehind = report.partitionsBehind
             }
         }
-        facts.requestsWaiting = waiting[0]
+        facts.requestsWaiting = waiting.dropFirst(shards.count).reduce(0, +)
         facts.instances = try await Instances(redis: redis).live()
         for told in try await InstanceFacts.read(of: facts.instances, redis).values {
             facts.failingCommits.merge(told.failingCommits) { $1 }
@@ -29,7 +29,7 @@ extension RingFacts {
             facts.awaited = try await ChangeBoard(redis: redis).awaited() ?? []
         }
         facts.redis = try await RedisMemory.read(redis)
-        let changes = try JobQueue(redis: redis, name: SyncJob.queue)
+        let changes = try JobsCommand.queue(SyncJob.queue, redis)
         let counts = try await changes.counts()
         facts.jobsWaiting = counts.waiting + counts.paused
         facts.isSyncPaused = try await changes.isPaused()

@@ -46,7 +46,7 @@ struct TailFilter: Sendable {
         case Keys.changes: 32
         case Keys.events: 33
         case Keys.dead: 31
-        case Keys.ring: 36
+        case _ where Keys.isRing(stream): 36
         default: stream.hasPrefix("larder:shard:") ? 35 : 34
         }
     }

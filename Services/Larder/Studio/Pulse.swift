@@ -110,16 +110,20 @@ extension Studio {
         guard history.claim() else { return history.points }
         let shards = try await RingView(redis: redis).placement()?.shards ?? []
         let waiting = try await RingFacts.backlogs(
-            of: [Keys.ring] + shards.map { Keys.shard($0.id) }, redis)
-        let counts = try await JobQueue(redis: redis, name: SyncJob.queue).counts()
+            of: redis.ringStreams + shards.map { Keys.shard($0.id) }, redis)
+        let counts = try await JobsCommand.queue(SyncJob.queue, redis).counts()
         let senders = try await Instances(redis: redis).live()
             .filter { $0.role == "gateway" || $0.role == "sync-batcher" }.map(\.name)
+        // Only those parts that this user may read.
+        let rings = [Keys.ring] + (try await streamNames()).filter(Keys.ringParts.contains)
         // In one round trip, so that all streams are seen at about the same moment.
         let entries = try await allStreams.newest(
-            Pulse.entriesMax, of: [Keys.ring] + senders.map(Keys.reply))
+            Pulse.entriesMax, of: rings + senders.map(Keys.reply))
+        let requests = entries.prefix(rings.count).joined().sorted { $0.order > $1.order }
         history.add(seeing: entries.compactMap(\.first?.order).max() ?? 0) { seen, seconds in
             var point = Pulse(
-                requests: entries[0], answers: Dictionary(zip(senders, entries.dropFirst())) { $1 },
+                requests: Array(requests.prefix(Pulse.entriesMax)),
+                answers: Dictionary(zip(senders, entries.dropFirst(rings.count))) { $1 },
                 seen: seen, seconds: seconds)
             point.at = wallClockMilliseconds()
             (point.requests, point.jobs) = (waiting.reduce(0, +), counts.waiting + counts.paused)

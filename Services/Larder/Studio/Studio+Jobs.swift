@@ -11,11 +11,11 @@ extension Studio {
         let next: Int?
     }
 
-    private func queue(_ query: StudioQuery) throws -> JobQueue {
+    private func queue(_ query: StudioQuery) throws -> PartedQueue {
         let name = try query.value("queue", "one of \(JobsCommand.queues.listed)") {
             JobsCommand.queues.contains($0) ? $0 : nil
         }
-        return try JobQueue(redis: redis, name: name)
+        return try JobsCommand.queue(name, redis)
     }
 
     func jobs(_ query: StudioQuery) async throws -> JobPage {

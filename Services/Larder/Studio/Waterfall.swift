@@ -28,8 +28,8 @@ package struct Waterfall: Encodable, Sendable {
     /// - Parameter found: in the order of time.
     package init(_ trace: UInt64, _ found: [(stream: String, entry: StreamEntry)]) {
         let exchanges = Exchange.all(of: trace, in: found)
-        let requests = exchanges.filter { $0.request.stream == Keys.ring }
-        let asks = Dictionary(grouping: exchanges.filter { $0.request.stream != Keys.ring }) {
+        let requests = exchanges.filter { Keys.isRing($0.request.stream) }
+        let asks = Dictionary(grouping: exchanges.filter { !Keys.isRing($0.request.stream) }) {
             ask in
             requests.lastIndex { $0.mayHaveCaused(ask) }
         }

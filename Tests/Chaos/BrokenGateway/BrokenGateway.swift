@@ -29,9 +29,7 @@ struct BrokenGatewayCommand: AsyncParsableCommand {
             let bus = try BusServices(context, redisURL: common.redisURL.text)
             let requestClient = RequestClient(
                 redis: bus.redis, sender: bus.sender, logger: context.logger)
-            let changes = ChangeOutbox(
-                queue: try JobQueue(redis: bus.redis, name: SyncJob.queue, events: .none),
-                logger: context.logger)
+            let changes = try ChangeOutbox(redis: bus.redis, logger: context.logger)
             let shelfJobs = try JobQueue(redis: bus.redis, name: ShelfKeeper.queue)
             let ring = LastWriterStore(
                 BusDocumentStore(requestClient: requestClient, changes: changes))
