@@ -59,7 +59,9 @@ package final class BulkRelay: Service {
             } catch {
                 logger.error(
                     "A job cannot be decoded",
-                    metadata: ["job": "\(taken.job.id)", "error": "\(error)"])
+                    metadata: [
+                        "queue": "\(taken.queue)", "job": "\(taken.job.id)", "error": "\(error)",
+                    ])
                 taken.finish(.failed(reason: "the job cannot be decoded: \(error)"))
             }
         }

@@ -43,7 +43,9 @@ package struct ChangePublisher: Sendable {
             } catch {
                 logger.error(
                     "A job cannot be decoded",
-                    metadata: ["job": "\(taken.job.id)", "error": "\(error)"])
+                    metadata: [
+                        "queue": "\(taken.queue)", "job": "\(taken.job.id)", "error": "\(error)",
+                    ])
                 return .failed(reason: "the job cannot be decoded: \(error)")
             }
         }

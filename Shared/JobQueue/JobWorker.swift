@@ -227,7 +227,7 @@ extension JobWorker {
     }
 
     private func hand(_ jobs: [HeldJob]) async {
-        await handler(jobs.map { TakenJob($0, mailbox) })
+        await handler(jobs.map { TakenJob($0, of: queue.keys.queue, mailbox) })
     }
 
     private func report(lost jobs: [Job]) {

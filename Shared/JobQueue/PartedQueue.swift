@@ -40,8 +40,18 @@ package struct PartedQueue: Sendable {
         return false
     }
 
+    /// Whether the plain queue is paused and some part is not, as a tool leaves them that knows no
+    /// parts. `pause()` and `resume()` never do. Throws unless this user may see all parts.
+    package func isPausedAlone() async throws(JobQueueError) -> Bool {
+        let wasPaused = try await plain.isPaused()
+        var isAnyOpen = false
+        for part in parts where try await !part.isPaused() { isAnyOpen = true }
+        // Asked again, since `resume()` may have run meanwhile.
+        return wasPaused && isAnyOpen ? try await plain.isPaused() : false
+    }
+
     package func pause() async throws(JobQueueError) {
-        for queue in all { try await queue.pause() }
+        for queue in parts + [plain] { try await queue.pause() }
     }
 
     package func resume() async throws(JobQueueError) {

@@ -6,11 +6,14 @@ internal import Synchronization
 /// attempt, and the job is tried again.
 package final class TakenJob: Sendable {
     package let job: Job
+    /// The name of its queue, which may be a part of another.
+    package let queue: String
     private let ticket: JobTicket
     private let mailbox: WorkerMailbox
     private let isFinished = Atomic(false)
 
-    init(_ held: HeldJob, _ mailbox: WorkerMailbox) {
+    init(_ held: HeldJob, of queue: String, _ mailbox: WorkerMailbox) {
+        self.queue = queue
         job = held.job
         ticket = held.ticket
         self.mailbox = mailbox

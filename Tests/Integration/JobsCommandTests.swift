@@ -66,6 +66,12 @@ extension Integration {
             #expect(job["log"] as? [String] == ["begun"])
             #expect(job["failures"] as? [String] == ["never"])
             #expect(try await jobs("show", "trash", "3").status == 1)
+            let page = try await CommandResult.of(
+                Programs.path("larder"), ["jobs", "show", "trash", "1"],
+                environment: jobs.environment)
+            #expect(page.output.hasSuffix("\nFailed attempts\nnever\n\nLog\nbegun\n"))
+            let absent = "redis://127.0.0.1:\(try LoopbackPort.free())"
+            #expect(try await jobs("list", "--redis-url", absent).status == 75)
 
             #expect(try await jobs("retry", "trash", "1").json["jobs"] as? [String] == ["1"])
             #expect(try await jobs("retry", "trash", "1").status == 1)

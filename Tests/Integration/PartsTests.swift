@@ -124,6 +124,8 @@ extension Integration {
 
                 try await operate(ada, stack)
 
+                try await miscount(stack)
+
                 // Instances of 0.3.0 tell nothing of parts.
                 for role in ["ring-router", "sync-batcher"] {
                     _ = try await stack.askRedis(
@@ -135,6 +137,17 @@ extension Integration {
                 let counts = try await stack.jobsInParts(of: "sync")
                 try await editAll(by: ada, stack)
                 #expect(try await stack.jobsInParts(of: "sync") == counts)
+            }
+        }
+
+        /// Lets Redis count entries as unread that were read, as it may after a failover.
+        private func miscount(_ stack: Stack) async throws {
+            let part = Keys.ringParts[0]
+            _ = try await stack.askRedis(
+                "XGROUP", "SETID", part, Keys.ringGroup, "$", "ENTRIESREAD", "0")
+            #expect(try await stack.askRedis("XINFO", "GROUPS", part).contains(/lag\n[1-9]/))
+            try await eventually(within: .seconds(30), every: .milliseconds(100), "nothing waits") {
+                try await stack.larder("ring", "status").output.contains(/\b0 requests and 0 jobs/)
             }
         }
 
@@ -206,6 +219,8 @@ extension Integration {
             _ = try await stack.jobs("pause", "sync")
             try stack.start("sync-batcher")
             try stack.start("gateway")
+            // Otherwise later changes of a list could overtake those that wait in its part.
+            try await stack.awaitSending(to: "the parts", of: "sync")
             try await eventually(
                 within: .seconds(30), every: .milliseconds(100), "the metric has their sum"
             ) {
@@ -217,6 +232,12 @@ extension Integration {
             try await awaitAnnouncement(of: lists, stack)
             try await stack.awaitReady("gateway")
             try await stack.awaitSending(to: "the parts", of: Keys.ring, "sync", "bulk")
+
+            // As a tool does that knows no parts.
+            _ = try await stack.askRedis("HSET", "bull:{sync}:meta", "paused", "1")
+            try await stack.awaitSending(to: "the plain name", of: "sync")
+            _ = try await stack.jobs("resume", "sync")
+            try await stack.awaitSending(to: "the parts", of: "sync")
         }
     }
 }

@@ -15,7 +15,7 @@ struct BatcherQueue: Sendable {
         (self.queue, plain) = (queue, queue.plain)
         // So a tool that pauses only the plain queue holds up all new jobs.
         watch = PartsWatch(of: name, readers: "sync-batcher", redis: redis, logger: logger) {
-            try await !queue.isPaused()
+            try await !queue.isPausedAlone()
         }
     }
 

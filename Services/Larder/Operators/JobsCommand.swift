@@ -31,11 +31,7 @@ extension RedisOptions {
     func withQueue<Result: Sendable>(
         _ name: String, _ body: @escaping @Sendable (PartedQueue) async throws -> Result
     ) async throws -> Result {
-        try await withRedis { client in
-            do {
-                return try await body(JobsCommand.queue(name, client))
-            } catch JobQueueError.redis(let error) { throw error }
-        }
+        try await withRedis { try await body(JobsCommand.queue(name, $0)) }
     }
 }
 

@@ -63,9 +63,9 @@ struct JobReport: Encodable {
             .joined(separator: "\n")
     }
 
-    private static func list(_ title: TerminalText, _ lines: [String]) -> [TerminalText] {
+    private static func list(_ title: String, _ lines: [String]) -> [TerminalText] {
         lines.isEmpty
-            ? [] : ["", Terminal.bold("\(title)")] + lines.map { TerminalText(lines: $0) }
+            ? [] : ["", Terminal.bold(title)] + lines.map { TerminalText(lines: $0) }
     }
 }
 
@@ -73,7 +73,10 @@ struct JobsFindCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "find",
         abstract: "The jobs in one state: those that failed, if no other is given.",
-        discussion: "Of finished jobs the newest come first, of others those whose turn is next.",
+        discussion: """
+            Of finished jobs the newest come first, of others those whose turn is next. In a Redis \
+            cluster these come part by part.
+            """,
         aliases: ["failed"])
 
     @OptionGroup var redis: RedisOptions

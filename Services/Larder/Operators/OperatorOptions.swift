@@ -1,5 +1,6 @@
 import ArgumentParser
 import Bus
+import JobQueue
 import Logging
 import Observability
 import Redis
@@ -26,7 +27,7 @@ struct RedisOptions: ParsableArguments {
         return try await redis.whileRunning {
             do { return try await body(redis) } catch let error as RedisError {
                 throw explaining(error)
-            }
+            } catch JobQueueError.redis(let error) { throw explaining(error) }
         }
     }
 

@@ -51,12 +51,28 @@ struct StreamGroup: Encodable {
     /// Entries that were read and not acknowledged.
     let pending: Int64
     /// Entries that nobody has read. Redis before 7 does not tell.
-    let lag: Int64?
+    private(set) var lag: Int64?
+    private let lastDelivered: String
+
+    private enum CodingKeys: CodingKey { case name, consumers, pending, lag }
 
     /// The groups of each stream. One that does not exist yet has none.
     static func of(_ streams: [String], _ redis: RedisClient) async throws -> [[StreamGroup]] {
-        try await redis.pipeline(streams.map { RedisCommand("XINFO", "GROUPS", .string($0)) })
-            .map { ($0.array ?? []).map { StreamGroup($0.array ?? []) } }
+        var all = try await redis.pipeline(
+            streams.map { RedisCommand("XINFO", "GROUPS", .string($0)) }
+        )
+        .map { ($0.array ?? []).map { StreamGroup($0.array ?? []) } }
+        // After a failover or a restart, Redis 7.0 may count entries as unread that were read.
+        for (place, stream) in streams.enumerated() {
+            for (index, group) in all[place].enumerated() where group.lag ?? 0 > 0 {
+                let unread = try await redis.send(
+                    RedisCommand(
+                        "XRANGE", .string(stream), .string("(\(group.lastDelivered)"), "+", "COUNT",
+                        1))
+                if unread.array?.isEmpty == true { all[place][index].lag = 0 }
+            }
+        }
+        return all
     }
 
     private init(_ pairs: [RedisValue]) {
@@ -67,5 +83,6 @@ struct StreamGroup: Encodable {
         name = value("name")?.string ?? ""
         (consumers, pending) = (value("consumers")?.int ?? 0, value("pending")?.int ?? 0)
         lag = value("lag")?.int
+        lastDelivered = value("last-delivered-id")?.string ?? "0-0"
     }
 }

@@ -64,6 +64,7 @@ extension Studio {
         let text = query["text"]
         let names = try await streamNames().filter {
             query["stream"] == nil || $0 == query["stream"]
+                || query["stream"] == Keys.ring && Keys.isRing($0)
         }
         let before = (query["seen"] ?? "").matches(of: /([^ =]+)=(\d{1,15}-\d{1,15})/)
         let seen = Dictionary(before.map { (String($0.1), String($0.2)) }) { $1 }
