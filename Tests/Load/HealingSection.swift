@@ -18,7 +18,7 @@ struct HealingSection: Section {
         try await Stack.run(.measured) { stack in
             let count = bench.quick ? 100_000 : 1_000_000
             bench.progress("\(count) lists that agree")
-            try await StoredLists(count, areEmpty: true).store(in: stack)
+            try await StoredRows.lists(count, areEmpty: true).store(in: stack)
             let copies = try await repaired(stack)
             let label = "a survey of \(Double(count).readable) lists that agree"
             copy.add(section: title, label: label, value: copies["milliseconds"] ?? 0, unit: "ms")
@@ -36,7 +36,7 @@ struct HealingSection: Section {
     ) async throws {
         let count = bench.quick ? 10_000 : 50_000
         bench.progress("\(count) lists to heal")
-        try await StoredLists(count, areEmpty: false).store(in: stack)
+        try await StoredRows.lists(count, areEmpty: false).store(in: stack)
         _ = try await repaired(stack)
         let time = Duration.seconds(bench.quick ? 5 : 15)
         let healthy = try await fleet.push(connections: 32, measured: time)
@@ -68,7 +68,7 @@ struct HealingSection: Section {
     }
 
     /// Waits until all copies are equal, and returns the numbers that `larder shards repair` tells.
-    private static func repaired(_ stack: Stack) async throws -> [String: Double] {
+    static func repaired(_ stack: Stack) async throws -> [String: Double] {
         let result = try await stack.larder("shards", "repair", "--json")
         guard result.status == 0 else { throw TestSupportError("not healed: \(result.output)") }
         let json = try JSONSerialization.jsonObject(with: Data(result.output.utf8))

@@ -1,37 +1,68 @@
 internal import Accounts
-internal import Bus
 internal import ListCRDT
-internal import Logging
-internal import Redis
-internal import Ring
-internal import TestStack
 internal import TestSupport
 
-/// The documents of many accounts and their directory. Registering them would hash passwords for
-/// hours.
+/// The documents of many accounts, each with a list, and their directory. Registering them would
+/// hash passwords for hours.
 struct Population {
+    struct Member {
+        let name: String
+        let list: DocumentID
+    }
+
+    static let items = ["milk", "bread"]
     private static let replica = ReplicaID(rawValue: 1 << 63)
     private static let syllables = "an be cla da el fi go ha is jo ka li ma no pe ro sa ti ul vi"
         .split(separator: " ")
-    private static let writesAtOnce = 1_000
 
-    private(set) var names: [String] = []
-    private var documents: [DocumentID: Document] = [:]
+    let rows: StoredRows
+    private(set) var members: [Member] = []
+    /// Those that several accounts may share.
+    private var directory: [DocumentID: Document] = [:]
     private var rootWeight = 0
     private var namesInNodes: [String: Int] = [:]
 
-    init(_ count: Int) throws {
+    /// - Parameter verifier: of the password that all have.
+    init(_ count: Int, verifier: PasswordVerifier) throws {
+        rows = try StoredRows()
         var random = SeededRandom(seed: 1)
-        let verifier = PasswordVerifier.matchingNothing()
         for number in 0..<count {
             let syllables = (0..<3).compactMap { _ in Self.syllables.randomElement(using: &random) }
             let name = try Username(syllables.joined() + "\(number)")
+            let user = UserID(high: random.next(), low: random.next())
             let account = AccountRecord(
-                username: name, user: .newUser(), verifier: verifier, createdMilliseconds: 1)
-            names.append(name.text)
-            edit(.accountDocument(name), .head, account.changes)
+                username: name, user: user, verifier: verifier, createdMilliseconds: 1)
+            // No computed id ends in these bits.
+            let list = DocumentID(high: random.next(), low: random.next() << 3 | 2)
+            members.append(Member(name: name.text, list: list))
+            try add(.accountDocument(name), .account, [(.head, account.changes)])
+            try add(list, of: account)
             enter(account)
         }
+        for (id, document) in directory { try rows.add(document, as: id) }
+        directory = [:]
+    }
+
+    private func add(_ list: DocumentID, of account: AccountRecord) throws {
+        let name = FieldChange.set(.name, .string("Groceries"))
+        let role = FieldChange.set(.role, .int(Role.owner.rawValue))
+        let owner = [role, .set(.memberName, .string(account.username))]
+        let items = Self.items.enumerated().map { number, item in
+            (
+                EntryKey(.items, EntryID(high: 1, low: UInt64(number))),
+                [FieldChange.set(.name, .string(item))]
+            )
+        }
+        try add(list, .list, [(.head, [name]), (EntryKey(.members, account.user), owner)] + items)
+        try add(.shelfDocument(account.user), .shelf, [(EntryKey(.items, list), [name, role])])
+    }
+
+    private func add(
+        _ id: DocumentID, _ kind: DocumentKind, _ entries: [(EntryKey, [FieldChange])]
+    ) throws {
+        var document = Document(kind: kind)
+        for (key, changes) in entries { Self.edit(&document, key, changes) }
+        try rows.add(document, as: id)
     }
 
     private mutating func enter(_ account: AccountRecord) {
@@ -58,56 +89,16 @@ struct Population {
     @discardableResult
     private mutating func edit(_ id: DocumentID, _ key: EntryKey, _ changes: [FieldChange]) -> Delta
     {
-        let counter = (documents[id]?.context.dotCount ?? 0) + 1
-        return documents[id, default: Document(kind: .account)].edit(
-            key, changes, dot: Dot(Self.replica, counter),
-            stamp: Stamp(time: counter << 16, replica: Self.replica))
+        Self.edit(&directory[id, default: Document(kind: .account)], key, changes)
     }
 
-    /// Writes to the ring as a gateway does.
-    func store(in stack: Stack) async throws {
-        let (name, logger) = ("gateway-bench", Logger(label: "bench"))
-        let redis = RedisClient(
-            try RedisConfiguration(url: stack.redisURL(of: "gateway")), name: name, logger: logger)
-        let sender = BusSender(redis: redis, instance: name, logger: logger)
-        let client = RequestClient(redis: redis, sender: sender, logger: logger)
-        try await withThrowingTaskGroup { tasks in
-            tasks.addTask { try await redis.run() }
-            tasks.addTask { await sender.run() }
-            tasks.addTask { await client.run() }
-            defer { tasks.cancelAll() }
-            var rest = Array(documents)[...]
-            while !rest.isEmpty {
-                let batch = Array(rest.prefix(Self.writesAtOnce))
-                try await eventually(within: .seconds(60), "accounts are stored") {
-                    await Self.write(batch, client)
-                }
-                rest = rest.dropFirst(batch.count)
-            }
-        }
-    }
-
-    private static func write(
-        _ batch: [(key: DocumentID, value: Document)], _ client: RequestClient
-    )
-        async -> Bool
+    @discardableResult
+    private static func edit(_ document: inout Document, _ key: EntryKey, _ changes: [FieldChange])
+        -> Delta
     {
-        let deadline = currentMilliseconds() + 10_000
-        let answers = await withCheckedContinuation { done in
-            client.ask(batch.count, deadlineMilliseconds: deadline) { ids in
-                let parts = zip(batch, ids).map { document, id in
-                    let state = document.value.asDelta
-                    return MessagePart(
-                        id: id, document: document.key, trace: 0, deadlineMilliseconds: deadline,
-                        payload: WritePayload(kind: .account, operations: [], state: state).encoded)
-                }
-                return client.sender.post(.write, parts, to: Keys.ring)
-            } then: {
-                done.resume(returning: $0)
-            }
-        }
-        return answers.allSatisfy {
-            $0.flatMap { try? WriteResult(decoding: $0) }?.status == .committed
-        }
+        let counter = document.context.dotCount + 1
+        return document.edit(
+            key, changes, dot: Dot(replica, counter),
+            stamp: Stamp(time: counter << 16, replica: replica))
     }
 }

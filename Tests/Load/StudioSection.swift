@@ -17,8 +17,8 @@ struct StudioSection: Section {
         try await Stack.run(.measured) { small in
             try await Stack.run(.measured) { large in
                 bench.progress("\(many) lists")
-                try await StoredLists(fewDocuments, areEmpty: false).store(in: small)
-                try await StoredLists(many, areEmpty: false).store(in: large)
+                try await StoredRows.lists(fewDocuments, areEmpty: false).store(in: small)
+                try await StoredRows.lists(many, areEmpty: false).store(in: large)
                 try await pages(small, large, many, &copy)
             }
         }
