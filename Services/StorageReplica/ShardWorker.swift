@@ -215,8 +215,11 @@ struct ShardWorker: Service {
     private func tell(_ duties: WorkerCore.Duties, _ state: State) {
         let (troubles, answered) = (around.servers.troubles, around.servers.facts)
         let used = Set((around.keeper.table?.shards ?? founding).map(\.server))
+        // The duties lack the shards of a server that answered only during this look.
+        let unplanned = around.servers.reached.subtracting(state.announced)
         for server in around.zones.servers {
-            let unasked = answered[server] == nil ? "it has not answered yet" : nil
+            let isUnasked = answered[server] == nil || unplanned.contains(server)
+            let unasked = isUnasked ? "it has not answered yet" : nil
             // A server that was drained may be gone.
             let trouble = used.contains(server) ? troubles[server] ?? unasked : nil
             readiness.set("postgres \(server)", missing: trouble)
