@@ -182,6 +182,8 @@ def test_a_test_shows_the_answer_and_the_service_worker_renews_an_endpoint(
     assert bodies(inbox, person) == ["Notifications reach this device."] * 2
 
     [worker] = page.context.service_workers
+    # An open app may send its subscription again, and its stand-in knows only the old endpoint.
+    page.goto("about:blank")
     worker.evaluate(
         """async (subscription) => {
             PushManager.prototype.subscribe = async () => ({ toJSON: () => subscription });
