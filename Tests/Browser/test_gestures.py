@@ -269,7 +269,8 @@ def test_a_finger_that_moves_up_scrolls_the_list(touched, person, groceries):
     """The touch begins on a row, but nothing is dragged, ticked or removed."""
     for number in range(30):
         person.add(groceries, f"part {number:02}")
-    expect(touched.name_button("part 10")).to_be_attached()
+    # An added item goes behind the last one that its device knows.
+    expect(touched.page.locator(".list-progress")).to_contain_text(words("0 of 33"))
     order = person.names(groceries)
     before = len(person.history(groceries))
     top = touched.row("milk").bounding_box()["y"]
