@@ -122,6 +122,8 @@ extension Integration {
                 #expect(
                     try await stack.larder("tail", "--past").output.contains("→ ring:part-5of6"))
 
+                try await lookThroughStudio(stack)
+
                 try await operate(ada, stack)
 
                 try await miscount(stack)
@@ -138,6 +140,20 @@ extension Integration {
                 try await editAll(by: ada, stack)
                 #expect(try await stack.jobsInParts(of: "sync") == counts)
             }
+        }
+
+        private func lookThroughStudio(_ stack: Stack) async throws {
+            let studio = try await RunningStudio(stack)
+            defer { studio.stop() }
+            let tail = try await studio.get("tail?stream=\(Keys.ring)&text=write").json
+            let lines = try #require(tail["lines"] as? [[String: Any]])
+            let inParts = lines.filter { ($0["way"] as? String)?.contains("ring:part-") == true }
+            let streams = inParts.compactMap { ($0["key"] as? String)?.split(separator: " ").first }
+            #expect(Set(streams).count > 1)
+            let trace = try #require(inParts.flatMap { $0["traces"] as? [String] ?? [] }.first)
+            let spans = try await studio.get("trace?trace=\(trace)").json["spans"]
+            let depths = (spans as? [[String: Any]] ?? []).compactMap { $0["depth"] as? Int }
+            #expect(Set(depths) == [0, 1, 2])
         }
 
         /// Lets Redis count entries as unread that were read, as it may after a failover.

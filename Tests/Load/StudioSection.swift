@@ -107,41 +107,9 @@ struct StudioSection: Section {
     }
 }
 
-private struct RunningStudio: Sendable {
-    private let process: ChildProcess
-    private let address: String
-
-    /// Its page is left empty, since only the answers are measured.
-    init(_ stack: Stack) async throws {
-        for name in ["index.html", "studio.js", "studio.css", "icon.svg"] {
-            try Data().write(to: stack.directory.file(name))
-        }
-        let log = stack.directory.file("studio.log")
-        process = try ChildProcess(
-            [Programs.path("larder"), "studio", "--studio-root", stack.directory.url.path],
-            environment: stack.environment, log: log)
-        var said = ""
-        try await eventually("the studio has an address") {
-            said = try String(contentsOf: log, encoding: .utf8)
-            return said.hasSuffix("/\n")
-        }
-        address = said.trimmingCharacters(in: .newlines)
-    }
-
-    var use: ProcessUse { ProcessUse(process.processID) }
-
-    func stop() { process.signal(SIGTERM) }
-
-    func get(_ path: String) async throws -> HTTP.Answer {
-        let answer = try await HTTP.send("GET", "\(address)api/\(path)")
-        guard answer.status == 200 else {
-            throw TestSupportError("\(path): \(String(decoding: answer.body, as: UTF8.self))")
-        }
-        return answer
-    }
-
+extension RunningStudio {
     /// Asks as two open pages do, until cancelled: the overview, and the tail of all streams.
-    func watch() async throws {
+    fileprivate func watch() async throws {
         var seen = ""
         let regular = [(2, ["pulse", "pulse", "ring", "streams"]), (4, ["servers", "queues"])]
         for second in 0... {
