@@ -47,12 +47,7 @@ struct AccountsSection: Section {
                 for what in ["a page of 100 accounts", "the same page again"] {
                     try await compare(what, few, many, inRound: 10, &copy, page)
                 }
-                let peaks = many.stack.layout.services.map {
-                    ProcessUse(many.stack.processID(of: $0) ?? 0).peakBytes
-                }
-                copy.add(
-                    section: title, label: "the highest peak memory of a service",
-                    value: (peaks.max() ?? 0) / 1e6, unit: "MB", goal: .atMost(256))
+                copy.addPeakMemory(of: many.stack, section: title)
             }
         }
         copy.note(

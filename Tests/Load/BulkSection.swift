@@ -111,16 +111,11 @@ struct BulkSection: Section {
                 defer { killing.cancel() }
                 let (seconds, missing) = try await fleet.comeBack(devices: devices, items: 100)
                 try await killing.value
-                let peaks = stack.layout.services.map {
-                    ProcessUse(stack.processID(of: $0) ?? 0).peakBytes
-                }
                 report.add(section: title, label: label, value: seconds, unit: "s")
                 report.add(
                     section: title, label: "of these edits, missing afterwards",
                     value: Double(missing), unit: "edits", goal: .atMost(0))
-                report.add(
-                    section: title, label: "the highest peak memory of a service",
-                    value: (peaks.max() ?? 0) / 1e6, unit: "MB", goal: .atMost(256))
+                report.addPeakMemory(of: stack, section: title)
             }
         }
     }

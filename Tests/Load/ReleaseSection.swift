@@ -1,7 +1,7 @@
 internal import TestStack
 internal import TestSupport
 
-/// Compares the processor time of an edit with that of a release.
+/// Compares the rate of pushes, and the processor time of an edit, with those of a release.
 struct ReleaseSection: Section {
     static let name = "release"
     static let title = "Beside a release"
@@ -11,6 +11,7 @@ struct ReleaseSection: Section {
             return report.note(section: title, "Left out: `--release` names no programs.")
         }
         var (ours, theirs) = ([[String: Double]](), [[String: Double]]())
+        var rates: [Figure] = []
         try await Stack.loaded { stack, fleet in
             try await Stack.loaded(.measured(release: release)) { oldStack, oldFleet in
                 for round in 1...2 * bench.rounds - 1 {
@@ -18,8 +19,12 @@ struct ReleaseSection: Section {
                     ours.append(try await cost(stack, fleet, bench))
                     theirs.append(try await cost(oldStack, oldFleet, bench))
                 }
+                for connections in ThroughputSection.connections {
+                    rates.append(try await rate(connections, fleet, beside: oldFleet, bench))
+                }
             }
         }
+        for figure in rates { report.add(section: title, figure) }
         for name in ours[0].keys.sorted() {
             report.add(
                 section: title,
@@ -29,6 +34,24 @@ struct ReleaseSection: Section {
                     peers: [Peer("the release", theirs.compactMap { $0[name] }.median)],
                     goals: name == "all" ? [.atMostOfPeer(0.67)] : []))
         }
+    }
+
+    private static func rate(_ connections: Int, _ fleet: Fleet, beside old: Fleet, _ bench: Bench)
+        async throws -> Figure
+    {
+        var rates: [[Double]] = [[], []]
+        for round in 1...bench.rounds {
+            bench.progress("the rate over \(connections) connections, round \(round)")
+            for (index, fleet) in [fleet, old].enumerated() {
+                let run = try await fleet.push(
+                    connections: connections, measured: bench.duration(seconds: 5))
+                try run.requireNoFailures()
+                rates[index].append(run.pushesPerSecond)
+            }
+        }
+        return Figure(
+            label: ThroughputSection.label(connections), value: rates[0].median, unit: "pushes/s",
+            peers: [Peer("the release", rates[1].median)], goals: [])
     }
 
     /// Microseconds an edit, by program and in all.

@@ -6,7 +6,7 @@ struct ThroughputSection: Section {
     static let name = "throughput"
     static let title = "Acknowledged pushes"
     private static let editsPerPush = 50
-    private static let connections = [1, 8, 64, 256]
+    static let connections = [1, 8, 64, 256]
     /// Shares of the peer's rate, by connections.
     private static let goals = [1: 0.3, 8: 0.5, 64: 0.8, 256: 1.0]
     private static let quantiles = [("p50", 0.5), ("p99", 0.99), ("p99.9", 0.999)]
@@ -30,6 +30,7 @@ struct ThroughputSection: Section {
                 copy.add(
                     section: title, label: "edits in pushes of \(editsPerPush), 64 connections",
                     rate: run.editsPerSecond, of: "edits", times: run.result.latencies)
+                copy.addPeakMemory(of: stack, section: title)
                 try run.requireNoFailures()
             }
         }
