@@ -81,9 +81,12 @@ extension Integration {
             #expect(try await jobs("remove", "trash", "1").json["jobs"] as? [String] == ["1"])
             #expect(try await jobs("clean", "trash").json["removed"] as? Int == 0)
 
-            let misspelt = try await CommandResult.of(
-                Programs.path("larder"), ["jobs", "pause", "snyc"], environment: jobs.environment)
-            #expect(misspelt.errors.contains("snyc is none of Larder's queues: sync, "))
+            for command in ["pause", "resume", "find", "clean"] {
+                let misspelt = try await CommandResult.of(
+                    Programs.path("larder"), ["jobs", command, "snyc"],
+                    environment: jobs.environment)
+                #expect(misspelt.errors.contains("snyc is none of Larder's queues: sync, "))
+            }
             #expect(try await jobs("pause", "sync").status == 0)
             #expect(try await jobs("pause", "trash").status == 0)
             func paused() async throws -> [Int] {

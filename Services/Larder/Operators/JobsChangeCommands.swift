@@ -1,5 +1,4 @@
 import ArgumentParser
-import Bus
 import JobQueue
 import ReplicaStore
 
@@ -119,11 +118,6 @@ struct JobsPauseCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await redis.withQueue(queue) { try await $0.pause() }
-        // Other programs may have queues in the same Redis, so the name is not refused.
-        if !JobsCommand.queues.contains(queue) {
-            Terminal.err(
-                "larder: \(queue) is none of Larder's queues: \(JobsCommand.queues.listed)")
-        }
         try report.write(
             ["isPaused": true], "\(queue) is paused. To let it go on: larder jobs resume \(queue)")
     }

@@ -31,7 +31,11 @@ extension RedisOptions {
     func withQueue<Result: Sendable>(
         _ name: String, _ body: @escaping @Sendable (PartedQueue) async throws -> Result
     ) async throws -> Result {
-        try await withRedis { try await body(JobsCommand.queue(name, $0)) }
+        // Other programs may have queues in the same Redis, so the name is not refused.
+        if !JobsCommand.queues.contains(name) {
+            Terminal.err("larder: \(name) is none of Larder's queues: \(JobsCommand.queues.listed)")
+        }
+        return try await withRedis { try await body(JobsCommand.queue(name, $0)) }
     }
 }
 
