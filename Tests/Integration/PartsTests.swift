@@ -115,14 +115,14 @@ extension Integration {
 
                 try await stack.setUsers(withParts: true)
                 try await stack.awaitSending(to: "the parts", of: Keys.ring, "sync", "bulk")
-                try await editAll(by: ada, stack)
+                let lists = try await editAll(by: ada, stack)
                 #expect(zip(try await stack.entriesInRingParts(), before).allSatisfy(>))
                 #expect(try await stack.jobsInParts(of: "sync").allSatisfy { $0 > 0 })
                 #expect(try await stack.jobsInParts(of: "bulk").count { $0 > 0 } == 1)
                 #expect(
                     try await stack.larder("tail", "--past").output.contains("→ ring:part-5of6"))
 
-                try await lookThroughStudio(stack)
+                try await lookThroughStudio(at: lists[0], stack)
 
                 try await operate(ada, stack)
 
@@ -142,15 +142,18 @@ extension Integration {
             }
         }
 
-        private func lookThroughStudio(_ stack: Stack) async throws {
+        private func lookThroughStudio(at list: DocumentID, _ stack: Stack) async throws {
             let studio = try await RunningStudio(stack)
             defer { studio.stop() }
-            let tail = try await studio.get("tail?stream=\(Keys.ring)&text=write").json
-            let lines = try #require(tail["lines"] as? [[String: Any]])
-            let inParts = lines.filter { ($0["way"] as? String)?.contains("ring:part-") == true }
-            let streams = inParts.compactMap { ($0["key"] as? String)?.split(separator: " ").first }
-            #expect(Set(streams).count > 1)
-            let trace = try #require(inParts.flatMap { $0["traces"] as? [String] ?? [] }.first)
+            func tail(_ filter: String = "") async throws -> [[String: Any]] {
+                let answer = try await studio.get("tail?stream=\(Keys.ring)\(filter)")
+                return try #require(answer.json["lines"] as? [[String: Any]])
+            }
+            let keys = try await tail().compactMap { $0["key"] as? String }
+            #expect(Keys.ringParts.allSatisfy { part in keys.contains { $0.hasPrefix(part) } })
+            // The oldest is the push that made the list, which has been answered.
+            let push = try await tail("&document=\(list.hex)&text=write").last
+            let trace = try #require((push?["traces"] as? [String])?.first)
             let spans = try await studio.get("trace?trace=\(trace)").json["spans"]
             let depths = (spans as? [[String: Any]] ?? []).compactMap { $0["depth"] as? Int }
             #expect(Set(depths) == [0, 1, 2])
@@ -169,12 +172,14 @@ extension Integration {
 
         /// Makes a list for each part of `sync`, the last by a large sync, and waits until all are
         /// announced.
-        private func editAll(by person: Person, _ stack: Stack) async throws {
+        @discardableResult
+        private func editAll(by person: Person, _ stack: Stack) async throws -> [DocumentID] {
             let lists = try await push(by: person, stack)
             try await awaitAnnouncement(of: lists, stack)
             #expect(
                 await stack.metrics(of: "gateway").contains(
                     #"larder_bulk_requests_total{way="direct"} 0\#n"#))
+            return lists
         }
 
         private func push(by person: Person, _ stack: Stack, isLastLarge: Bool = true) async throws
