@@ -37,7 +37,7 @@ final class LocalCopy {
     init(_ device: DeviceOptions, offline: Bool = false, exact: Bool = false, pulling lists: Lists)
         async throws
     {
-        pullLimit = try Self.wait(ProcessInfo.processInfo.environment["LARDER_WAIT_SECONDS"] ?? "1")
+        pullLimit = try Self.readPullLimit(from: ProcessInfo.processInfo.environment)
         store = try await device.open()
         (self.device, self.offline, self.exact) = (device, offline, exact)
         guard !offline else { return }
@@ -49,9 +49,12 @@ final class LocalCopy {
         }
     }
 
-    private static func wait(_ text: String) throws -> Duration {
-        guard let seconds = Int(text), (1...3_600).contains(seconds) else {
-            throw DeviceError(.usage, "bad_wait", "LARDER_WAIT_SECONDS is a number from 1 to 3600.")
+    /// `LARDER_WAIT_SECONDS` is the name in 0.4.0, which `compose/up` reads for another purpose.
+    private static func readPullLimit(from environment: [String: String]) throws -> Duration {
+        let preferred = "LARDER_SYNC_WAIT_SECONDS"
+        let name = environment[preferred] == nil ? "LARDER_WAIT_SECONDS" : preferred
+        guard let seconds = Int(environment[name] ?? "1"), (1...3_600).contains(seconds) else {
+            throw DeviceError(.usage, "bad_wait", "\(name) is a number from 1 to 3600.")
         }
         return .seconds(seconds)
     }

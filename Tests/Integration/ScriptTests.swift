@@ -11,7 +11,7 @@ extension Stack {
     }
 
     func patiently(_ arguments: [String], as person: String) async throws -> CommandResult {
-        try await larder(arguments, as: person, environment: ["LARDER_WAIT_SECONDS": "30"])
+        try await larder(arguments, as: person, environment: ["LARDER_SYNC_WAIT_SECONDS": "30"])
     }
 }
 
@@ -46,6 +46,9 @@ extension Integration {
                 let wrong = try await stack.larder(
                     "lists", as: "ana", environment: ["LARDER_WAIT_SECONDS": "soon"])
                 #expect(wrong.status == 2 && wrong.errors.contains("1 to 3600"), "\(wrong)")
+                let both = ["LARDER_SYNC_WAIT_SECONDS": "30", "LARDER_WAIT_SECONDS": "soon"]
+                let preferred = try await stack.larder("lists", as: "ana", environment: both)
+                #expect(preferred.status == 0, "\(preferred)")
 
                 try await stack.pause("gateway")
                 for read in Self.reads + [["add", "Shop", "figs"]] {

@@ -93,6 +93,19 @@ def test_the_environment_comes_first_but_names_no_servers(folder):
     assert call(folder, "wanted", "redis", LARDER_REDIS_URL="redis://127.0.0.1") == "redis"
 
 
+@pytest.mark.parametrize(
+    ("text", "seconds"),
+    [
+        ("LARDER_SYNC_WAIT_SECONDS=5", "120"),
+        ("LARDER_WAIT_SECONDS=30", "30"),
+        ("LARDER_START_WAIT_SECONDS=60\nLARDER_WAIT_SECONDS=30", "60"),
+    ],
+)
+def test_the_start_timeout_prefers_its_own_name_to_the_earlier_one(folder, text, seconds):
+    write(folder, text)
+    assert call(folder, "eval", '. lib/starting.sh; echo "$WAIT_SECONDS"') == seconds
+
+
 @pytest.mark.parametrize("value", WRITTEN)
 def test_what_is_written_is_read_again(folder, value):
     write(folder, "W=b")
