@@ -44,6 +44,14 @@ async function connected(page = "http://localhost", named = "") {
     return { live, hear, behind, followed, url: socket.url };
 }
 
+test("the app has not settled until the bridge has answered for each list", async () => {
+    const { hear } = await connected();
+    hear({ error: { code: "forbidden", list } });
+    assert.deepEqual(larderActivity.pending(), ["sending"]);
+    hear({ following: [{ list: shelf, context: "EQA=" }] });
+    assert.deepEqual(larderActivity.pending(), []);
+});
+
 test("a list whose access was revoked is followed again if it is still on the shelf after the next sync", async () => {
     const { live, hear, behind, followed } = await connected();
     assert.deepEqual(followed.splice(0), [shelf, list]);

@@ -2,6 +2,7 @@
 // takes it over; otherwise nothing is shown before it is known who is logged in.
 import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
+import { track } from "./activity";
 import { addressOf } from "./base";
 import { loadLanguage, t } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/account/accounts";
@@ -37,6 +38,6 @@ async function keepForOffline(): Promise<void> {
     if (!navigator.serviceWorker?.controller) registration?.active?.postMessage("claim");
 }
 
-start().catch((error: unknown) => createRoot(page).render(<Failure error={error} />))
+track("writing", start()).catch((error: unknown) => createRoot(page).render(<Failure error={error} />))
     .then(keepForOffline)
     .catch((error: unknown) => console.warn("The app will not open without a network:", error));

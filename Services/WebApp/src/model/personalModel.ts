@@ -1,5 +1,6 @@
 // The data and the commands of one person, as the screens use them. When a command's promise
 // resolves, its changes are on disk.
+import { track } from "../activity";
 import { AddCommands } from "./commands/addCommands";
 import type { Gateway } from "./account/gateway";
 import { today } from "../core/dates";
@@ -133,7 +134,7 @@ export class PersonalModel implements Model {
     readonly usual: Model["usual"] = (list) => suggestions.usual(this.replica.library, list, today());
     readonly categoryOf: Model["categoryOf"] = (list, name) => suggestions.categoriser(this.replica.library, list)(name);
     readonly categories: Model["categories"] = (list) => suggestions.categories(this.replica.library, list);
-    readonly keepPhoto: Model["keepPhoto"] = (jpeg) => this.steps.keepPhoto(jpeg);
+    readonly keepPhoto: Model["keepPhoto"] = (jpeg) => track("writing", this.steps.keepPhoto(jpeg));
     readonly photo: Model["photo"] = (id) => this.replica.photos.get(id);
 
     ask<Answer>(method: string, path: string, body?: object): Promise<Answer> {

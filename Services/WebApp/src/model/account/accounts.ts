@@ -1,5 +1,6 @@
 // The accounts that were used in this browser. This is all that the log-in needs of the model; the
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
+import { track } from "../../activity";
 import { ownName } from "../../base";
 import { Connection } from "../storage/indexed";
 import { askAnonymously, type SessionAnswer } from "./gateway";
@@ -158,7 +159,7 @@ export class BrowserAccounts implements Accounts {
     }
 
     private inTurn<Result>(body: () => Promise<Result>): Promise<Result> {
-        const done = this.turn.then(body);
+        const done = track("writing", this.turn.then(body));
         this.turn = done.catch(() => undefined);
         return done;
     }

@@ -1,4 +1,5 @@
 // Talks to the server over HTTP on behalf of the person who is signed in.
+import { beginActivity, track } from "../../activity";
 import { addressOf } from "../../base";
 import type { Guest } from "../storage/rows";
 import { patienceMilliseconds, type Locks } from "../tabs/locks";
@@ -65,6 +66,7 @@ async function fetchWhole(path: string, init: RequestInit): Promise<{ response: 
     const controller = new AbortController();
     const expire = (): number => window.setTimeout(() => controller.abort(), timeoutMilliseconds);
     let timer = expire();
+    const endActivity = beginActivity("sending");
     try {
         const response = await fetch(addressOf(path), { ...init, signal: controller.signal });
         const parts: Uint8Array[] = [];
@@ -74,12 +76,24 @@ async function fetchWhole(path: string, init: RequestInit): Promise<{ response: 
             clearTimeout(timer);
             timer = expire();
         }
-        return { response, bytes: new Uint8Array(await new Blob(parts).arrayBuffer()) };
+        return { response, bytes: concatenate(parts) };
     } catch {
         throw new GatewayError(0, "offline", "The server cannot be reached.");
     } finally {
+        endActivity();
         clearTimeout(timer);
     }
+}
+
+/** A Blob would do this too, but by way of another process. */
+function concatenate(parts: readonly Uint8Array[]): Uint8Array {
+    const whole = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+    let offset = 0;
+    for (const part of parts) {
+        whole.set(part, offset);
+        offset += part.length;
+    }
+    return whole;
 }
 
 function asJson<Answer>(bytes: Uint8Array): Answer {
@@ -212,7 +226,7 @@ export class Gateway {
 
     /** Runs in one tab at a time, because using an outdated refresh token ends the session. */
     private exclusively<Result>(body: () => Promise<Result>): Promise<Result> {
-        return this.locks.exclusively("session", body);
+        return track("sending", this.locks.exclusively("session", body));
     }
 
     /**

@@ -1,5 +1,6 @@
 // Sends the photos that the server lacks, also after it was restored, and fetches those that this
 // device lacks. It goes one photo at a time, beside the sync of edits.
+import { track } from "../../activity";
 import { GatewayError, type Gateway } from "../account/gateway";
 import type { Replica } from "../storage/replica";
 import { statuses } from "../storage/rows";
@@ -45,7 +46,7 @@ export class PhotoSync {
         this.isWaiting = true;
         this.last = this.last.then(() => {
             this.isWaiting = false;
-            return this.round();
+            return track("sending", this.round());
         }).catch((error: unknown) => {
             this.report.say({ photoProblem: error instanceof ModelError ? error.code : "internal" });
             this.retry();

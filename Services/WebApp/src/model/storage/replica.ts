@@ -1,5 +1,6 @@
 // A person's replica in this browser. It connects the database, what the screens show of it, and
 // the other tabs that have the account open.
+import { track } from "../../activity";
 import { ownName } from "../../base";
 import { keyText, replicasOf } from "../../core/forms";
 import type { ListModule } from "../../core/listModule";
@@ -134,7 +135,7 @@ export class Replica {
 
     async run<Result>(body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
         try {
-            const result = await this.database.run("readwrite", body);
+            const result = await track("writing", this.database.run("readwrite", body));
             if (this.database.isKept && this.storage.get().failure) this.storage.set({ ...this.storage.get(), failure: null });
             return result;
         } catch (error) {
@@ -145,7 +146,7 @@ export class Replica {
     }
 
     read<Result>(body: (transaction: Transaction) => Promise<Result>): Promise<Result> {
-        return this.database.run("readonly", body);
+        return track("writing", this.database.run("readonly", body));
     }
 
     // Tabs
@@ -176,7 +177,7 @@ export class Replica {
      * the next one reads.
      */
     private next(body: () => Promise<void>): Promise<void> {
-        const done = this.showing.then(body);
+        const done = track("writing", this.showing.then(body));
         this.showing = done.catch(() => undefined);
         return done.catch((error) => {
             if (!(error instanceof StorageError)) throw error;

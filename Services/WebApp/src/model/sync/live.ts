@@ -1,5 +1,6 @@
 // The live connection to a bridge, over which other people's changes arrive at once. Syncing does
 // not depend on it: whatever it loses, the next sync brings.
+import { beginActivity, track } from "../../activity";
 import { fromBase64, toBase64 } from "../../core/bytes";
 import { collections } from "../../core/forms";
 import { SyncMachine } from "../../core/syncMachine";
@@ -68,6 +69,8 @@ export class Live {
     private readyAt = 0;
     private readonly followed = new Set<string>();
     private readonly refused = new Set<string>();
+    /** For each list that the bridge was asked to follow and has not answered for, what ends that activity. */
+    private readonly unanswered = new Map<string, () => void>();
     private waiting: LiveChange[] = [];
     private isJoining = false;
 
@@ -122,6 +125,7 @@ export class Live {
         this.socket = null;
         if (this.isReady && performance.now() - this.readyAt > steadyMilliseconds) this.machine.hurry();
         this.isReady = false;
+        this.noteAnswered([...this.unanswered.keys()]);
         this.followed.clear();
         this.refused.clear();
         clearTimeout(this.silence);
@@ -149,6 +153,8 @@ export class Live {
         const less = [...this.followed].filter((id) => !wanted.has(id));
         for (const id of more) this.followed.add(id);
         for (const id of less) this.followed.delete(id);
+        this.noteAnswered([...more, ...less]);
+        for (const id of more) this.unanswered.set(id, beginActivity("sending"));
         let [follow, bytes]: [{ list: string; context?: string }[], number] = [[], 0];
         for (const id of more) {
             const context = toBase64(library.row(id)?.context ?? new Uint8Array());
@@ -163,6 +169,13 @@ export class Live {
         if (less.length > 0) this.send({ unfollow: less });
     }
 
+    private noteAnswered(lists: readonly string[]): void {
+        for (const list of lists) {
+            this.unanswered.get(list)?.();
+            this.unanswered.delete(list);
+        }
+    }
+
     /** Tells the bridge which lists are on this person's screens, so that others see it. */
     tellOpen(lists: readonly string[]): void {
         this.send({ open: lists.filter((id) => this.followed.has(id)).slice(0, openMax) });
@@ -173,6 +186,7 @@ export class Live {
         this.silence = window.setTimeout(() => this.socket?.close(), silenceMillisecondsMax);
         if (frame.ready) this.ready(frame.ready.expiresAt);
         for (const { list, context, delta } of frame.following ?? []) {
+            this.noteAnswered([list]);
             if (delta) this.take({ list, by: "", delta });
             else this.compare(list, context);
         }
@@ -181,6 +195,7 @@ export class Live {
         if (frame.digest) this.compare(frame.digest.list, frame.digest.context);
         if (frame.presence) this.showPresent(frame.presence.list, frame.presence.users);
         if (frame.error?.list) this.unfollowed(frame.error.list, frame.error.code);
+        else if (frame.error) this.noteAnswered([...this.unanswered.keys()]);
         for (const { list, reason } of frame.unfollowed ?? []) this.unfollowed(list, reason);
         const revoked = (frame.unfollowed ?? []).filter(({ reason }) => reason === "revoked").map(({ list }) => list);
         if (revoked.length > 0) this.onBehind([...this.replica.library.shelves, ...revoked]);
@@ -205,6 +220,7 @@ export class Live {
      * that, it is asked again after a pause.
      */
     private unfollowed(list: string, reason: string): void {
+        this.noteAnswered([list]);
         if (reason === "forbidden" || reason === "revoked") this.refused.add(list);
         if (reason !== "not_reachable") return;
         this.followed.delete(list);
@@ -260,7 +276,7 @@ export class Live {
         if (!row?.context.length || isNew) return this.onBehind([change.list]);
         if (this.waiting.length >= waitingMax) return this.socket?.close();
         this.waiting.push(change);
-        if (!this.isJoining) void this.joinWaiting();
+        if (!this.isJoining) void track("writing", this.joinWaiting());
     }
 
     private async joinWaiting(): Promise<void> {

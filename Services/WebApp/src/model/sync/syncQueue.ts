@@ -1,4 +1,5 @@
 // Does what the sync machine says: reads rows, sends requests, stores answers and sets timers.
+import { track } from "../../activity";
 import { ListError } from "../../core/listModule";
 import { hasTrait, occasions, policies, steps, SyncMachine, traits, type Need } from "../../core/syncMachine";
 import { settle } from "./departures";
@@ -143,10 +144,10 @@ export class SyncQueue {
         for (let error: unknown; ;) {
             const [step, pause] = machine.next();
             if (step === steps.complete) return;
-            if (step === steps.wait) await wait(pause);
+            if (step === steps.wait) await track("sending", wait(pause));
             else if (step !== steps.exchange) return { error: step === steps.failed ? error : new Unconfirmed(step === steps.stalled), pause };
             else if (!mayExchange()) return machine.failed();
-            else error = await this.exchangeOnce(machine);
+            else error = await track("sending", this.exchangeOnce(machine));
         }
     }
 

@@ -2,6 +2,7 @@
 // dragging) and connects the parts that use it.
 import { useDeferredValue, useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
+import { startTimer } from "../../activity";
 import { today } from "../../core/dates";
 import { rules } from "../../core/rules";
 import { t } from "../../i18n/i18n";
@@ -104,8 +105,7 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     useEffect(() => {
         if (added === null) return;
         // It may fire after the next item was added, and before React has cleared it.
-        const timer = setTimeout(() => setAdded((now) => (now === added ? null : now)), shownMilliseconds);
-        return () => clearTimeout(timer);
+        return startTimer("highlight", shownMilliseconds, () => setAdded((now) => (now === added ? null : now)));
     }, [added]);
     const shop = () => {
         setFilter(null);

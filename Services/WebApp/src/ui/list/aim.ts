@@ -1,5 +1,6 @@
 // Finds the control that a finger was aiming at. People need a moment to notice that rows have
 // changed, so until then a touch means the row that was there before.
+import { startTimer } from "../../activity";
 import { misleads } from "./anchoring";
 import type { Place } from "./anchoring";
 import type { Sight } from "./scrollAnchor";
@@ -30,10 +31,10 @@ export class Aim {
         if (!misleads(before.seen, now, scrolledBy, this.pressed)) return;
         this.unnoticed.push(before);
         this.list.toggleAttribute(shield, true);
-        setTimeout(() => {
+        startTimer("reaction", reactionMilliseconds, () => {
             this.unnoticed.shift();
             this.list.toggleAttribute(shield, this.unnoticed.length > 0);
-        }, reactionMilliseconds);
+        });
     }
 
     /** Decides `aimedAt`. `last` is the press before, if that ended as a tap. */

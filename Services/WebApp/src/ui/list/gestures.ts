@@ -1,5 +1,6 @@
 // Recognises gestures on rows from the browser's pointer events: swipe, long press and drag. It
 // follows one press at a time.
+import { startTimer } from "../../activity";
 import { aimedAt } from "./aim";
 import { reducesMotion } from "./motion";
 import { isSideways, swipeOutcome } from "./swipe";
@@ -35,7 +36,7 @@ interface Press {
     lastAt: number;
     /** Horizontal speed in pixels per millisecond, smoothed. */
     velocity: number;
-    timer: number;
+    cancelHold?: () => void;
 }
 
 const longPressMilliseconds = 420;
@@ -86,7 +87,7 @@ export class RowGestures {
             phase: byHandle ? "held" : "pressed", byHandle, onAmount, pointer: event.pointerId, row, key: row.dataset.key!,
             wasChecked: isChecked(row),
             startX: event.clientX, startY: event.clientY, lastX: event.clientX, lastAt: event.timeStamp, velocity: 0,
-            timer: canHold ? window.setTimeout(() => this.hold(), longPressMilliseconds) : 0,
+            cancelHold: canHold ? startTimer("longPress", longPressMilliseconds, () => this.hold()) : undefined,
         };
     }
 
@@ -116,7 +117,7 @@ export class RowGestures {
     }
 
     private enter(phase: Press["phase"]): void {
-        clearTimeout(this.press!.timer);
+        this.press!.cancelHold?.();
         this.press!.phase = phase;
         this.swallowsClick = true;
         this.list.setPointerCapture(this.press!.pointer);
@@ -145,7 +146,7 @@ export class RowGestures {
     }
 
     private end(): void {
-        clearTimeout(this.press?.timer);
+        this.press?.cancelHold?.();
         this.press?.row.classList.remove("item-held");
         this.press = null;
     }
@@ -195,11 +196,11 @@ function settle(row: HTMLElement, outcome: Swipe | null, act: (swipe: Swipe) => 
     row.dataset.settling = "";
     row.style.setProperty("--swipe", outcome === "remove" ? "-100%" : "0px");
     if (outcome === "check") act(outcome);
-    setTimeout(() => {
+    startTimer("swipe", reducesMotion() ? 0 : settleMilliseconds, () => {
         if (outcome === "remove") act(outcome);
-        setTimeout(() => {
+        startTimer("swipe", outcome === "remove" ? removedMilliseconds : 0, () => {
             for (const mark of ["swipe", "settling", "armed"]) delete row.dataset[mark];
             row.style.removeProperty("--swipe");
-        }, outcome === "remove" ? removedMilliseconds : 0);
-    }, reducesMotion() ? 0 : settleMilliseconds);
+        });
+    });
 }

@@ -1,5 +1,6 @@
 // Lets rows glide to a new place instead of jumping.
 import { useLayoutEffect } from "react";
+import { trackAnimation } from "../../activity";
 import { reducesMotion } from "./motion";
 import type { Row } from "./rows";
 import type { ListWindow } from "./useWindow";
@@ -10,8 +11,8 @@ export function useGlide({ container, anchor }: ListWindow, rows: readonly Row[]
         if (reducesMotion()) return;
         for (const [key, distance] of anchor.moves) {
             if (Math.abs(distance) <= 1 || Math.abs(distance) >= innerHeight || key === except) continue;
-            container.current?.querySelector(`[data-key="${CSS.escape(key)}"]`)?.animate(
-                [{ transform: `translateY(${distance}px)` }, { transform: "none" }], { duration: 170, easing: "cubic-bezier(.2,.7,.3,1)" });
+            trackAnimation(container.current?.querySelector(`[data-key="${CSS.escape(key)}"]`)?.animate(
+                [{ transform: `translateY(${distance}px)` }, { transform: "none" }], { duration: 170, easing: "cubic-bezier(.2,.7,.3,1)" }));
         }
     }, [rows]);
 }

@@ -1,6 +1,8 @@
 // Keeps an item that was just ticked or unticked in its place for a moment, so that the rows do not
 // move under the finger.
 import { useCallback, useEffect, useMemo, useReducer, useRef } from "react";
+import { flushSync } from "react-dom";
+import { startTimer } from "../../activity";
 import type { ID, Item } from "../../model/types";
 import { follow } from "./follow";
 
@@ -50,20 +52,21 @@ export function usePlacement(current: readonly Item[]): Placement {
         }
         const now = performance.now();
         heldSince.current ??= now;
-        const settle = () => {
-            const rest = finger.aimsUntil - performance.now();
+        const settle = (due: number) => {
+            const rest = finger.aimsUntil - Math.max(due, performance.now());
             if (rest > 0 && held <= heldMax) {
-                timer = setTimeout(settle, rest);
+                const { aimsUntil } = finger;
+                cancel = startTimer("placement", rest, () => settle(aimsUntil));
                 return;
             }
             heldSince.current = null;
             finger.pressed.clear();
             for (const item of items) placed.current.set(item.id, item);
-            move();
+            flushSync(move);
         };
         const wait = held > heldMax ? 0 : Math.max(0, Math.min(quietMilliseconds, heldSince.current + heldMillisecondsMax - now));
-        let timer = setTimeout(settle, wait);
-        return () => clearTimeout(timer);
+        let cancel = startTimer("placement", wait, () => settle(now + wait));
+        return () => cancel();
     }, [items]);
 
     const release = (ids: readonly ID[]) => {

@@ -1,5 +1,6 @@
 // Moves a row by dragging it or with the keyboard. While it moves, the other rows make room for it.
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { trackAnimation } from "../../activity";
 import { moved, nearestPlace } from "./drop";
 import { reducesMotion } from "./motion";
 import type { Row } from "./rows";
@@ -99,7 +100,7 @@ export function useReorder(
         grip.current = null;
         if (!element || !transform) return;
         element.style.transform = "";
-        if (!reducesMotion()) element.animate([{ transform }, { transform: "none" }], { duration: 150, easing: "ease-out" });
+        if (!reducesMotion()) trackAnimation(element.animate([{ transform }, { transform: "none" }], { duration: 150, easing: "ease-out" }));
     };
     return {
         dragged: drag?.key ?? null, byKeyboard: drag?.byKeyboard ?? false, rows,

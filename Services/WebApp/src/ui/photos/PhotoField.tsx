@@ -1,6 +1,7 @@
 // Chooses the photo of an item or a product: from the camera, a file or the clipboard.
 import { useEffect, useRef, useState } from "react";
 import type { ReactElement } from "react";
+import { track } from "../../activity";
 import { t } from "../../i18n/i18n";
 import type { ID } from "../../model/types";
 import { Button, IconButton, useMedia } from "../kit";
@@ -24,7 +25,8 @@ export function PhotoField({ photos, value, onChange }: PhotoFieldProps): ReactE
     const take = (file: File): void => {
         setProblem(null);
         setBusy(true);
-        scaled(file).then((jpeg) => photos.keepPhoto(jpeg)).then(onChange, (error: unknown) => setProblem(errorText(error))).finally(() => setBusy(false));
+        track("writing", scaled(file)).then((jpeg) => photos.keepPhoto(jpeg))
+            .then(onChange, (error: unknown) => setProblem(errorText(error))).finally(() => setBusy(false));
     };
     useEffect(() => {
         const paste = (event: ClipboardEvent): void => {

@@ -19,11 +19,12 @@ export function phaseWords({ phase, pending }: SyncStatus): string {
 }
 
 export function SyncBadge({ model }: { model: Model }) {
-    const status = useSettled(useStore(model.sync));
+    const current = useStore(model.sync);
+    const status = useSettled(current);
     const words = phaseWords(status);
     return (
         <button type="button" className={`sync-badge sync-${status.phase}`} aria-haspopup="dialog" aria-label={t("sync.button", { status: words })}
-            onClick={() => showOverlay({ kind: "sync" })}>
+            data-live={current.live && current.phase !== "offline"} onClick={() => showOverlay({ kind: "sync" })}>
             <Icon name={phaseIcons[status.phase]} size={20} /><span>{words}</span>
         </button>
     );
