@@ -56,17 +56,14 @@ class App:
         return [Row(*parts) for parts in self.device.rows().evaluate_all(READ_ROWS)]
 
     def go_offline(self) -> None:
-        self.device.wait_installed()
+        self.device.wait_settled()
         self.device.go_offline()
 
     def sync(self) -> None:
         """Asks for a sync, since "Saved" alone does not say that others' edits have arrived."""
         self.device.go_online()
-        self.device.sync_button().click()
-        dialog = self.page.get_by_role("dialog", name="Sync")
         with self.page.expect_response("**/v1/sync"):
-            dialog.get_by_role("button", name="Sync now").click()
-        dialog.get_by_role("button", name="Close").click()
+            self.page.evaluate("dispatchEvent(new Event('online'))")
         self.device.wait_saved()
 
     def add(self, line: str) -> None:
@@ -105,11 +102,11 @@ class App:
         self._with_all("Check off")
 
     def untick(self, name: str) -> None:
-        self._open_completed()
+        self.device.expand_completed()
         self.device.checkbox(name).click()
 
     def clear(self, name: str) -> None:
-        self._open_completed()
+        self.device.expand_completed()
         self.device.remove(name)
 
     def move(self, name: str, to: SharedList) -> None:
@@ -123,11 +120,6 @@ class App:
 
     def undo_add(self, name: str) -> None:
         self.device.undo(f"Added {name}")
-
-    def _open_completed(self) -> None:
-        """A ticked row keeps its place for a moment, and only then is there a section to open."""
-        expect(self.page.locator(".completed-head")).to_be_visible()
-        self.device.expand_completed()
 
     def _edit(self, name: str, field: str, text: str) -> None:
         with self.device.editor(name) as sheet:

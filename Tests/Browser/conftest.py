@@ -11,11 +11,12 @@ import pytest
 from playwright.sync_api import Browser, Error, Playwright, sync_playwright
 
 from api import Person
-from device import Device, leaders
+from device import EXPECT_MILLISECONDS, Device, leaders
 from profile_copy import Profile
 from proxies import HOME_SERVER
 from push_service import PushService
 from stack import ROOT, Stack
+from tuning import CPU_SAVING_OPTIONS, make_visibility_checks_cheap
 from waiting import eventually
 from warm_profiles import WarmProfiles
 
@@ -37,6 +38,12 @@ PHONE = {"width": 390, "height": 844}
 def pytest_configure(config: pytest.Config) -> None:
     # SIGTERM ends the run like Ctrl-C, so that the services are stopped too.
     signal.signal(signal.SIGTERM, lambda *_: (_ for _ in ()).throw(KeyboardInterrupt()))
+    make_visibility_checks_cheap(EXPECT_MILLISECONDS)
+
+
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """The tours of all screens take longest. They come first, so that no core is idle at the end."""
+    items.sort(key=lambda item: not item.name.startswith("test_every_state_"))
 
 
 @pytest.fixture(scope="session")
@@ -78,8 +85,10 @@ def playwright():
 
 
 @pytest.fixture(scope="session")
-def browser(playwright: Playwright):
-    running = playwright.chromium.launch(executable_path=HEADLESS, args=OPTIONS)
+def browser(request: pytest.FixtureRequest, playwright: Playwright):
+    """Benchmarks, whose files are not named as tests, get Chromium's usual settings."""
+    are_tests = all(item.path.name.startswith("test_") for item in request.session.items)
+    running = playwright.chromium.launch(executable_path=HEADLESS, args=OPTIONS + (CPU_SAVING_OPTIONS if are_tests else []))
     yield running
     running.close()
 
@@ -118,30 +127,30 @@ def open_device(request: pytest.FixtureRequest, address: str, shared_stack: Stac
     """
     is_first_visit = address != shared_stack.url or request.node.get_closest_marker("first_visit") is not None
     usual_browser = browser
+    if "groceries" in request.fixturenames:  # so that a device gets all of it with its first sync
+        request.getfixturevalue("groceries")
 
     def open_one(person: Person | None, path: str = "/", *, init: str | None = None, profile: Profile | None = None,
                  log_in: bool = True, name: str | None = None, browser: Browser = browser, **options) -> Device:
         options = {"viewport": DESKTOP, "locale": "en-GB", "reduced_motion": "reduce", **options}
         logs_in = person and log_in and not profile
-        is_warm = logs_in and not init and browser is usual_browser and not is_first_visit
-        context = warm_profiles.take(address, options) if is_warm else browser.new_context(**options)
+        is_warm = browser is usual_browser and not is_first_visit and "service_workers" not in options
+        page = warm_profiles.take(address, options) if is_warm else None
+        context = page.context if page else browser.new_context(**options)
         if profile:
-            profile.restore_into(context, address)
-        if init:
-            context.add_init_script(init)
-        device = Device(context, address, person, name or f"device {len(devices) + 1}")
+            profile.restore_into(context, address, page)
+        device = Device(context, address, person, name or f"device {len(devices) + 1}", page, init)
         devices.append(device)
         if address.startswith(f"http://{HOME_SERVER}"):
             device.expects("Cross-Origin-Opener-Policy header has been ignored")
         device.open(path)
-        if is_warm:
+        if logs_in:
             device.log_in_by_script()
-        elif logs_in:
-            device.log_in()
         return device
+    failures = request.session.testsfailed
     yield open_one
     for device in devices:
-        if warm_profiles.is_reusable(device.context):
+        if warm_profiles.is_reusable(device.context) and request.session.testsfailed == failures:
             device.detach()
             warm_profiles.give_back(device.context)
         else:
@@ -264,6 +273,9 @@ def both(device, second_device, groceries):
     for one in device, second_device:
         one.open_list(groceries)
         one.wait_names("milk", "bread", "apples")
+        one.wait_live()
+    # Only now, because Chromium keeps a core busy while it holds back a live message.
+    for one in device, second_device:
         one.wait_saved()
         one.go_offline()
     return device, second_device

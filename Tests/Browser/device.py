@@ -8,9 +8,10 @@ from playwright.sync_api import BrowserContext, Error, Locator, Page, expect
 
 import profile_copy
 from api import Person
-from waiting import eventually, equals
+from settling import EVERYTHING, MOVING, SAVING, pause_timers, wait_in_page, wait_settled
 
-expect.set_options(timeout=15_000)
+EXPECT_MILLISECONDS = 15_000
+expect.set_options(timeout=EXPECT_MILLISECONDS)
 
 # Reports violations of the content security policy in the console, where every test would see them.
 REPORT_VIOLATIONS = """
@@ -21,10 +22,12 @@ addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI, so
 
 # The address of the overview, even on a desktop that had a list open.
 ALL_LISTS = "/?show=lists"
-# Goes to another address as a link within the app does.
+# Goes to another address as a link within the app does. False if the app is not open.
 GO = """path => {
+    if (!document.querySelector(".shell")) return false;
     history.pushState(null, "", path);
     dispatchEvent(new PopStateEvent("popstate"));
+    return true;
 }"""
 
 # False while the page shows a log-in form that React has not taken over yet.
@@ -52,6 +55,34 @@ LOG_IN = """async (fields) => {
     await until(() => document.querySelector(".shell"));
 }"""
 
+# Functions for `wait_in_page`.
+SHOWS_LIST = """() => document.querySelector(".list-progress")?.checkVisibility()"""
+IS_NOT_INSTALLING = "async () => !await navigator.serviceWorker?.getRegistration() || navigator.serviceWorker.controller !== null"
+IS_LIVE = """() => document.querySelector(".sync-badge")?.dataset.live === 'true'"""
+SAYS_OF_SYNC = r"""(words) => {
+    const button = document.querySelector("button[aria-label^='Sync: ']");
+    const said = button?.checkVisibility() ? button.innerText.replace(/[\u2066-\u2069]/g, "") : "no button";
+    return new RegExp(`^(?:${words})$`).test(said) || said;
+}"""
+IS_SAVED = f"""async () => {{
+    const said = ({SAYS_OF_SYNC})("Saved");
+    if (said !== true) return said;
+    const waiting = await (async () => {{ {profile_copy.WAITING} }})();
+    return waiting === 0 || `${{waiting}} changes wait`;
+}}"""
+# Opens the section of completed items. True if there was nothing to open.
+EXPAND = r"""() => [...document.querySelectorAll("button[aria-expanded=false]")]
+    .filter((button) => /^\d[\d.,]* completed$/.test(button.textContent) && button.checkVisibility())
+    .map((button) => button.click()).length === 0"""
+HAS_NAMES = f"""(names) => {{
+    const shown = [...document.querySelectorAll("main [data-item] .item-name")].map((name) => name.textContent).sort();
+    return ({EXPAND})() && JSON.stringify(shown) === JSON.stringify(names.sort()) || shown;
+}}"""
+COUNT_OPEN = """(name) => [...document.querySelectorAll("main .item-name:not([data-checked] *)")]
+    .filter((each) => each.textContent === name && each.checkVisibility()).length"""
+CHECKED_STATES = f"""(name) => ({EXPAND})() && [...document.querySelectorAll("main [role=checkbox]")]
+    .filter((box) => `${{box.ariaLabel}}, `.startsWith(`${{name}}, `) && box.checkVisibility()).map((box) => box.ariaChecked)"""
+
 ISOLATES = "[\u2066-\u2069]"
 
 
@@ -64,22 +95,23 @@ def words(text: str) -> re.Pattern:
 class Device:
     """One browser profile. `page` is the tab that is used if no other is given."""
 
-    def __init__(self, context: BrowserContext, url: str, person: Person | None, name: str):
+    def __init__(self, context: BrowserContext, url: str, person: Person | None, name: str, page: Page | None = None, init: str | None = None):
         self.context, self.url, self.person, self.name = context, url, person, name
         self.problems: list[str] = []
         self._expected: list[re.Pattern] = []
-        self._reporter = context.add_init_script(REPORT_VIOLATIONS)
+        self._scripts = [context.add_init_script(script) for script in (init, REPORT_VIOLATIONS) if script]
         self._listeners = {
             "console": lambda message: self._note(message.type, message.text) if message.type in ("error", "warning") else None,
             "weberror": lambda error: self._note("uncaught", str(error.error)),
         }
         for event, listener in self._listeners.items():
             context.on(event, listener)
-        self.page = context.new_page()
+        self.page = page or context.new_page()
 
     def detach(self) -> None:
         """Stops watching the profile, so that another device can have it."""
-        self._reporter.close()
+        for script in self._scripts:
+            script.close()
         for event, listener in self._listeners.items():
             self.context.remove_listener(event, listener)
 
@@ -109,12 +141,16 @@ class Device:
 
     def wait_started(self) -> None:
         """A first visit shows the log-in form before its buttons work. Waits until they do."""
-        eventually(lambda: self.page.evaluate(IS_TAKEN_OVER), f"the app on {self.name} has started")
+        wait_in_page(self.page, f"() => {IS_TAKEN_OVER}", f"the app on {self.name} has started")
 
     def wait_installed(self) -> None:
         """Waits until the app's service worker controls the page."""
-        controls = "navigator.serviceWorker.controller?.scriptURL === new URL('sw.js', document.baseURI).href"
-        eventually(lambda: self.page.evaluate(controls), f"the app on {self.name} is installed")
+        controls = "() => navigator.serviceWorker.controller?.scriptURL === new URL('sw.js', document.baseURI).href"
+        wait_in_page(self.page, controls, f"the app on {self.name} is installed")
+
+    def wait_settled(self, page: Page | None = None) -> None:
+        """Waits until nothing is being written, moved or sent."""
+        wait_settled(page or self.page)
 
     def log_in(self, password: str | None = None) -> "Device":
         """Logs in. The page may show the form to register instead, which is then switched."""
@@ -135,13 +171,11 @@ class Device:
         self.page.evaluate(LOG_IN, {"username": self.person.username, "password": self.person.password})
 
     def open_list(self, list_id: str, page: Page | None = None) -> "Device":
-        """Opens a list, and waits until it is shown. An app that is open is not loaded again."""
+        """Opens a list, and waits until it is shown and the app has settled. An app that is open is not loaded again."""
         page = page or self.page
-        if page.locator(".shell").count() > 0:
-            page.evaluate(GO, f"{self.url}/list/{list_id}")
-        else:
+        if not page.evaluate(GO, f"{self.url}/list/{list_id}"):
             page.goto(f"{self.url}/list/{list_id}")
-        expect(page.locator(".list-progress")).to_be_visible()
+        wait_in_page(page, SHOWS_LIST, f"{self.name} shows the list", settled=EVERYTHING, within=60)
         return self
 
     def create_list(self, name: str) -> str:
@@ -163,6 +197,7 @@ class Device:
 
     def go_offline(self) -> None:
         self.expects_no_server()
+        wait_in_page(self.page, IS_NOT_INSTALLING, f"{self.name} has finished installing the app")
         self.context.set_offline(True)
         self.wait_sync("Offline.*|Not syncing")
 
@@ -174,27 +209,21 @@ class Device:
 
     def wait_sync(self, words: str, page: Page | None = None, within: float = 15) -> None:
         """Waits until the app describes the state of syncing in words that match `words`."""
-        def matches() -> bool:
-            found = re.sub(ISOLATES, "", self.sync_button(page).inner_text(timeout=2_000))
-            assert re.fullmatch(words, found), f"{found!r} does not match {words!r}"
-            return True
-        eventually(lambda: _quietly(matches), f"{self.name} says how syncing goes", within)
+        wait_in_page(page or self.page, SAYS_OF_SYNC, f"{self.name} says {words!r}", argument=words, within=within)
 
     def hold_highlights(self) -> None:
-        """A highlight lasts two seconds. From now on it lasts until the test calls its function in `heldTimers`."""
-        self.page.evaluate("""() => {
-            const set = setTimeout;
-            window.heldTimers = [];
-            window.setTimeout = (fire, delay, ...rest) => set(delay === 2000 ? (heldTimers.push(fire), () => {}) : fire, delay, ...rest);
-        }""")
+        """A highlight lasts two seconds. From now on it lasts until the test fires its timer."""
+        pause_timers(self.page, "highlight")
 
     def wait_saved(self, page: Page | None = None, within: float = 20) -> None:
-        """Waits until the server has all changes and the app says so."""
-        equals(lambda: profile_copy.waiting(page or self.page), 0, f"nothing of {self.name} waits", within)
-        self.wait_sync("Saved", page, within)
+        """Waits until nothing is being written or sent, the outbox is empty, and the app says "Saved"."""
+        wait_in_page(page or self.page, IS_SAVED, f"{self.name} has saved everything", settled=SAVING, within=within)
 
     def wait_live(self) -> None:
         """Waits until other people's changes arrive at once."""
+        if self.page.evaluate("'larderActivity' in globalThis"):
+            return wait_in_page(self.page, IS_LIVE, f"{self.name} is live", settled=SAVING)
+        # Releases up to 0.4.0 tell it only in their dialog.
         self.sync_button().click()
         dialog = self.page.get_by_role("dialog", name="Sync")
         expect(dialog.get_by_text("Changes by others appear at once")).to_be_visible()
@@ -213,21 +242,20 @@ class Device:
         for name in names:
             box.fill(name)
             box.press("Enter")
-            wanted = (page or self.page).locator(".item-name:not([data-checked] *)")
-            expect(self.name_button(name, page).and_(wanted)).to_be_visible()
+            wait_in_page(page or self.page, COUNT_OPEN, f"{self.name} shows {name} once", argument=name, wanted=1)
 
     def rows(self, page: Page | None = None) -> Locator:
-        return (page or self.page).get_by_role("main").locator("[data-item]")
+        return (page or self.page).locator("main").locator("[data-item]")
 
     def name_button(self, name: str, page: Page | None = None) -> Locator:
-        return (page or self.page).get_by_role("main").locator(".item-name").filter(has_text=re.compile(rf"^{re.escape(name)}$"))
+        return (page or self.page).locator("main").locator(".item-name").filter(has_text=re.compile(rf"^{re.escape(name)}$"))
 
     def row(self, name: str, page: Page | None = None) -> Locator:
         inside = (page or self.page).locator(".item-name").filter(has_text=re.compile(rf"^{re.escape(name)}$"))
         return self.rows(page).filter(has=inside)
 
     def checkbox(self, name: str, page: Page | None = None) -> Locator:
-        return (page or self.page).get_by_role("main").get_by_role("checkbox", name=re.compile(rf"^{re.escape(name)}(, .*)?$", re.S))
+        return (page or self.page).locator("main").get_by_role("checkbox", name=re.compile(rf"^{re.escape(name)}(, .*)?$", re.S))
 
     def names(self, page: Page | None = None) -> list[str]:
         """The names of the items that are shown, in their order."""
@@ -240,34 +268,28 @@ class Device:
     def wait_names(self, *names: str, page: Page | None = None, within: float = 15) -> None:
         """Waits until the list has exactly these items, in any order, including the completed ones.
         """
-        def shown() -> list[str]:
-            self.expand_completed(page)
-            return sorted(self.names(page))
-        equals(shown, sorted(names), f"{self.name} shows the items", within)
+        wait_in_page(page or self.page, HAS_NAMES, f"{self.name} shows {sorted(names)}", argument=list(names), settled=MOVING, within=within)
 
     def check(self, name: str, page: Page | None = None) -> None:
+        wait_settled(page or self.page, MOVING)
         self.checkbox(name, page).click()
         self.wait_checked(name, page)
 
     def wait_checked(self, name: str, page: Page | None = None) -> None:
-        """Waits until the item is ticked off, whether or not it has moved to the
-        completed ones yet."""
-        def is_checked() -> bool:
-            self.expand_completed(page)
-            return self.checkbox(name, page).get_attribute("aria-checked", timeout=1_000) == "true"
-        eventually(lambda: _quietly(is_checked), f"{self.name} shows {name} ticked off")
+        """Waits until the item is ticked off, and shown among the completed ones."""
+        wait_in_page(page or self.page, CHECKED_STATES, f"{self.name} shows {name} ticked off", argument=name, wanted=["true"], settled=MOVING)
 
     def is_checked(self, name: str, page: Page | None = None) -> bool:
         return self.checkbox(name, page).get_attribute("aria-checked") == "true"
 
     def expand_completed(self, page: Page | None = None) -> None:
-        closed = (page or self.page).get_by_role("button", name=re.compile(r"^\d[\d.,]* completed$"), expanded=False)
-        # Found and pressed in one step: a sync may remove the button.
-        closed.evaluate_all("buttons => buttons.forEach((button) => button.click())")
+        """Lets ticked rows move to the completed ones, and shows those."""
+        wait_in_page(page or self.page, EXPAND, f"{self.name} shows the completed items", settled=MOVING)
 
     @contextmanager
     def editor(self, name: str, page: Page | None = None):
         """Opens the sheet that edits an item. Enter saves it."""
+        wait_settled(page or self.page, MOVING)
         self.name_button(name, page).click()
         sheet = (page or self.page).get_by_role("dialog", name=f"Edit {name}", exact=True)
         expect(sheet).to_be_visible()
@@ -291,6 +313,7 @@ class Device:
 
     def taken(self, name: str, page: Page | None = None) -> Locator:
         """Opens the sheet that counts how much of an item was taken so far."""
+        wait_settled(page or self.page, MOVING)
         self.amount(name, page).locator("[data-col=amount]").click()
         return (page or self.page).get_by_role("dialog", name=words(f"Taken so far: {name}"))
 
@@ -344,13 +367,3 @@ def leaders(device, person, page=None) -> dict:
         const of = (locks) => locks.filter((lock) => lock.name === name).map(({ clientId }) => clientId);
         return { leading: of(held), waiting: of(pending) };
     }""", name)
-
-
-def _quietly(condition) -> bool:
-    """Returns False if an element cannot be found yet."""
-    try:
-        return condition()
-    except Error as error:
-        if "Timeout" not in str(error) and "strict mode" not in str(error):
-            raise
-        return False

@@ -155,8 +155,11 @@ class Profile:
     def of(cls, page: Page) -> "Profile":
         return cls(page.evaluate(f"async () => {{ {DUMP} }}"))
 
-    def restore_into(self, context: BrowserContext, url: str) -> None:
-        """Puts the copy into another browser profile. Call it before the app is opened there."""
+    def restore_into(self, context: BrowserContext, url: str, idle: Page | None = None) -> None:
+        """Puts the copy into another browser profile. Call it before the app is opened there. `idle` is a tab
+        of that profile, which saves opening one if it is at the app's origin."""
+        if idle and idle.url.startswith(url):
+            return _call(idle, RESTORE, "profile", self.content)
         page = context.new_page()
         blank = f"{url}/restoring"
         page.route(blank, lambda route: route.fulfill(body="<!doctype html>", content_type="text/html"))

@@ -1,7 +1,7 @@
 """A phone gives names the room and shows controls when they are wanted. Menus are short."""
 
 import pytest
-from device import Device, words
+from device import GO, Device, words
 from links import Link
 from playwright.sync_api import Locator, Page, expect
 from waiting import equals
@@ -127,7 +127,8 @@ def test_no_menu_of_a_stranger_a_guest_or_nine_accounts_has_more_than_eight_entr
     assert "Deutsch" in all_commands(device)
     people = [register() for _ in range(9)]
     for device.person in people:
-        device.open("/login").log_in()
+        device.page.evaluate(GO, "/login")
+        device.log_in()
     switches = {f"Switch to {somebody.username}" for somebody in people[:-1]}
     assert {*switches, "Add an account"} <= all_commands(device)
 

@@ -11,6 +11,7 @@ from device import Device
 from freezing import STOP_WHEN_IDLE, Freezer
 from playwright.sync_api import Page, Playwright, expect
 from stack import free_port
+from tuning import CPU_SAVING_OPTIONS
 from two_tabs import GROCERIES, Tabs, expect_everywhere, hold_answer, renew_session
 from waiting import eventually
 
@@ -57,13 +58,14 @@ def device(
     cannot freeze. It leaves alone the default profile of a browser that it connects to."""
     port = free_port()
     options = [*OPTIONS, "--accept-lang=en-GB", f"--remote-debugging-port={port}"]
-    size = "--window-size={width},{height}".format(**DESKTOP)
-    with playwright.chromium.launch(executable_path=HEADLESS, args=[*options, size]):
+    options += [*CPU_SAVING_OPTIONS, "--window-size={width},{height}".format(**DESKTOP)]
+    with playwright.chromium.launch(executable_path=HEADLESS, args=options):
         browser = playwright.chromium.connect_over_cdp(f"http://127.0.0.1:{port}", no_defaults=True)
         browser.contexts[0].add_init_script(STOP_WHEN_IDLE)
         devices.append(Device(browser.contexts[0], address, person, "phone"))
         devices[-1].expects("Page entered Back-Forward Cache")  # of a frozen tab's WebSocket
-        yield devices[-1].open().log_in()
+        devices[-1].open().log_in_by_script()
+        yield devices[-1]
 
 
 @pytest.mark.parametrize("stop", [Freezer.freeze, Freezer.suspend])

@@ -5,6 +5,7 @@ from typing import Callable
 import pytest
 from device import Device, words
 from playwright.sync_api import Locator, expect
+from settling import MOVING, wait_settled
 from waiting import equals, eventually
 
 FINGERS = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobile": True}
@@ -38,7 +39,8 @@ class Finger:
 
 
 def middle(place: Locator) -> tuple[float, float]:
-    place.click(trial=True)  # waits until it no longer moves
+    wait_settled(place.page, MOVING)
+    place.click(trial=True)  # scrolls to it, and checks that nothing covers it
     box = place.bounding_box()
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 

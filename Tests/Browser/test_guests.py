@@ -53,6 +53,7 @@ def choose(device, entry):
     device.page.get_by_role("menuitem", name=entry).click()
 
 
+@pytest.mark.first_visit
 def test_from_the_owners_link_to_a_saved_item_with_one_name(
     device, second_device, person, groceries, closed, open_device
 ):
@@ -136,6 +137,7 @@ def test_in_other_browsers_a_guest_saves_an_item_and_is_revoked_offline(
         )
 
 
+@pytest.mark.first_visit
 def test_a_guest_names_themselves_offline_and_comes_back_with_the_same_link(
     guest, person, groceries, link
 ):

@@ -5,8 +5,6 @@ from device import Device
 from playwright.sync_api import Locator, expect
 from stack import ROOT
 
-pytestmark = pytest.mark.first_visit
-
 SAMPLES = ROOT / "Tests" / "Imports"
 
 
@@ -38,6 +36,7 @@ def finish(device: Device, dialog: Locator, name: str) -> str:
     return device.person.lists()[name]
 
 
+@pytest.mark.first_visit
 def test_a_workbook_is_the_first_import_of_a_device_without_a_network(device, person):
     """The page has not fetched the module for files. The service worker has it."""
     device.wait_installed()

@@ -51,6 +51,7 @@ def typed(device, groceries):
     return device
 
 
+@pytest.mark.first_visit
 def test_from_registration_to_the_first_items(open_device, person):
     """Registers, creates a list, adds items with amounts and ticks one."""
     device = open_device(None)

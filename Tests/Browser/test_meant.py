@@ -6,6 +6,7 @@ import menus
 import pytest
 from device import words
 from playwright.sync_api import expect
+from settling import fire_timers
 from waiting import equals, eventually
 
 SMALL = {"viewport": {"width": 360, "height": 640}, "has_touch": True, "is_mobile": True}
@@ -215,13 +216,14 @@ def test_the_end_of_one_highlight_does_not_end_the_next(device, groceries):
     device.open_list(groceries)
     device.hold_highlights()
     add(device, "tea")
-    equals(lambda: device.page.evaluate("heldTimers.length"), 1, "tea is highlighted")
+    find = "[...larderActivity.timers].find(({ name }) => name === 'highlight')"
+    eventually(lambda: device.page.evaluate(f"Boolean(globalThis.firstTimer = {find})"), "tea is highlighted")
     add(device, "rice")
-    equals(lambda: device.page.evaluate("heldTimers.length"), 2, "rice is highlighted")
-    device.page.evaluate("heldTimers[0]()")
+    expect(device.row("rice")).to_contain_class("item-added")
+    device.page.evaluate("firstTimer.fire()")
     device.check("milk")
     expect(device.row("rice")).to_contain_class("item-added")
-    device.page.evaluate("heldTimers[1]()")
+    fire_timers(device.page, "highlight")
     expect(device.row("rice")).not_to_contain_class("item-added")
 
 

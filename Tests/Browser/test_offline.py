@@ -7,9 +7,8 @@ import pytest
 from playwright.sync_api import expect
 from waiting import equals, eventually
 
-pytestmark = pytest.mark.first_visit
 
-
+@pytest.mark.first_visit
 def test_edits_without_a_network_survive_a_reload_and_all_arrive(device, second_device, person, groceries):
     """Ticks, adds, renames and takes items offline, and reloads the page. Once the device is online
     again, the server and a second device have everything, and the ticked item stays ticked."""
@@ -43,6 +42,7 @@ def test_edits_without_a_network_survive_a_reload_and_all_arrive(device, second_
     equals(lambda: profile.operations(device.page, person.user), [], "the outbox is empty")
 
 
+@pytest.mark.first_visit
 def test_the_first_visit_keeps_the_catalogue_of_groceries(open_device, person):
     """The service worker is installed only after the rules have come, which hold the catalogue."""
     device = open_device(person, init="""
@@ -98,6 +98,7 @@ def test_what_was_removed_before_its_device_heard_that_it_had_arrived_stays_remo
     assert "coffee" not in person.names(groceries)
 
 
+@pytest.mark.first_visit
 def test_twenty_lists_made_without_a_network_all_arrive_whole(device, person):
     """The changes need several requests. The first operations of a new list must not be split
     between two of them."""

@@ -44,6 +44,8 @@ def test_every_orientation_arrives_upright_without_its_place_and_shows_offline(
     phone = open_device(other, f"/list/{list_id}", **PHONE)
     phone.expects("status of 404")  # the server lists a photo a moment before it has all of it
     device.open_list(list_id).wait_names(*names)
+    for one in phone, device:
+        one.wait_live()
     device.go_offline()
     for orientation, name in enumerate(names, 1):
         give(device, name, taken(orientation, (4000, 3000)))
@@ -197,7 +199,7 @@ def test_it_stays_with_the_product_and_goes_along_with_its_item(
 
 
 def test_an_export_brings_its_photos_to_another_account(
-    device, other_device, person, other, groceries, tmp_path
+    other_device, person, other, groceries, tmp_path
 ):
     photos.request(person, "PUT", groceries, person.item(groceries, "milk")["id"], taken(6))
     text = CommandLine(person, tmp_path).run("export", "Groceries", "--format", "json")

@@ -14,11 +14,11 @@ MINUTE = 60_000
 @pytest.fixture
 def clocked(open_device, person, groceries) -> Device:
     """A device with a clock that the test controls. It shows the list."""
-    device = open_device(None, name="laptop")
+    device = open_device(None, "/icon.svg", name="laptop")
     device.page.clock.install()
     device.person = person
     device.open("/")
-    device.log_in()
+    device.log_in_by_script()
     device.open_list(groceries)
     device.wait_names("milk", "bread", "apples")
     device.wait_live()

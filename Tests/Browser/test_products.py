@@ -52,6 +52,7 @@ def product_editor(device: Device, name: str) -> Locator:
     return device.page.get_by_role("dialog", name=f"Edit {name}")
 
 
+@pytest.mark.first_visit
 def test_last_weeks_twenty_things_are_back_on_a_new_phone_with_their_details(
     open_device, device, person, other, measured
 ):

@@ -4,6 +4,7 @@ from datetime import datetime, timedelta
 from urllib.parse import urlsplit
 
 import menus
+import pytest
 from device import words
 from playwright.sync_api import expect
 from share_sheet import link_in, open_sheet
@@ -20,6 +21,7 @@ addEventListener("click", ({ isTrusted }) => { globalThis.presses += isTrusted ?
 """
 
 
+@pytest.mark.first_visit
 def test_a_link_is_sent_with_two_taps_and_a_stranger_on_a_phone_ticks_an_item_in_the_list(open_device, person, groceries):
     """The stranger reads who invites to what before having an account, and is in the list as soon as
     the account is made. Edits go both ways at once, with the name of who made them."""

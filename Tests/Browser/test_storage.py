@@ -49,6 +49,7 @@ IDBObjectStore.prototype.put = function (...given) {
 
 
 @pytest.mark.parametrize("refusal", [REFUSE_BY_THROWING, REFUSE_BY_ERROR], ids=["throws", "fails"])
+@pytest.mark.first_visit
 def test_a_browser_that_keeps_nothing_works_says_what_is_at_risk_and_offers_an_export(open_device, person, groceries, refusal):
     """The app works in memory and edits reach the server. A notice says that unsent changes are
     lost with the tab, and offers to export everything."""
@@ -262,6 +263,7 @@ def test_when_the_browser_has_only_closed_the_database_the_app_goes_on(open_devi
     expect(device.page.get_by_text("This browser has removed your lists")).to_have_count(0)
 
 
+@pytest.mark.first_visit
 def test_when_the_browser_has_thrown_the_data_away_the_app_says_so_and_a_login_brings_it_back(device, person, groceries):
     """The data may be removed by the browser or by the person while the app is open. New edits are
     not shown as saved, and a log-in fetches what had been synced."""

@@ -1,13 +1,10 @@
 """Two people end at the same right list in the app, on the command line and through the API.
 Each story is written once, and played in every client that has its actions."""
 
-import uuid
 from dataclasses import dataclass
 
 import pytest
-from api import Person
 from clients import HTTP, App, Client, CommandLine, Row, SharedList
-from device import Device
 from playwright.sync_api import expect
 from waiting import equals
 
@@ -18,7 +15,6 @@ GOODS = """
 """
 STAPLES = [Row(name, str(2 + number % 5)) for number, name in enumerate(GOODS.split())]
 WEEKS = 3
-DESKTOP = {"width": 1280, "height": 800}
 # The app draws only the rows in sight, and all staples must be.
 TALL = {"width": 1000, "height": 2400}
 
@@ -59,48 +55,24 @@ class Home:
         return len(self.server.person.items(self.groceries.id))
 
 
-@pytest.fixture(scope="module")
-def laptops(shared_stack, browser):
-    """They stay open from story to story, because starting the app takes longer than most."""
-    opened = []
-    for name in "anna", "bert":
-        person = Person.register(shared_stack.url, name)
-        context = browser.new_context(viewport=DESKTOP, locale="en-GB", reduced_motion="reduce")
-        opened.append(Device(context, person.url, person, name).open().log_in())
-    yield opened
-    for device in opened:
-        device.context.close()
-
-
 @pytest.fixture
-def home(request, register, devices, tmp_path):
-    """Every story has new lists."""
-    if request.param == "app":
-        devices += request.getfixturevalue("laptops")
-    people = [device.person for device in devices] or [register("anna"), register("bert")]
-    anna, bert = people
-    names = (f"{name} {uuid.uuid4().hex[:6]}" for name in ("Groceries", "Spare"))
-    lists = [SharedList(name, anna.create_list(name)) for name in names]
+def home(request, person, other, open_device, tmp_path):
+    people = person, other
+    lists = [SharedList(name, person.create_list(name)) for name in ("Groceries", "Spare")]
     for shared in lists:
-        bert.join(anna.invite(shared.id))
+        other.join(person.invite(shared.id))
     if request.param == "app":
-        clients = [App(device) for device in devices]
+        clients = [App(open_device(each, f"/list/{lists[1].id}")) for each in people]
         for client in clients:
-            client.page.set_viewport_size(DESKTOP)
             client.open(lists[1])
+            client.device.wait_live()
     elif request.param == "command line":
-        clients = [CommandLine(person, tmp_path / person.username) for person in people]
+        clients = [CommandLine(each, tmp_path / each.username) for each in people]
     else:
-        clients = [HTTP(person) for person in people]
-    made = Home(*clients, HTTP(anna), *lists)
+        clients = [HTTP(each) for each in people]
+    made = Home(*clients, HTTP(person), *lists)
     made.open(made.groceries)
-    failures = request.session.testsfailed
-    yield made
-    for device in devices:
-        if request.session.testsfailed > failures:
-            device.go_online()
-            device.open()
-        device.problems.clear()
+    return made
 
 
 def add_twelve_and_six_eggs(home: Home) -> None:

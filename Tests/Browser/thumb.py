@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from device import Device
+from settling import fire_timers, timers_paused
 from waiting import equals, eventually
 
 PHONE = {
@@ -18,12 +19,6 @@ PHONE = {
 CHECKBOX_X = 28
 # Where an amount is, and its plus button after a tap on it.
 PLUS_X = 356
-# Keeps a slow machine from turning a stroke into a long press, which takes 420 ms.
-NEVER_HOLDS = """() => {
-    window.usualTimeout = setTimeout;
-    window.setTimeout = (fire, delay, ...rest) =>
-        delay === 420 ? 0 : usualTimeout(fire, delay, ...rest);
-}"""
 
 # The rows that nothing covers, once they have stood still for some frames.
 LOOK = """async (list) => {
@@ -64,15 +59,6 @@ WATCH = """([list, name]) => {
     return { end: () => (cancelAnimationFrame(frame), strayed) };
 }"""
 
-# Until `end`, no timer of about a person's reaction time fires, however slow the machine is.
-INSTANT = """() => {
-    const { promise, resolve } = Promise.withResolvers();
-    const usual = setTimeout;
-    window.setTimeout = (call, delay, ...rest) => delay >= 300 && delay <= 400
-        ? usual(() => promise.then(call), delay) : usual(call, delay, ...rest);
-    return { end: () => (window.setTimeout = usual, resolve()) };
-}"""
-
 
 class Seen(NamedTuple):
     name: str
@@ -100,14 +86,15 @@ class Thumb:
         return self.look()
 
     def _stroke(self, y: float, distance: int) -> None:
-        """By its timestamps the finger rests before it lifts, so the list does not fling."""
-        self.page.evaluate(NEVER_HOLDS)
+        """By its timestamps the finger rests before it lifts, so the list does not fling. However
+        slow the machine is, the stroke does not become a long press."""
         began = time.time() - 1
         moves = [("touchMove", part) for part in (0.1, 0.5, 1)]
-        for step, (kind, part) in enumerate([("touchStart", 0), *moves, ("touchEnd", 1)]):
-            touch = {"type": kind, "touchPoints": [{"x": PLUS_X, "y": y - distance * part}]}
-            self._session.send("Input.dispatchTouchEvent", {**touch, "timestamp": began + step / 4})
-        self.page.evaluate("() => { window.setTimeout = usualTimeout; }")
+        with timers_paused(self.page, "longPress"):
+            for step, (kind, part) in enumerate([("touchStart", 0), *moves, ("touchEnd", 1)]):
+                point = {"x": PLUS_X, "y": y - distance * part}
+                touch = {"type": kind, "touchPoints": [point], "timestamp": began + step / 4}
+                self._session.send("Input.dispatchTouchEvent", touch)
 
     def tap(self, row: Seen, x: float = CHECKBOX_X) -> None:
         self.page.touchscreen.tap(x, row.y)
@@ -138,11 +125,12 @@ class Thumb:
     @contextmanager
     def on_its_way(self, row: Seen, swipes: bool = False) -> Iterator[None]:
         """Touches where the row was, too soon after this block for a person to have reacted."""
-        instant = self.page.evaluate_handle(INSTANT)
-        yield
-        self.page.evaluate("document.getAnimations().forEach((each) => each.cancel())")
-        (self.swipe if swipes else self.tap)(row)
-        instant.evaluate("instant => instant.end()")
+        fire_timers(self.page, "reaction")
+        with timers_paused(self.page, "reaction"), timers_paused(self.page, "longPress"):
+            yield
+            self.page.evaluate("document.getAnimations().forEach((each) => each.cancel())")
+            (self.swipe if swipes else self.tap)(row)
+        fire_timers(self.page, "reaction")
 
     @contextmanager
     def steady(self, row: Seen) -> Iterator[None]:
