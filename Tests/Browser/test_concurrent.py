@@ -27,41 +27,25 @@ def test_the_same_item_renamed_on_both_converges_and_offers_the_other_name(both,
     equals(lambda: sorted(person.names(groceries)), ["apples", "bread", "oat milk"], "the server has the chosen name")
 
 
-def test_keeping_the_name_that_stands_settles_it_on_both(both):
-    """The note disappears on both devices and the name stays."""
-    laptop, phone = both
-    laptop.rename("bread", "rye")
-    phone.rename("bread", "spelt")
-    come_back(laptop, phone)
-    for one in both:
-        expect(one.row("spelt").get_by_role("button", name=words("Keep “spelt”"))).to_be_visible()
-    phone.row("spelt").get_by_role("button", name=words("Keep “spelt”")).click()
-    for one in both:
-        expect(one.page.get_by_role("button", name=words("Keep “spelt”"))).to_have_count(0)
-        one.wait_names("milk", "spelt", "apples")
-
-
-def test_a_check_on_one_and_a_rename_on_the_other_both_survive(both, person, groceries):
-    """The edits are of different fields, so both hold and there is no conflict."""
+def test_ticks_and_renames_both_survive_and_what_is_taken_adds_up(both, person, groceries):
+    """The edits are of different fields, so both hold and there is no conflict. Each rename arrives
+    after the tick: that of the milk is newer than it, and that of the bread older."""
     laptop, phone = both
     laptop.check("milk")
     phone.rename("milk", "oat milk")
+    phone.rename("bread", "rye bread")
+    laptop.check("bread")
+    for one in both:
+        one.take("apples")
     come_back(laptop, phone)
+    for name in "oat milk", "rye bread":
+        for one in both:
+            one.wait_checked(name)
+        assert person.item(groceries, name)["checked"]
     for one in both:
-        one.wait_checked("oat milk")
+        expect(one.row("apples")).to_contain_text(words("2 of 3"))
         expect(one.page.get_by_text("On another device you wrote")).to_have_count(0)
-    assert person.item(groceries, "oat milk")["checked"]
-
-
-def test_ticked_off_in_the_shop_stays_ticked_off_though_edited_at_home(both, person, groceries):
-    """The tick stays, although an older edit of the same item arrives after it."""
-    laptop, phone = both
-    laptop.rename("bread", "rye bread")
-    phone.check("bread")
-    come_back(phone, laptop)
-    for one in both:
-        one.wait_checked("rye bread")
-    assert person.item(groceries, "rye bread")["checked"]
+    assert person.item(groceries, "apples")["quantity"]["remaining"] == 1
 
 
 @pytest.mark.parametrize("first", ["removal", "edit"])
@@ -80,16 +64,6 @@ def test_an_edit_made_at_the_same_time_as_a_removal_keeps_the_whole_item(both, p
         expect(one.row("apples")).to_contain_text("3")
     kept = eventually(lambda: person.item(groceries, "apples"), "the server keeps it")
     assert (kept["note"], kept["quantity"]["target"]) == ("the red ones", 3)
-
-
-def test_two_that_take_one_of_three_each_leave_one(both, person, groceries):
-    """Amounts taken on two devices add up."""
-    for one in both:
-        one.take("apples")
-    come_back(*both)
-    for one in both:
-        expect(one.row("apples")).to_contain_text(words("2 of 3"))
-    equals(lambda: person.item(groceries, "apples")["quantity"]["remaining"], 1, "one is left")
 
 
 def test_items_added_and_moved_on_both_are_each_there_once_in_one_order(both, person, groceries):

@@ -1,8 +1,8 @@
-"""What two devices say of amounts that both have changed offline."""
+"""What two devices say of amounts that both have changed offline. Which edits conflict is
+checked in Tests/WebApp/conflicts.test.mjs."""
 
 import re
 
-import pytest
 from device import words
 from playwright.sync_api import expect
 from waiting import come_back
@@ -25,6 +25,7 @@ def share_lines(both, person, groceries, text, name):
     for one in both:
         one.go_online()
         expect(one.amount(name)).to_be_visible()
+    for one in both:
         one.wait_saved()
         one.go_offline()
 
@@ -107,54 +108,6 @@ def test_no_amount_is_offered_like_any_other(both, person, groceries):
     assert "apples" in texts(person, groceries)
 
 
-@pytest.mark.parametrize("raised_before", [False, True])
-def test_who_only_takes_has_written_nothing(both, person, groceries, raised_before):
-    laptop, phone = both
-    share_lines(both, person, groceries, "4 pears", "pears")
-    if raised_before:
-        press_plus(laptop, "pears", "5")
-        share_lines(both, person, groceries, "2 leeks", "leeks")
-    wanted = 5 + raised_before
-    phone.take("pears")
-    press_plus(laptop, "pears", str(wanted))
-    phone.take("apples")
-    laptop.rename("apples", "red apples")
-    come_back(*both)
-    for one in both:
-        expect(one.row("pears")).to_contain_text(words(f"1 of {wanted}"))
-        expect(one.row("red apples")).to_contain_text(words("1 of 3"))
-        assert one.page.locator(".conflict p").all_inner_texts() == []
-
-
-@pytest.mark.parametrize(("button", "ending"), [("Use", "20"), ("Keep", "24")])
-def test_a_row_of_two_wishes_offers_the_amounts_that_were_typed(
-    both, person, groceries, button, ending
-):
-    laptop, phone = both
-    share_lines(both, person, groceries, "12 eggs\n6 eggs", "eggs")
-    type_amount(laptop, "eggs", "20")
-    type_amount(phone, "eggs", "24")
-    come_back(*both)
-    for one in both:
-        expect(one.amount("eggs")).to_have_text("24")
-        expect(one.page.locator(".conflict p")).to_contain_text(re.compile("24.*20"))
-    answer(laptop, button)
-    for one in both:
-        expect(one.page.locator(".conflict")).to_have_count(0)
-        expect(one.amount("eggs")).to_have_text(ending)
-
-
-def test_a_row_that_has_grown_since_offers_no_amount_that_nobody_typed(both, person, groceries):
-    laptop, phone = both
-    type_amount(laptop, "apples", "4")
-    type_amount(phone, "apples", "5")
-    come_back(*both)
-    expect(laptop.page.locator(".conflict")).to_have_count(1)
-    person.call("POST", f"/lists/{groceries}/items", {"text": "2 apples"})
-    expect(laptop.amount("apples")).to_have_text("7")
-    expect(laptop.page.locator(".conflict")).to_have_count(0)
-
-
 def test_an_undo_that_a_tick_has_overtaken_says_so(both, person, groceries):
     laptop, phone = both
     come_back(*both)
@@ -186,20 +139,3 @@ def test_what_chooses_no_other_amount_makes_no_conflict(both, person, groceries)
     for one in both:
         expect(one.amount("leeks")).to_contain_text("8")
         assert one.page.locator(".conflict p").all_inner_texts() == []
-
-
-def test_an_answer_ends_the_conflict_also_for_who_has_taken_meanwhile(both):
-    laptop, phone = both
-    type_amount(laptop, "apples", "4")
-    type_amount(phone, "apples", "5")
-    come_back(*both)
-    for one in both:
-        expect(one.page.locator(".conflict")).to_have_count(1)
-    phone.go_offline()
-    phone.take("apples")
-    answer(laptop, "Use")
-    expect(laptop.amount("apples")).to_contain_text("4")
-    come_back(*both)
-    for one in both:
-        expect(one.row("apples")).to_contain_text(words("1 of 4"))
-        expect(one.page.locator(".conflict")).to_have_count(0)

@@ -5,7 +5,6 @@ import re
 import pytest
 from device import words
 from playwright.sync_api import Locator, expect
-from waiting import equals
 
 
 @pytest.fixture
@@ -53,24 +52,21 @@ def test_the_history_of_a_list_tells_who_did_what(told, person, other):
     expect(dialog.locator(".change")).to_have_count(12)
 
 
-@pytest.mark.parametrize("what, field, before", [
-    ("renamed “milk” to “oat milk”", "name", "milk"),
-    ("changed the note of “oat milk” to “any”", "note", "the fresh one"),
-    ("moved “oat milk” to “Fridge”", "category", None),
-    ("changed the amount of “apples” from 3 to 5", "target", 3),
-    ("checked off “bread”", "checked", False),
-])
-def test_what_was_before_is_restored(told, person, groceries, what, field, before):
+def test_what_was_before_is_restored(told, person, groceries):
     """Each kind of change has a button that restores the earlier value."""
-    name = re.findall("“(.*?)”", what)[-1 if field == "name" else 0]
-    dialog = history(told)
-    change(dialog, what).get_by_role("button", name="Restore what was before").click()
-    expect(dialog).to_have_count(0)
-
-    def held():
-        item = next(item for item in person.items(groceries) if item["name"] in (name, before))
-        return item["quantity"]["target"] if field == "target" else item.get(field)
-    equals(held, before, f"{field} is as it was")
+    for what, name, field, before in (
+        ("changed the note of “oat milk” to “any”", "oat milk", "note", "the fresh one"),
+        ("moved “oat milk” to “Fridge”", "oat milk", "category", None),
+        ("renamed “milk” to “oat milk”", "milk", "name", "milk"),
+        ("changed the amount of “apples” from 3 to 5", "apples", "target", 3),
+        ("checked off “bread”", "bread", "checked", False),
+    ):
+        dialog = history(told)
+        change(dialog, what).get_by_role("button", name="Restore what was before").click()
+        expect(dialog).to_have_count(0)
+        told.wait_saved()
+        item = person.item(groceries, name)
+        assert {**item, **item.get("quantity", {})}[field] == before, what
 
 
 def test_the_history_of_an_item_tells_of_it_alone_and_an_item_that_was_removed_comes_back(told, person, groceries):

@@ -8,6 +8,8 @@ from looks import DESKTOP, LOOKS, PHONE, PICTURES, Examiner, write_sheet
 from playwright.sync_api import expect
 from rounds import IS_FULL
 from screens import Tour
+from settling import pause_timers
+from tuning import CPU_SAVING_OPTIONS
 
 SHIFTS = """
 globalThis.shifts = [];
@@ -22,7 +24,7 @@ new PerformanceObserver((list) => {
 @pytest.fixture(scope="session")
 def browser_with_large_text(playwright):
     """A browser whose settings ask for text of twice the usual size."""
-    running = playwright.chromium.launch(executable_path=HEADLESS, args=["--no-sandbox", "--blink-settings=defaultFontSize=32"])
+    running = playwright.chromium.launch(executable_path=HEADLESS, args=["--no-sandbox", *CPU_SAVING_OPTIONS, "--blink-settings=defaultFontSize=32"])
     yield running
     running.close()
 
@@ -46,18 +48,6 @@ def test_every_state_fits_its_screen_and_is_accessible(open_device, person, othe
     assert not examiner.problems, "see what was printed"
 
 
-def test_a_chosen_theme_holds_whatever_the_system_says(device):
-    """The colour of the browser's own bars follows the theme too."""
-    page = device.page
-    device.open("/settings")
-    page.get_by_role("radio", name="Dark").check(force=True)
-    assert page.evaluate("getComputedStyle(document.documentElement).colorScheme") == "dark"
-    assert set(page.evaluate("[...document.querySelectorAll('meta[name=theme-color]')].map((meta) => meta.content)")) == {"#14171a"}
-    page.reload()
-    expect(page.get_by_role("heading", level=1)).to_be_visible()
-    assert page.evaluate("getComputedStyle(document.documentElement).colorScheme") == "dark"
-
-
 @pytest.mark.parametrize("options", [DESKTOP, PHONE], ids=["desktop", "phone"])
 def test_nothing_jumps_while_items_are_added_and_checked(open_device, person, options):
     """Rows that are on the screen do not shift when items of the same aisle are added, or when
@@ -71,6 +61,7 @@ def test_nothing_jumps_while_items_are_added_and_checked(open_device, person, op
     device.add("screws", "wire", "old planks")
     device.add_box().type("mi", delay=30)
     device.add_box().fill("")
+    pause_timers(page, "placement")
     device.checkbox("screws").click()
     device.wait_saved()
     shifts = [shift for shift in page.evaluate("globalThis.shifts") if any("data-key" in what for what in shift["what"])]

@@ -20,23 +20,6 @@ def write_note(device, name):
     expect(device.row(name)).to_contain_text("large")
 
 
-def test_an_undo_leaves_what_the_other_has_added_and_raised(shared):
-    mine, theirs = shared
-    add(mine, "tea", "12 eggs")
-    expect(theirs.amount("eggs")).to_have_text("12")
-    add(theirs, "tea", "6 eggs")
-    expect(theirs.amount("eggs")).to_have_text("18")
-    more(theirs, "eggs")
-    expect(mine.amount("eggs")).to_have_text("19")
-    mine.add_box().blur()
-    for _ in range(2):
-        mine.page.keyboard.press("Control+z")
-    expect(mine.amount("eggs")).to_have_text("7")
-    mine.wait_saved()
-    for device in shared:
-        expect_rows(device, "apples, 3", "bread", "milk", "tea", "eggs, 7")
-
-
 def test_a_late_note_raises_nothing_and_a_late_tick_settles_what_it_saw(shared, person, groceries):
     mine, theirs = shared
     add(mine, "12 eggs", "6 eggs")

@@ -8,6 +8,7 @@ import urllib.parse
 
 import pytest
 from api import ask
+from device import Device
 from playwright.sync_api import expect
 
 pytestmark = pytest.mark.first_visit
@@ -32,10 +33,11 @@ def fetched(stack):
     return fetch
 
 
-@pytest.fixture
-def assets(open_device) -> set[str]:
+@pytest.fixture(scope="module")
+def assets(browser, shared_stack) -> set[str]:
     """The paths that a first visit in English requests."""
-    page = open_device(None).page
+    device = Device(browser.new_context(locale="en-GB"), shared_stack.url, None, "visitor")
+    page = device.open().page
     expect(page.get_by_label("User name")).to_be_visible()
     page.evaluate("navigator.serviceWorker.ready.then(() => 0)")
     loaded = page.evaluate("performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)")
@@ -44,6 +46,8 @@ def assets(open_device) -> set[str]:
         const all = await Promise.all(names.map(async (name) => (await (await caches.open(name)).keys()).map(({ url }) => new URL(url).pathname)));
         return all.flat();
     }""")
+    device.context.close()
+    assert not device.unexpected
     return {path for path in [*loaded, *kept] if not path.startswith("/v1/")} | {"/", "/sw.js"}
 
 

@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 import pytest
-from device import Device, words
+from device import GO, Device, words
 from playwright.sync_api import Locator, Page, expect
 from stack import ROOT
 from waiting import equals, eventually
@@ -67,7 +67,7 @@ def test_a_theme_that_is_chosen_holds_against_the_system_after_a_reload(open_dev
     """Choosing "System" again follows the system, also when its theme changes."""
     device = open_device(person, "/settings", color_scheme=system)
     page = device.page
-    device.open("/settings")
+    page.evaluate(GO, "/settings")
 
     def shines() -> str:
         return page.evaluate("""() => {
@@ -78,9 +78,12 @@ def test_a_theme_that_is_chosen_holds_against_the_system_after_a_reload(open_dev
     assert shines().lower() == system
     choice.get_by_text(chosen, exact=True).click()
     equals(shines, chosen, "it holds at once")
+    bars = page.evaluate("[...document.querySelectorAll('meta[name=theme-color]')].map((meta) => meta.content)")
+    assert set(bars) == {"#14171a" if chosen == "Dark" else "#faf8f5"}
     page.reload()
     expect(choice.get_by_role("radio", name=chosen)).to_be_checked()
     assert shines() == chosen
+    assert page.evaluate("getComputedStyle(document.documentElement).colorScheme") == chosen.lower()
     choice.get_by_text("System", exact=True).click()
     equals(lambda: shines().lower(), system, "it is as the system is")
     page.emulate_media(color_scheme=chosen.lower())
