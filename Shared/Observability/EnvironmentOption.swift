@@ -1,5 +1,5 @@
 package import ArgumentParser
-import Configuration
+import Foundation
 import Synchronization
 
 /// The environment variables from which options take their defaults. A test can pass in its own.
@@ -8,27 +8,22 @@ import Synchronization
 /// is being built. It becomes a usage error when the options are validated, even if the command
 /// line overrides it.
 package final class OptionEnvironment: Sendable {
-    @TaskLocal package static var current = OptionEnvironment(EnvironmentVariablesProvider())
+    @TaskLocal package static var current = OptionEnvironment(
+        variables: ProcessInfo.processInfo.environment)
 
-    private let provider: EnvironmentVariablesProvider
+    private let variables: [String: String]
     /// Variables that could not be parsed → what they must be.
     private let malformed = Mutex<[String: String]>([:])
 
-    private init(_ provider: EnvironmentVariablesProvider) {
-        self.provider = provider
-    }
-
-    package convenience init(variables: [String: String]) {
-        self.init(EnvironmentVariablesProvider(environmentVariables: variables))
+    package init(variables: [String: String]) {
+        self.variables = variables
     }
 
     /// The variable's value; nil if it is unset, empty or malformed.
     package func value<Value: OptionValue>(of variable: String, as type: Value.Type = Value.self)
         -> Value?
     {
-        guard let text = try? provider.environmentValue(forName: variable), !text.isEmpty else {
-            return nil
-        }
+        guard let text = variables[variable], !text.isEmpty else { return nil }
         guard let value = Value(argument: text) else {
             malformed.withLock { $0[variable] = Value.expected }
             return nil
