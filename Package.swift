@@ -51,14 +51,23 @@ func adapter(_ name: String, over library: String, _ dependencies: [Target.Depen
 }
 
 /// What a program does: a library under `Services/`, for tests too.
-func part(
-    _ name: String, _ dependencies: [Target.Dependency], excluding excluded: [String] = [],
-    embedding embedded: [String] = []
-) -> Target {
+func part(_ name: String, _ dependencies: [Target.Dependency], excluding excluded: [String] = [])
+    -> Target
+{
     .target(
         name: name, dependencies: dependencies + [argumentParser], path: "Services/\(name)",
-        exclude: pages(in: "Services/\(name)") + ["Main"] + excluded,
-        resources: embedded.map { .embedInCode($0) }, swiftSettings: settings)
+        exclude: pages(in: "Services/\(name)") + ["Main"] + excluded, swiftSettings: settings)
+}
+
+/// A module of the gateway, made of some of its folders.
+func gateway(_ name: String, folders: [String], _ dependencies: [Target.Dependency]) -> Target {
+    let path = "Services/Gateway"
+    let files = FileManager.default.subpaths(atPath: "\(Context.packageDirectory)/\(path)") ?? []
+    let others = files.filter { !$0.contains("/") && !folders.contains($0) }
+    return .target(
+        name: name, dependencies: dependencies, path: path,
+        exclude: Set(others + pages(in: path) + ["HTTP/openapi.json"]).sorted(), sources: folders,
+        swiftSettings: settings)
 }
 
 /// The executable of a program: hardly more than the call of its parts.
@@ -83,7 +92,6 @@ let argumentParser = Target.Dependency.product(
     name: "ArgumentParser", package: "swift-argument-parser")
 let asyncHTTPClient = Target.Dependency.product(
     name: "AsyncHTTPClient", package: "async-http-client")
-let configuration = Target.Dependency.product(name: "Configuration", package: "swift-configuration")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
 let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
@@ -121,7 +129,6 @@ let package = Package(
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
         .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),
-        .package(url: "https://github.com/apple/swift-configuration", exact: "1.4.0"),
         .package(url: "https://github.com/apple/swift-crypto", exact: "4.5.2"),
         .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
         .package(url: "https://github.com/apple/swift-metrics", exact: "2.13.0"),
@@ -161,7 +168,7 @@ let package = Package(
         module(
             "Observability",
             [
-                argumentParser, configuration, hummingbird, logging, metrics, nioCore, nioPosix,
+                argumentParser, hummingbird, logging, metrics, nioCore, nioPosix,
                 serviceLifecycle,
             ]),
         module(
@@ -204,14 +211,28 @@ let package = Package(
 
         // Programs
         + servicePrograms + [
-            part(
-                "Gateway",
+            gateway(
+                "GatewayHTTP", folders: ["HTTP", "WebApp"],
                 [
-                    "Accounts", "Bus", "ItemRules", "JobQueue", "ListCRDT", "Observability",
-                    "PlainText", "Redis", "Ring", "WebPush",
-                    "SyncProtocol", asyncHTTPClient, crypto, hummingbird, logging, metrics, nioCore,
-                    nioHTTP1, nioPosix, serviceLifecycle,
-                ], embedding: ["HTTP/openapi.json"]),
+                    "Accounts", "JobQueue", "ListCRDT", "Observability", "Redis", "SyncProtocol",
+                    "WebPush", crypto, hummingbird, nioCore, nioHTTP1,
+                ]),
+            gateway(
+                "GatewayDocuments",
+                folders: ["Access", "Directory", "Documents", "Jobs", "Photos"],
+                ["Bus", "GatewayHTTP", "ItemRules", "PlainText", "Ring", logging, metrics]),
+            gateway("GatewaySync", folders: ["Sync"], ["GatewayDocuments"]),
+            gateway("GatewayLists", folders: ["Lists"], ["GatewayDocuments"]),
+            gateway(
+                "GatewayAccounts", folders: ["Accounts", "Guests", "SignOn"],
+                ["GatewayDocuments", argumentParser, asyncHTTPClient]),
+            .target(name: "COpenAPI", path: "Services/Gateway/COpenAPI"),
+            gateway(
+                "Gateway",
+                folders: [
+                    "Checks", "Live", "Notifications", "Routing", "Server", "Sharing", "Upkeep",
+                ],
+                ["COpenAPI", "GatewayAccounts", "GatewayLists", "GatewaySync", nioPosix]),
             part(
                 "RingRouter",
                 [
@@ -369,7 +390,7 @@ let package = Package(
             .target(
                 name: "Simulation",
                 dependencies: [
-                    "Accounts", "Chaos", "Gateway", "ItemRules", "JobQueue", "ListCRDT",
+                    "Accounts", "Chaos", "GatewaySync", "ItemRules", "JobQueue", "ListCRDT",
                     "ReplicaCore", "Ring",
                     "RingRouter", "RowChecker", "RowLaws",
                     "ShardStore", "StorageReplica", "SyncProtocol", "TestSupport", heap,
@@ -387,7 +408,7 @@ let package = Package(
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", logging,
                 ],
                 excluding: ["OpenAPI"]),
-            tests("Lint", [], excluding: ["exempt.txt"]),
+            tests("Lint", ["TestSupport"], excluding: ["exempt.txt"]),
             tests("Support", ["TestSupport"], in: "Support/Checks"),
 
             // What measures and torments the services: scripts/bench, scripts/chaos,

@@ -1,4 +1,5 @@
-import Gateway
+import GatewayDocuments
+internal import GatewayHTTP
 import ListCRDT
 import Ring
 import SyncProtocol

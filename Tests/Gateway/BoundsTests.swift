@@ -1,5 +1,7 @@
 import Bus
 import Gateway
+import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
 import Synchronization
 import TestSupport

@@ -1,4 +1,4 @@
-import Gateway
+import GatewayHTTP
 import Testing
 
 @Suite("The coding of an answer")

@@ -1,4 +1,5 @@
-import Gateway
+import GatewayHTTP
+import GatewaySync
 import ListCRDT
 import SyncProtocol
 

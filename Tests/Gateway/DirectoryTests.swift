@@ -1,6 +1,7 @@
 import Accounts
 import Bus
-import Gateway
+import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
 import Synchronization
 import Testing

@@ -1,5 +1,5 @@
 import Accounts
-import Gateway
+import GatewayHTTP
 import Hummingbird
 import JobQueue
 import ListCRDT

@@ -1,5 +1,5 @@
 import Bus
-import Gateway
+internal import Gateway
 import Redis
 import Testing
 

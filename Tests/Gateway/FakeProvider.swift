@@ -2,7 +2,7 @@ import Accounts
 import Bus
 import Crypto
 import Foundation
-import Gateway
+import GatewayAccounts
 import JWTKit
 import Logging
 import Observability

@@ -3,6 +3,8 @@ import Bus
 import Foundation
 import FoundationNetworking
 import Gateway
+import GatewayAccounts
+import GatewayHTTP
 import JobQueue
 import ListCRDT
 import Logging

@@ -1,7 +1,10 @@
 import Accounts
 import Bus
 import Foundation
-import Gateway
+internal import Gateway
+import GatewayAccounts
+import GatewayDocuments
+import GatewayHTTP
 import JobQueue
 import ListCRDT
 import SyncProtocol

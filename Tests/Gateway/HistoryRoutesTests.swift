@@ -1,5 +1,5 @@
 import Foundation
-import Gateway
+internal import GatewayDocuments
 import ListCRDT
 import SyncProtocol
 import Testing

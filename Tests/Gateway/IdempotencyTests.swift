@@ -1,5 +1,6 @@
 import Foundation
-import Gateway
+internal import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
 import Testing
 

@@ -1,6 +1,5 @@
 import Bus
 import Foundation
-import Gateway
 import ListCRDT
 import Synchronization
 import TestSupport

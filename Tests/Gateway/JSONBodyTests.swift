@@ -1,4 +1,4 @@
-import Gateway
+import GatewayHTTP
 import Testing
 
 @Suite("JSON from strangers")

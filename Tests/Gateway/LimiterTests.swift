@@ -1,4 +1,6 @@
-import Gateway
+import GatewayDocuments
+import GatewayHTTP
+import GatewaySync
 import ListCRDT
 import Logging
 import Ring

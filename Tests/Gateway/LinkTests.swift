@@ -1,7 +1,8 @@
 import Accounts
 import Bus
 import Foundation
-import Gateway
+internal import GatewayAccounts
+import GatewayHTTP
 import ListCRDT
 import Synchronization
 import Testing

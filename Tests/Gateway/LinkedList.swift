@@ -1,5 +1,5 @@
 import Foundation
-import Gateway
+import GatewayHTTP
 import ListCRDT
 import SyncProtocol
 import Testing

@@ -1,4 +1,4 @@
-import Gateway
+import GatewayDocuments
 import ItemRules
 import ListCRDT
 import PlainText

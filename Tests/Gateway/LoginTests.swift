@@ -1,6 +1,6 @@
 import Accounts
 import Dispatch
-import Gateway
+import GatewayHTTP
 import ListCRDT
 import Observability
 import SyncProtocol

@@ -1,4 +1,4 @@
-import Gateway
+import GatewayDocuments
 import ListCRDT
 import Ring
 import Synchronization

@@ -1,4 +1,3 @@
-import Gateway
 import Observability
 import Synchronization
 import TestSupport

@@ -2,7 +2,8 @@ import Accounts
 import Bus
 import Crypto
 import Foundation
-import Gateway
+internal import Gateway
+internal import GatewayDocuments
 import JobQueue
 import ListCRDT
 import Synchronization

@@ -1,5 +1,4 @@
 import Foundation
-import Gateway
 import Testing
 
 @Suite("Products, shops and weekdays over HTTP")

@@ -1,5 +1,5 @@
 import Accounts
-import Gateway
+internal import GatewayAccounts
 import ListCRDT
 import Synchronization
 import Testing

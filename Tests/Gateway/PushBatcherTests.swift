@@ -1,4 +1,5 @@
-import Gateway
+import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
 import Ring
 import Testing

@@ -1,5 +1,7 @@
 import Accounts
-import Gateway
+import GatewayDocuments
+import GatewayHTTP
+import GatewaySync
 import ListCRDT
 import Ring
 import SyncProtocol

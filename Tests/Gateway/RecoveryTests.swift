@@ -1,6 +1,7 @@
 import Accounts
 import Bus
-import Gateway
+internal import Gateway
+import GatewayDocuments
 import JobQueue
 import ListCRDT
 import Ring

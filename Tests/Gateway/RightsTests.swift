@@ -1,6 +1,6 @@
+import GatewayDocuments
 import Ring
 import Accounts
-import Gateway
 import ListCRDT
 import Testing
 

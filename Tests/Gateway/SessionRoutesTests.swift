@@ -1,7 +1,9 @@
 import Accounts
 import Bus
 import Foundation
-import Gateway
+import GatewayAccounts
+import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
 import Observability
 import Redis

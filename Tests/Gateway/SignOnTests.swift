@@ -1,7 +1,7 @@
 import Accounts
 import Bus
 import Foundation
-import Gateway
+internal import GatewayAccounts
 import ListCRDT
 import Synchronization
 import TestSupport

@@ -1,6 +1,5 @@
 import Accounts
 import Foundation
-import Gateway
 import ListCRDT
 import Ring
 import SyncProtocol

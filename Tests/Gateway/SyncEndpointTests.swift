@@ -1,6 +1,7 @@
 import Bus
 import Foundation
 import Gateway
+import GatewayHTTP
 import ListCRDT
 import Logging
 import Observability

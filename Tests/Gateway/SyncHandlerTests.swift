@@ -1,5 +1,7 @@
+import GatewayDocuments
+import GatewayHTTP
+import GatewaySync
 import Ring
-import Gateway
 import ListCRDT
 import Logging
 import SyncProtocol

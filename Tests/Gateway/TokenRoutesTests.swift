@@ -1,7 +1,9 @@
 import Accounts
 import Bus
 import Foundation
-import Gateway
+internal import Gateway
+internal import GatewayDocuments
+import GatewayHTTP
 import HTTPTypes
 import ListCRDT
 import Ring

@@ -1,5 +1,5 @@
 import Foundation
-import Gateway
+import GatewayHTTP
 import TestSupport
 import Testing
 

@@ -96,7 +96,8 @@ enum Lint {
                 return Finding(
                     file: file.path, line: line, rule: "\(pure.path) must not import \(module)")
             }
-            if programs.contains(module), ![module, "Larderd"].contains(file.module) {
+            let program = module.hasPrefix("Gateway") ? "Gateway" : module
+            if programs.contains(program), ![program, "Larderd"].contains(file.module) {
                 return Finding(
                     file: file.path, line: line, rule: "only its own program may import \(module)")
             }

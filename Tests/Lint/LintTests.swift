@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @Suite("The house rules")
@@ -56,6 +57,10 @@ struct LintTests {
                 "Shared/ListCRDT/ must not import Ring"
             ),
             ("Shared/Bus/A.swift", "import Gateway\n", "only its own program may import Gateway"),
+            (
+                "Services/Bridge/A.swift", "import GatewaySync\n",
+                "only its own program may import GatewaySync"
+            ),
             ("Shared/Bus/A.swift", "internal import CHiredis\n", "only Redis may import CHiredis"),
             ("Shared/Bus/A.swift", "let a = try! b()\n", "no try!"),
             ("Shared/Bus/A.swift", "    fatalError(\"x\")\n", "no fatalError("),
@@ -93,9 +98,7 @@ struct LintTests {
 
     // MARK: - The sources
 
-    private static let root = URL(filePath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent()
-        .deletingLastPathComponent()
+    private static let root = Checkout.root
 
     private static func sources() throws -> [SourceFile] {
         try ["Services", "Shared"].flatMap { try files(in: $0) { $0.hasSuffix(".swift") } }

@@ -1,4 +1,6 @@
-internal import Gateway
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import GatewaySync
 internal import ListCRDT
 internal import Logging
 internal import Ring

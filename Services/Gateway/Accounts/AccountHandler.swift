@@ -1,25 +1,27 @@
+package import GatewayDocuments
+internal import GatewayHTTP
 internal import Ring
 package import Accounts
-internal import ListCRDT
+package import ListCRDT
 package import Logging
 package import Redis
 
 /// Registers people and logs them in. An account is a document on the storage shards, like a list.
 /// So are their sessions. Rate limits are in Redis.
 package struct AccountHandler: Sendable {
-    let library: Library
+    package let library: Library
     let claims: UsernameClaims
-    let sessions: Sessions
+    package let sessions: Sessions
     let tokens: PersonalTokens
     let limiter: RateLimiter
     let verifier: AccessTokenVerifier
     let rules: EntryRules
-    let hasher: PasswordHasher
+    package let hasher: PasswordHasher
     /// The time of sessions, tokens and limits, on which all gateways have to agree.
-    let now: @Sendable () -> UInt64
-    let issuer: AccessTokenIssuer
-    let logger: Logger
-    let rollbacks: RollbackReports
+    package let now: @Sendable () -> UInt64
+    package let issuer: AccessTokenIssuer
+    package let logger: Logger
+    package let rollbacks: RollbackReports
     private let devices: KnownDevices
 
     package init(
@@ -45,7 +47,7 @@ package struct AccountHandler: Sendable {
     }
 
     /// Counts something that `key` does, and throws if that is too often.
-    func admit(_ rule: RateRule, _ key: String) async throws(RateLimitError) {
+    package func admit(_ rule: RateRule, _ key: String) async throws(RateLimitError) {
         try await limiter.admit([(rule, key)], now: now())
     }
 
@@ -104,7 +106,7 @@ package struct AccountHandler: Sendable {
         return try await hasher.verifier(for: password, askedBy: [address])
     }
 
-    func found(
+    package func found(
         _ username: Username, _ verifier: PasswordVerifier, _ lost: UserID?,
         identity: DocumentID? = nil, trace: UInt64
     ) async throws -> AccountRecord {

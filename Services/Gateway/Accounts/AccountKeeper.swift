@@ -1,5 +1,7 @@
-internal import Accounts
+package import Accounts
 internal import Foundation
+package import GatewayDocuments
+package import GatewayHTTP
 package import JobQueue
 internal import ListCRDT
 internal import Observability
@@ -31,13 +33,24 @@ package struct AccountKeeper: Sendable {
         var identity: String?
     }
 
-    let accounts: AccountHandler
-    let shelves: ShelfKeeper
-    let trash: TrashKeeper
-    let add: ShelfKeeper.Add
+    package let accounts: AccountHandler
+    package let shelves: ShelfKeeper
+    package let trash: TrashKeeper
+    package let add: ShelfKeeper.Add
     /// How many days the shards keep the history of lists.
-    let historyDays: Int
+    package let historyDays: Int
     private var library: Library { accounts.library }
+
+    package init(
+        accounts: AccountHandler, shelves: ShelfKeeper, trash: TrashKeeper,
+        add: @escaping ShelfKeeper.Add, historyDays: Int
+    ) {
+        self.accounts = accounts
+        self.shelves = shelves
+        self.trash = trash
+        self.add = add
+        self.historyDays = historyDays
+    }
 
     // MARK: Requests
 
@@ -86,7 +99,7 @@ package struct AccountKeeper: Sendable {
     }
 
     /// Deletes an account for good, and returns when the last trace of it is gone from the shards.
-    func remove(_ account: AccountRecord, by caller: Caller) async throws -> UInt64 {
+    package func remove(_ account: AccountRecord, by caller: Caller) async throws -> UInt64 {
         try await requireAnotherAdministrator(beside: account.user, trace: caller.trace)
         let username = try Username(account.username)
         let person = Caller(user: account.user, username: username.text, trace: caller.trace)

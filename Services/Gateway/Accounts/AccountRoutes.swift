@@ -1,4 +1,5 @@
 internal import Accounts
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
@@ -7,7 +8,7 @@ internal import Observability
 
 /// The routes `/v1/users`, `/v1/guests` and `/v1/sessions`: registration, log-in, token refresh and
 /// log-out. Those for people who are logged in are in `SessionRoutes.swift`.
-struct AccountRoutes: Sendable {
+package struct AccountRoutes: Sendable {
     private struct Credentials: Decodable {
         var username, password: String
         /// The token of an invitation to a list, with which somebody registers.
@@ -43,16 +44,16 @@ struct AccountRoutes: Sendable {
     }
 
     /// Where a request comes from.
-    struct Stranger {
+    package struct Stranger {
         /// The address for the log.
-        let address: String
+        package let address: String
         /// The address, or its network, by which attempts are counted.
-        let holder: String
+        package let holder: String
         let device: String
 
         private static let forwardedFor = HTTPField.Name("X-Forwarded-For")
 
-        init(_ call: Call, _ proxies: TrustedProxies) {
+        package init(_ call: Call, _ proxies: TrustedProxies) {
             let forwarded = Self.forwardedFor.map { call.request.headers[values: $0] } ?? []
             let client = proxies.client(of: call.context.address, forwarded: forwarded)
             address = client?.description ?? "unknown"
@@ -66,7 +67,17 @@ struct AccountRoutes: Sendable {
     let proxies: TrustedProxies
     let address: PublicAddress
 
-    var routes: [Route] {
+    package init(
+        handler: AccountHandler, guests: GuestHandler, proxies: TrustedProxies,
+        address: PublicAddress
+    ) {
+        self.handler = handler
+        self.guests = guests
+        self.proxies = proxies
+        self.address = address
+    }
+
+    package var routes: [Route] {
         [
             .open(.post, "/v1/users") { call in
                 let wanted = try await call.json(Credentials.self)

@@ -1,15 +1,17 @@
-internal import Accounts
-internal import ListCRDT
+package import Accounts
+package import GatewayDocuments
+package import GatewayHTTP
+package import ListCRDT
 internal import Ring
 
 /// What administrators may do: see who has an account, lock accounts, hand out links for a new
 /// password, and decide who may register. The operators of the servers may do the same.
-struct AdministrationHandler: Sendable {
+package struct AdministrationHandler: Sendable {
     /// How many accounts an answer has. The shelf of each is read.
     static let accountsMax = 100
 
-    struct Person: Sendable {
-        let listed: Listed
+    package struct Person: Sendable {
+        package let listed: Listed
         let listCount: Int
     }
 
@@ -18,13 +20,18 @@ struct AdministrationHandler: Sendable {
         let expiresMilliseconds: UInt64
     }
 
-    struct Change: Sendable {
+    package struct Change: Sendable {
         var isLocked, isAdministrator: Bool?
     }
 
-    let accounts: AccountHandler
+    package let accounts: AccountHandler
     let resets: PasswordResets
     private var library: Library { accounts.library }
+
+    package init(accounts: AccountHandler, resets: PasswordResets) {
+        self.accounts = accounts
+        self.resets = resets
+    }
 
     func isAdministrator(_ caller: Caller) async throws -> Bool {
         if caller.user == .operators { return true }
@@ -32,7 +39,7 @@ struct AdministrationHandler: Sendable {
         return listed?.isAdministrator == true && listed?.isLocked == false
     }
 
-    func admit(_ caller: Caller, _ rule: RateRule) async throws {
+    package func admit(_ caller: Caller, _ rule: RateRule) async throws {
         guard try await isAdministrator(caller) else {
             throw APIError(.forbidden, "Only administrators of this server may do this.")
         }
@@ -40,7 +47,7 @@ struct AdministrationHandler: Sendable {
     }
 
     /// Changes a setting of the server.
-    func set(_ field: Field, _ value: Value, by caller: Caller) async throws {
+    package func set(_ field: Field, _ value: Value, by caller: Caller) async throws {
         _ = try await library.edit(.directory, .account, at: .head, reading: .access, by: caller) {
             $0.change(.head, [.set(field, value)])
         }
@@ -64,7 +71,8 @@ struct AdministrationHandler: Sendable {
             listCount: shelf.document.entries.keys.count { $0.collection == .items })
     }
 
-    func change(_ name: String, _ change: Change, by caller: Caller) async throws -> Person {
+    package func change(_ name: String, _ change: Change, by caller: Caller) async throws -> Person
+    {
         let account = try await account(name, trace: caller.trace)
         // So there is always an administrator who can log in.
         guard account.user != caller.user else {

@@ -1,5 +1,7 @@
 internal import Accounts
 internal import Bus
+package import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
@@ -7,8 +9,8 @@ internal import Logging
 internal import Observability
 
 /// The routes below `/v1/admin`, and the one with which a link for a new password is used.
-struct AdministrationRoutes: Sendable {
-    static let path = "/v1/admin"
+package struct AdministrationRoutes: Sendable {
+    package static let path = "/v1/admin"
     static let person = path + "/users/{username}"
 
     private struct Settings: Encodable {
@@ -85,7 +87,16 @@ struct AdministrationRoutes: Sendable {
     let log: SecurityLog
     let address: PublicAddress
 
-    var routes: [Route] {
+    package init(
+        handler: AdministrationHandler, links: LinkGate, log: SecurityLog, address: PublicAddress
+    ) {
+        self.handler = handler
+        self.links = links
+        self.log = log
+        self.address = address
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.get, Self.path) { call, caller in
                 try await handler.accounts.admit(.administrationReads, caller.user.hex)
@@ -164,5 +175,5 @@ struct AdministrationRoutes: Sendable {
 
 extension Call {
     /// The name in the path, which need not be one that anybody could have.
-    var username: String { context.parameters.get("username") ?? "" }
+    package var username: String { context.parameters.get("username") ?? "" }
 }

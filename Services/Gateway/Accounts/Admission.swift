@@ -1,4 +1,6 @@
-internal import Accounts
+package import Accounts
+package import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 internal import Logging
 internal import Metrics
@@ -6,10 +8,16 @@ internal import Ring
 
 /// What holds until an administrator has decided otherwise.
 package struct EntryRules: Sendable {
-    var registration: Registration
+    package var registration: Registration
     /// Whether the first account becomes an administrator.
-    var makesAdministrator: Bool
-    var takesPasswords = true
+    package var makesAdministrator: Bool
+    var takesPasswords: Bool
+
+    package init(registration: Registration, makesAdministrator: Bool, takesPasswords: Bool) {
+        self.registration = registration
+        self.makesAdministrator = makesAdministrator
+        self.takesPasswords = takesPasswords
+    }
 }
 
 /// Who may register and log in, according to the directory.
@@ -17,7 +25,7 @@ package struct EntryRules: Sendable {
 /// An account is entered there when it is made. Those that are older, or could not be entered then,
 /// follow at their next log-in or refresh.
 extension AccountHandler {
-    var directory: Directory { Directory(library: library) }
+    package var directory: Directory { Directory(library: library) }
 
     /// Returns nil if the account has not been entered yet.
     func listed(_ user: UserID, trace: UInt64) async throws -> Listed? {
@@ -53,7 +61,7 @@ extension AccountHandler {
     }
 
     /// Enters an account in the directory. The first one of a new server becomes an administrator.
-    func list(_ account: AccountRecord, trace: UInt64) async throws {
+    package func list(_ account: AccountRecord, trace: UInt64) async throws {
         guard lacksAdministrator(try await directory.head(trace: trace)) else {
             return try await directory.enter(account, trace: trace)
         }
@@ -104,13 +112,13 @@ extension AccountHandler {
         case .invitation:
             guard let invitation else { throw APIError.invitationNeeded }
             guard let token = InvitationToken(text: invitation) else {
-                throw InvitationRoutes.unknown
+                throw InvitationToken.unknown
             }
             let list = try await library.read(token.list, .list, .access, trace: trace).document
-            let found = try InvitationRoutes.invitation(token, in: list, now: library.now())
+            let found = try token.invitation(in: list, now: library.now())
             // Who is locked must not come back under another name by an invitation of their own.
             if let host = found.invitedBy, try await listed(host, trace: trace)?.isLocked == true {
-                throw InvitationRoutes.unknown
+                throw InvitationToken.unknown
             }
         }
     }

@@ -1,4 +1,5 @@
 internal import Accounts
+internal import GatewayHTTP
 internal import HTTPTypes
 internal import ListCRDT
 

@@ -1,4 +1,6 @@
-internal import Accounts
+package import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import ListCRDT
 internal import Ring
 
@@ -8,7 +10,7 @@ extension AccountHandler {
     private static let freshMilliseconds: UInt64 = 10 * 60 * 1_000
 
     /// The caller's account. For a while their access token tells the name that it had before.
-    func present(_ caller: Caller) async throws -> AccountRecord? {
+    package func present(_ caller: Caller) async throws -> AccountRecord? {
         if let account = try await account(named: caller.username, of: caller) { return account }
         guard let listed = try await listed(caller.user, trace: caller.trace),
             listed.username != caller.username

@@ -1,5 +1,6 @@
 internal import Accounts
 internal import Bus
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
@@ -8,7 +9,7 @@ internal import Observability
 
 /// The routes by which people give their account another name and delete it, and administrators
 /// delete those of others.
-struct OwnAccountRoutes: Sendable {
+package struct OwnAccountRoutes: Sendable {
     private struct NewName: Decodable {
         var username: String
         var password: String?
@@ -32,7 +33,13 @@ struct OwnAccountRoutes: Sendable {
     let administration: AdministrationHandler
     let log: SecurityLog
 
-    var routes: [Route] {
+    package init(keeper: AccountKeeper, administration: AdministrationHandler, log: SecurityLog) {
+        self.keeper = keeper
+        self.administration = administration
+        self.log = log
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.put, "/v1/username") { call, caller in
                 let wanted = try await call.json(NewName.self)

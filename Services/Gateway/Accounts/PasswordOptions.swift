@@ -1,10 +1,10 @@
-internal import Accounts
+package import Accounts
 internal import ArgumentParser
-internal import Logging
+package import Logging
 internal import Observability
 
 /// How much work the hash of a password is.
-struct PasswordOptions: ParsableArguments {
+package struct PasswordOptions: ParsableArguments {
     private static let costs = 10...ScryptCost.standard.log2N
 
     @Option(
@@ -14,14 +14,16 @@ struct PasswordOptions: ParsableArguments {
         valueName: "number")
     var passwordCost = ScryptCost.standard.log2N
 
-    func validate() throws {
+    package init() {}
+
+    package func validate() throws {
         guard Self.costs.contains(passwordCost) else {
             throw ValidationError(
                 "--password-cost goes from \(Self.costs.lowerBound) to \(Self.costs.upperBound).")
         }
     }
 
-    func hasher(logger: Logger) -> PasswordHasher {
+    package func hasher(logger: Logger) -> PasswordHasher {
         let standard = ScryptCost.standard
         if passwordCost < standard.log2N {
             logger.warning(

@@ -1,5 +1,6 @@
 internal import Accounts
 internal import Bus
+internal import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT

@@ -1,10 +1,12 @@
 internal import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
 
 /// `GET /v1/storage`: how much of their quota the caller has used.
-struct StorageRoutes: Sendable {
+package struct StorageRoutes: Sendable {
     private struct Usage: Encodable {
         @Nullable var usedBytes: Int?
         @Nullable var quotaBytes: Int?
@@ -12,7 +14,11 @@ struct StorageRoutes: Sendable {
 
     let accounts: AccountHandler
 
-    var routes: [Route] {
+    package init(accounts: AccountHandler) {
+        self.accounts = accounts
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.get, "/v1/storage") { _, caller in
                 try await accounts.admit(.administrationReads, caller.user.hex)

@@ -1,14 +1,16 @@
 internal import Accounts
 internal import Bus
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
 internal import Ring
 
 /// The routes by which people make, list and revoke personal tokens.
-struct TokenRoutes: Sendable {
-    static let path = "/v1/tokens"
-    static let current = path + "/current"
+package struct TokenRoutes: Sendable {
+    package static let path = "/v1/tokens"
+    package static let current = path + "/current"
 
     private struct Answer: Encodable {
         struct User: Encodable {
@@ -37,7 +39,11 @@ struct TokenRoutes: Sendable {
 
     let accounts: AccountHandler
 
-    var routes: [Route] {
+    package init(accounts: AccountHandler) {
+        self.accounts = accounts
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.get, Self.path) { _, caller in
                 try await accounts.admit(.tokensPerSession, caller.family.hex)
@@ -71,7 +77,7 @@ struct TokenRoutes: Sendable {
             .concurrentTryMap(atOnce: GatewayLimits.readsAtOnceMax) { list in
                 let reading = try await accounts.library.read(
                     list, .list, .access, trace: caller.trace)
-                return try ListHandler.role(of: caller, in: reading)
+                return try Require.role(of: caller, in: reading)
             }
         let now = accounts.now()
         guard
@@ -132,7 +138,7 @@ private struct NewToken: Decodable {
         }
         let fields = try decoder.container(keyedBy: Key.self)
         name =
-            try ListHandler.name(fields.decode(String.self, forKey: .name), of: "a token").text
+            try Require.name(fields.decode(String.self, forKey: .name), of: "a token").text
             ?? ""
         guard name.unicodeScalars.count <= Self.nameCharactersMax else {
             throw APIError(

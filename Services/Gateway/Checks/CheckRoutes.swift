@@ -1,5 +1,8 @@
 internal import Accounts
 internal import Bus
+internal import GatewayAccounts
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT

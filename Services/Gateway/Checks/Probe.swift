@@ -1,5 +1,7 @@
 internal import Accounts
 internal import Bus
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 internal import Ring
 

@@ -1,4 +1,5 @@
 package import Accounts
+package import GatewayHTTP
 package import ListCRDT
 internal import Ring
 
@@ -19,7 +20,7 @@ package struct Directory: Sendable {
         }
     }
 
-    let library: Library
+    package let library: Library
     private var trie: NameTrie { NameTrie(library: library) }
 
     package init(library: Library) { self.library = library }
@@ -27,7 +28,7 @@ package struct Directory: Sendable {
     // MARK: Reading
 
     /// The root's own fields, which are the server's settings.
-    func head(trace: UInt64) async throws -> Fields {
+    package func head(trace: UInt64) async throws -> Fields {
         let root = try await library.read(.directory, .account, .access, trace: trace)
         return root.document.entries[.head]?.shown ?? Fields()
     }
@@ -123,7 +124,9 @@ package struct Directory: Sendable {
     }
 
     /// Enters an account in the root, as an administrator if `isFirst` says so of the root's head.
-    func enter(_ account: AccountRecord, trace: UInt64, isFirst: (Fields) -> Bool) async throws {
+    package func enter(_ account: AccountRecord, trace: UInt64, isFirst: (Fields) -> Bool)
+        async throws
+    {
         let key = DirectoryLayout.key(of: account.user)
         let caller = Caller(user: account.user, username: account.username, trace: trace)
         let promotion = [FieldChange.set(.administrator, .bool(true))]

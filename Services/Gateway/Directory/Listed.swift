@@ -5,7 +5,7 @@ package import ListCRDT
 package struct Listed: Sendable {
     package let user: UserID
     package let username: String
-    let createdMilliseconds: UInt64
+    package let createdMilliseconds: UInt64
     package let isAdministrator, isLocked: Bool
 
     init?(_ user: UserID, entries: Entry?...) {
@@ -19,11 +19,11 @@ package struct Listed: Sendable {
     }
 
     /// The accounts that a document of the directory has entries of.
-    static func all(in document: Document) -> [Listed] {
+    package static func all(in document: Document) -> [Listed] {
         document.entries.compactMap {
             $0.key.collection == .items ? Listed($0.key.id, entries: $0.value) : nil
         }
     }
 
-    var name: NameTrie.Name { NameTrie.Name(text: username, user: user) }
+    package var name: NameTrie.Name { NameTrie.Name(text: username, user: user) }
 }

@@ -1,13 +1,14 @@
 internal import Accounts
-internal import ListCRDT
+package import GatewayHTTP
+package import ListCRDT
 internal import Ring
 
 /// Names in alphabetical order, in a trie of documents. A name goes into the first node with room
 /// on the way that its characters spell, and never moves. So gateways need no lock.
-struct NameTrie: Sendable {
-    struct Name: Hashable, Sendable {
-        let text: String
-        let user: UserID
+package struct NameTrie: Sendable {
+    package struct Name: Hashable, Sendable {
+        package let text: String
+        package let user: UserID
     }
 
     private struct Node: Sendable {
@@ -26,9 +27,9 @@ struct NameTrie: Sendable {
         }
     }
 
-    let library: Library
+    package let library: Library
 
-    func add(_ name: Name, by caller: Caller) async throws {
+    package func add(_ name: Name, by caller: Caller) async throws {
         let key = DirectoryLayout.key(of: name.user)
         var prefix = ""
         for next in name.text.utf8.map(Optional.some) + [nil] {
@@ -55,7 +56,7 @@ struct NameTrie: Sendable {
     }
 
     /// Looks at the whole way, because a name that was added twice may be in two nodes.
-    func remove(_ name: Name, by caller: Caller) async throws {
+    package func remove(_ name: Name, by caller: Caller) async throws {
         let key = DirectoryLayout.key(of: name.user)
         var prefix: String? = ""
         while let present = prefix {

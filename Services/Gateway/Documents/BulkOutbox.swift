@@ -1,11 +1,12 @@
 package import Bus
+internal import GatewayHTTP
 package import JobQueue
-internal import ListCRDT
+package import ListCRDT
 package import Logging
 internal import Metrics
 internal import Observability
 package import Redis
-internal import Ring
+package import Ring
 internal import ServiceLifecycle
 internal import Synchronization
 
@@ -20,8 +21,8 @@ package final class BulkOutbox: Service {
     private static let jobBytesMax = 128 << 10
 
     /// One large sync.
-    struct Turn: Sendable {
-        let username: String
+    package struct Turn: Sendable {
+        package let username: String
         let untilMilliseconds = BusClock.now + BulkJob.waitMilliseconds
     }
 
@@ -63,7 +64,7 @@ package final class BulkOutbox: Service {
     }
 
     /// Calls `then` once with the answers, in order.
-    func ask(
+    package func ask(
         _ kind: MessageKind, _ questions: [(document: DocumentID, payload: [UInt8])],
         trace: UInt64, patienceMilliseconds: UInt64, in turn: Turn,
         then: @escaping @Sendable ([[UInt8]?]) -> Void

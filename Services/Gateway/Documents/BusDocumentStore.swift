@@ -1,5 +1,6 @@
 internal import Accounts
 package import Bus
+internal import GatewayHTTP
 package import ListCRDT
 internal import Metrics
 package import Ring

@@ -3,7 +3,7 @@ internal import Synchronization
 extension Array where Element: Sendable {
     /// Transforms all elements, at most `atOnce` at a time, and returns the results in order. A
     /// single element needs no task of its own.
-    func concurrentMap<Output: Sendable>(
+    package func concurrentMap<Output: Sendable>(
         atOnce: Int, _ transform: @escaping @Sendable (Element) async -> Output
     ) async -> [Output] {
         if count == 1 { return [await transform(self[0])] }
@@ -26,7 +26,7 @@ extension Array where Element: Sendable {
     }
 
     /// The same for work that may fail. Throws the first error.
-    func concurrentTryMap<Output: Sendable>(
+    package func concurrentTryMap<Output: Sendable>(
         atOnce: Int, _ transform: @escaping @Sendable (Element) async throws -> Output
     ) async throws -> [Output] {
         // Each further element could take as long to fail as the first.

@@ -1,5 +1,5 @@
-internal import ListCRDT
-internal import Ring
+package import ListCRDT
+package import Ring
 internal import Synchronization
 
 /// Keeps documents within the limits for their weight and for the number of ranges in their
@@ -15,7 +15,7 @@ package final class DocumentLimiter: Sendable {
     /// Reserves room for a push until `leave` is called. This judges without the document's
     /// entries, so it assumes that the push adds its full weight. Returns false if that may be too
     /// much: then the entries have to be looked at.
-    func take(_ delta: Delta, in id: DocumentID, _ access: Access) -> Bool {
+    package func take(_ delta: Delta, in id: DocumentID, _ access: Access) -> Bool {
         Self.mayAddRanges(delta, to: access.context, upTo: ListLimits.contextRanges)
             && take(delta, in: id, growth: delta.weight, of: access.weight, upTo: ListLimits.weight)
     }
@@ -26,7 +26,9 @@ package final class DocumentLimiter: Sendable {
     /// - Parameter isOwn: whether this is an edit of the gateway itself, which adds one range at
     ///   most. It may always remove things, so that an owner can get rid of someone who fills the
     ///   list.
-    func take(_ delta: Delta, in id: DocumentID, _ reading: DocumentReading, isOwn: Bool = false)
+    package func take(
+        _ delta: Delta, in id: DocumentID, _ reading: DocumentReading, isOwn: Bool = false
+    )
         -> Bool
     {
         let growth = reading.document.growth(by: delta, seen: reading.context)
@@ -45,7 +47,7 @@ package final class DocumentLimiter: Sendable {
     }
 
     /// Frees the room reserved for a push, once its outcome is known.
-    func leave(_ delta: Delta, _ id: DocumentID) {
+    package func leave(_ delta: Delta, _ id: DocumentID) {
         let weight = delta.weight
         underWay.withLock { underWay in
             let rest = underWay[id, default: 0] - weight

@@ -1,3 +1,4 @@
+package import GatewayHTTP
 package import ListCRDT
 package import Ring
 
@@ -28,7 +29,8 @@ extension DocumentStore {
     /// Asks the shards whether they take back what they have lost of a document, by writing
     /// nothing. If most of them have lost nothing, nothing may be written to the others either,
     /// because it would spread from there. Returns nil if too few have answered.
-    func takesReturns(of document: DocumentID, _ kind: DocumentKind, from caller: Caller) async
+    package func takesReturns(of document: DocumentID, _ kind: DocumentKind, from caller: Caller)
+        async
         -> Bool?
     {
         let question = Submission(

@@ -1,3 +1,4 @@
+internal import GatewayHTTP
 package import Ring
 
 /// Collects pushes into waves: batches that are sent together. Pure: the caller keeps the time and

@@ -1,3 +1,4 @@
+internal import GatewayHTTP
 package import ListCRDT
 internal import Synchronization
 

@@ -1,5 +1,6 @@
 internal import Accounts
-internal import ListCRDT
+internal import GatewayHTTP
+package import ListCRDT
 internal import Ring
 internal import Synchronization
 
@@ -8,8 +9,8 @@ internal import Synchronization
 /// A list counts with what the account has written to it, but with no more than it weighs now. The
 /// account's ledger on the ring has these numbers. Gateways add to it in steps, and weigh the lists
 /// only at the limit.
-final class StorageQuota: Sendable {
-    enum Room: Sendable {
+package final class StorageQuota: Sendable {
+    package enum Room: Sendable {
         case plenty
         /// The limit is reached. `spareBytes` more are kept for ticks and other small changes.
         case spare
@@ -51,13 +52,13 @@ final class StorageQuota: Sendable {
     private static let listsWithoutRest = 32
     private static let rest = Duration.milliseconds(20)
 
-    let bytesMax: Int
+    package let bytesMax: Int
     private let library: Library
     private let documents: UnloggedStore
     private let turns = KeyedLock()
     private let accounts = Mutex<[UserID: Account]>([:])
 
-    init(bytesMax: Int, library: Library) {
+    package init(bytesMax: Int, library: Library) {
         (self.bytesMax, self.library) = (bytesMax, library)
         documents = UnloggedStore(library: library)
     }
@@ -68,18 +69,18 @@ final class StorageQuota: Sendable {
     private static func counted(_ bytes: Int) -> Int { max(bytes, listBytesMin) }
 
     /// Whether that is known without a read.
-    func hasPlenty(_ user: UserID) -> Bool {
+    package func hasPlenty(_ user: UserID) -> Bool {
         accounts.withLock { $0[user]?.total ?? .max < bytesMax }
     }
 
-    func room(of user: UserID) async -> Room {
+    package func room(of user: UserID) async -> Room {
         if hasPlenty(user) { return .plenty }
         let used = await usage(of: user, isExact: false)
         return used < bytesMax ? .plenty : used < bytesMax + spareBytes ? .spare : .usedUp
     }
 
     /// - Parameter isExact: whether to weigh the lists also below the limit.
-    func usage(of user: UserID, isExact: Bool) async -> Int {
+    package func usage(of user: UserID, isExact: Bool) async -> Int {
         // With too many waiting, the last count has to do.
         try? await turns.withLock(.init(document: user, entry: .head)) {
             let isResting = accounts.withLock { $0[user].map { $0.restsUntil > .now } ?? false }
@@ -88,12 +89,12 @@ final class StorageQuota: Sendable {
         return accounts.withLock { $0[user]?.total ?? 0 }
     }
 
-    func wrote(_ delta: Delta, to list: DocumentID, by user: UserID) {
+    package func wrote(_ delta: Delta, to list: DocumentID, by user: UserID) {
         if delta.kind == .list { wrote(delta.weight, to: list, by: user) }
     }
 
     /// - Parameter list: or the `Album` of one.
-    func wrote(_ weight: Int, to list: DocumentID, by user: UserID) {
+    package func wrote(_ weight: Int, to list: DocumentID, by user: UserID) {
         guard weight > 0 else { return }
         accounts.withLock { $0[user]?.add(weight, to: list) }
         saveIfDue(user)
@@ -216,7 +217,7 @@ extension StorageQuota.Room {
     private static let changeBytesMax = 1 << 10
 
     /// - Parameter reading: has the entries that the delta names.
-    func fits(_ delta: Delta, in reading: DocumentReading) -> Bool {
+    package func fits(_ delta: Delta, in reading: DocumentReading) -> Bool {
         if self == .plenty { return true }
         // A device that cannot found its list would lose sight of it.
         let changes = delta.entries.count {

@@ -1,22 +1,22 @@
 internal import Accounts
-internal import ListCRDT
+package import ListCRDT
 internal import Ring
 
 /// The documents of sessions, personal tokens and keyed requests on the ring. Their writes are not announced.
-struct UnloggedStore: UnloggedDocuments {
-    let library: Library
+package struct UnloggedStore: UnloggedDocuments {
+    package let library: Library
     private let unused = UnloggedDots()
 
-    init(library: Library) { self.library = library }
+    package init(library: Library) { self.library = library }
 
-    func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document? {
+    package func read(_ id: DocumentID, entries keys: [EntryKey]?) async -> Document? {
         try? await library.read(id, .account, keys.map { .entries($0) } ?? .whole, trace: 0)
             .document
     }
 
-    func dots(_ count: Int, in id: DocumentID) -> [Dot] { unused.next(count, in: id) }
+    package func dots(_ count: Int, in id: DocumentID) -> [Dot] { unused.next(count, in: id) }
 
-    func write(_ delta: Delta, to id: DocumentID) async -> Bool {
+    package func write(_ delta: Delta, to id: DocumentID) async -> Bool {
         let submission = Submission(
             author: .zero, username: "", replica: ReplicaID(rawValue: 0), trace: 0,
             writes: [Submission.Write(document: id, delta: delta, isLogged: false)])

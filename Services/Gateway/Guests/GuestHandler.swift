@@ -1,10 +1,12 @@
-internal import Accounts
-internal import ListCRDT
+package import Accounts
+package import GatewayDocuments
+package import GatewayHTTP
+package import ListCRDT
 internal import Ring
 
 /// Lets people use a list by its link. Nothing is stored of a guest but an entry among the members,
 /// once they have given a name.
-struct GuestHandler: Sendable {
+package struct GuestHandler: Sendable {
     struct Visit: Sendable {
         let caller: Caller
         let guest: Guest
@@ -13,22 +15,30 @@ struct GuestHandler: Sendable {
         let accessToken, refreshToken: String
     }
 
-    let accounts: AccountHandler
-    let gate: LinkGate
+    package let accounts: AccountHandler
+    package let gate: LinkGate
     let passes: GuestPasses
 
+    package init(accounts: AccountHandler, gate: LinkGate, passes: GuestPasses) {
+        self.accounts = accounts
+        self.gate = gate
+        self.passes = passes
+    }
+
     /// A guest, and the link that lets them in.
-    struct Admitted: Sendable {
-        var pass: GuestPass
-        let link: ListLink
+    package struct Admitted: Sendable {
+        package var pass: GuestPass
+        package let link: ListLink
         /// The head and the members of the list.
-        let list: Document
-        let host: UserID
+        package let list: Document
+        package let host: UserID
 
         /// Nil unless they are entered as a guest of this link.
-        var member: MemberView? { list.member(pass.user).flatMap { $0.link == link.id ? $0 : nil } }
+        package var member: MemberView? {
+            list.member(pass.user).flatMap { $0.link == link.id ? $0 : nil }
+        }
         /// What they may do once they have a name.
-        var role: Role { (member?.role ?? link.role).canEdit ? .editor : .viewer }
+        package var role: Role { (member?.role ?? link.role).canEdit ? .editor : .viewer }
     }
 
     /// - Parameters:
@@ -97,7 +107,7 @@ struct GuestHandler: Sendable {
     }
 
     /// What a link's token or a guest's refresh token leads to.
-    func open(_ token: String, anew: Bool = false, trace: UInt64) async throws -> Admitted {
+    package func open(_ token: String, anew: Bool = false, trace: UInt64) async throws -> Admitted {
         if let link = LinkToken(text: token) {
             return try await open(
                 GuestPass(newFor: link.id, of: link.list), anew: anew, trace: trace)
@@ -151,14 +161,14 @@ struct GuestHandler: Sendable {
     }
 
     /// Ends a guest's tokens. Of one without a name nothing is stored, so nothing can be ended.
-    func leave(_ caller: Caller, _ guest: Guest) async throws {
+    package func leave(_ caller: Caller, _ guest: Guest) async throws {
         guard guest.isNamed else { return }
         let key = EntryKey(.members, caller.user)
         try await edit(guest.list, at: key, by: caller) { $0.depart(key) }
     }
 
     /// Edits the links or guests of a list, with effect on this gateway at once.
-    func edit(
+    package func edit(
         _ list: DocumentID, at key: EntryKey, by caller: Caller,
         _ change: (inout DocumentEdit) throws -> Void
     ) async throws {

@@ -104,7 +104,7 @@ extension APIError: HTTPResponseError {
 
     package var response: Response { answer.response }
 
-    var answer: Answer {
+    package var answer: Answer {
         let wire = Wire(
             error: .init(code: code.rawValue, message: message, retryable: code.isRetryable))
         var answer = Answer.json(wire, status: status)

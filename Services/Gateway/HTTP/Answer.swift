@@ -1,22 +1,23 @@
 internal import Foundation
-internal import HTTPTypes
-internal import Hummingbird
-internal import NIOCore
+package import HTTPTypes
+package import Hummingbird
+package import NIOCore
 
 /// An answer whose body is complete in memory, as all answers of the API are. Caches must not store
 /// it.
-struct Answer: Sendable {
-    let status: HTTPResponse.Status
-    var headers: HTTPFields
-    let body: ByteBuffer
+package struct Answer: Sendable {
+    package let status: HTTPResponse.Status
+    package var headers: HTTPFields
+    package let body: ByteBuffer
 
-    init(_ body: [UInt8], _ type: String, status: HTTPResponse.Status = .ok) {
+    package init(_ body: [UInt8], _ type: String, status: HTTPResponse.Status = .ok) {
         self.status = status
         headers = [.contentType: type, .cacheControl: "no-store"]
         self.body = ByteBuffer(bytes: body)
     }
 
-    static func json(_ content: some Encodable, status: HTTPResponse.Status = .ok) -> Answer {
+    package static func json(_ content: some Encodable, status: HTTPResponse.Status = .ok) -> Answer
+    {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let type = "application/json; charset=utf-8"
@@ -27,7 +28,7 @@ struct Answer: Sendable {
     }
 
     /// The answer as Hummingbird's type.
-    var response: Response {
+    package var response: Response {
         Response(status: status, headers: headers, body: ResponseBody(byteBuffer: body))
     }
 }

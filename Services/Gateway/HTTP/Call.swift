@@ -1,10 +1,10 @@
-internal import Accounts
+package import Accounts
 internal import Foundation
-internal import HTTPTypes
-internal import Hummingbird
+package import HTTPTypes
+package import Hummingbird
 package import ListCRDT
-internal import NIOCore
-internal import Observability
+package import NIOCore
+package import Observability
 
 /// The person who makes a request, as their access token proves.
 package struct Caller: Hashable, Sendable {
@@ -14,14 +14,14 @@ package struct Caller: Hashable, Sendable {
     package let family: Identifier
     package let trace: UInt64
     /// Nil unless they have shown a personal token.
-    private(set) var scope: TokenScope?
+    package private(set) var scope: TokenScope?
     /// Nil if they have an account.
-    var guest: Guest?
+    package var guest: Guest?
 
     /// For whom their requests and daily writes are counted. Anybody can make more guests.
-    var rated: Identifier { guest?.link ?? user }
+    package var rated: Identifier { guest?.link ?? user }
     /// Whose storage quota their edits use.
-    var payer: UserID { guest?.host ?? user }
+    package var payer: UserID { guest?.host ?? user }
 
     package init(user: UserID, username: String, family: Identifier = .zero, trace: UInt64 = 0) {
         self.user = user
@@ -30,7 +30,7 @@ package struct Caller: Hashable, Sendable {
         self.trace = trace
     }
 
-    init(_ claims: AccessClaims, _ trace: TraceID) {
+    package init(_ claims: AccessClaims, _ trace: TraceID) {
         self.init(
             user: claims.user, username: claims.username, family: claims.family,
             trace: trace.rawValue)
@@ -39,39 +39,33 @@ package struct Caller: Hashable, Sendable {
 }
 
 extension Document {
-    func role(of caller: Caller) -> Role? { role(of: caller.user, guest: caller.guest) }
+    package func role(of caller: Caller) -> Role? { role(of: caller.user, guest: caller.guest) }
 }
 
 /// One request, as the route handlers read it.
-struct Call: Sendable {
-    let request: Request
-    let context: GatewayContext
+package struct Call: Sendable {
+    package let request: Request
+    package let context: GatewayContext
 
-    var trace: UInt64 { context.trace.rawValue }
+    package init(request: Request, context: GatewayContext) {
+        self.request = request
+        self.context = context
+    }
 
-    func json<Body: Decodable>(_ type: Body.Type = Body.self) async throws -> Body {
+    package var trace: UInt64 { context.trace.rawValue }
+
+    package func json<Body: Decodable>(_ type: Body.Type = Body.self) async throws -> Body {
         try JSONBody.decode(type, from: try await jsonBytes())
     }
 
-    /// The same for a route that honours `Idempotency-Key`.
-    func keyedJSON<Body: Decodable>(_ type: Body.Type, by caller: Caller) async throws
-        -> (Body, KeyedRequest?)
-    {
-        let bytes = try await jsonBytes()
-        return (
-            try JSONBody.decode(type, from: bytes),
-            KeyedRequest(request, body: Array(bytes), by: caller)
-        )
-    }
-
-    private func jsonBytes() async throws -> ByteBufferView {
+    package func jsonBytes() async throws -> ByteBufferView {
         _ = try request.headers.bodyType("application/json")
         return try await request.body.collect(upTo: GatewayLimits.bodyBytesMax).readableBytesView
     }
 
     /// Reads an identifier from the path. Text that cannot be an identifier names nothing that
     /// exists, so it is refused with `code`, a “not found” error.
-    func identifier(_ name: String, orElse code: APIError.Code) throws -> Identifier {
+    package func identifier(_ name: String, orElse code: APIError.Code) throws -> Identifier {
         guard let id = context.parameters.get(name).flatMap({ Identifier(hex: $0) }) else {
             throw APIError(code, "“\(name)” is 32 lowercase hexadecimal digits.")
         }
@@ -79,7 +73,9 @@ struct Call: Sendable {
     }
 
     /// Reads a whole number from the query; throws if it is out of range.
-    func number(_ name: String, in range: ClosedRange<Int>, orElse fallback: Int) throws -> Int {
+    package func number(_ name: String, in range: ClosedRange<Int>, orElse fallback: Int) throws
+        -> Int
+    {
         guard let text = request.uri.queryParameters.get(name) else { return fallback }
         guard let number = Int(text), range.contains(number) else {
             throw APIError(
@@ -94,7 +90,7 @@ struct Call: Sendable {
 extension HTTPFields {
     /// The media type of a body that may be read, in lower case and without parameters. Throws if it
     /// is none of `types`, or if the body is packed or longer than any may be.
-    func bodyType(_ types: String...) throws(APIError) -> String {
+    package func bodyType(_ types: String...) throws(APIError) -> String {
         let type = Substring(
             (value(of: .contentType) ?? "").utf8.prefix {
                 $0 != UInt8(ascii: ";") && $0 != UInt8(ascii: " ")

@@ -1,7 +1,7 @@
-internal import Accounts
+package import Accounts
 internal import Hummingbird
 internal import JobQueue
-internal import ListCRDT
+package import ListCRDT
 internal import NIOCore
 internal import NIOHTTP1
 internal import Observability
@@ -43,7 +43,7 @@ extension APIError {
     /// Waits before this is sent, if it refuses someone who asks too often: a client that repeats
     /// its request at once then costs a few answers a second, not thousands. Only so many wait at
     /// once: a waiting request keeps its connection's place.
-    func holdBack() async {
+    package func holdBack() async {
         guard code == .rateLimited else { return }
         let waiting = Self.refusalsWaiting.wrappingAdd(1, ordering: .relaxed).newValue
         defer { Self.refusalsWaiting.wrappingSubtract(1, ordering: .relaxed) }
@@ -59,40 +59,42 @@ extension APIError {
         .notConfirmed,
         "Too few storage shards answered in time. What you sent may or may not have been saved. A request with an Idempotency-Key can be sent again; without one, look first."
     )
-    static let wrongCredentials = APIError(
+    package static let wrongCredentials = APIError(
         .wrongCredentials, "The user name or the password is wrong.")
-    static let bodyTooLarge = APIError(
+    package static let signOnFailed = APIError(
+        .signOnFailed, "This log-in was refused, has been used, or took too long. Begin anew.")
+    package static let bodyTooLarge = APIError(
         .tooLarge, "A request's body has at most \(GatewayLimits.bodyBytesMax) bytes.")
     /// For a body that ends early or is not framed as HTTP.
     static let brokenOff = APIError(
         .malformed, "The request breaks off, or its body is not framed as HTTP.")
-    static let listFull = APIError(
+    package static let listFull = APIError(
         .limitExceeded,
         "This list is full: it holds as much text as a list can (\(ListLimits.weight >> 20) MiB). Remove items, or shorten notes."
     )
-    static func storageFull(_ bytesMax: Int) -> APIError {
+    package static func storageFull(_ bytesMax: Int) -> APIError {
         APIError(
             .limitExceeded,
             "Your account is full: it has stored \(bytesMax >> 20) MiB. Remove items or photos, or shorten notes, to make room. Ticking still works."
         )
     }
-    static let noSuchItem = APIError(.itemNotFound, "There is no such item on this list.")
-    static let tooManyMembers = APIError(
+    package static let noSuchItem = APIError(.itemNotFound, "There is no such item on this list.")
+    package static let tooManyMembers = APIError(
         .limitExceeded,
         "A list has at most \(ListLimits.members) members and invitations. Remove some that are no longer needed."
     )
-    static let tooManyRequests = APIError(
+    package static let tooManyRequests = APIError(
         .rateLimited,
         "Your devices ask for more than this server does for one person. Try again in a moment.")
-    static func wroteTooMuch(waitSeconds: Int) -> APIError {
+    package static func wroteTooMuch(waitSeconds: Int) -> APIError {
         APIError(
             .rateLimited,
             "You have changed more today than this server takes from one person (\(GatewayLimits.writtenBytesPerDay >> 20) MiB). It takes more little by little.",
             retryAfterSeconds: waitSeconds)
     }
-    static let redisAway = APIError(
+    package static let redisAway = APIError(
         .unavailable, "A part of the service does not answer. Try again in a moment.")
-    static let full = APIError(
+    package static let full = APIError(
         .busy,
         "The service has no room for more at this moment. Nothing was changed: try again in a moment.",
         retryAfterSeconds: GatewayLimits.fullRetrySeconds)
@@ -125,6 +127,17 @@ extension APIError {
         }
     }
 
+    private init(_ failure: SubscriptionStore.Failure) {
+        switch failure {
+        case .unconfirmed: self = .notConfirmed
+        case .tooMany:
+            self.init(
+                .limitExceeded,
+                "At most \(SubscriptionStore.perPersonMax) devices can get your notifications. End a session that you no longer use."
+            )
+        }
+    }
+
     private init(_ refusal: LinkRefusal) {
         switch refusal {
         case .unknown:
@@ -138,7 +151,7 @@ extension APIError {
     }
 
     /// What somebody is told who is a guest already.
-    static func linkEnded(_ refusal: LinkRefusal) -> APIError {
+    package static func linkEnded(_ refusal: LinkRefusal) -> APIError {
         switch refusal {
         case .unknown: APIError(.linkEnded, "Your link no longer works. Ask for a new one.")
         case .removed: APIError(.linkEnded, "You are no longer a guest of this list.")
@@ -208,7 +221,7 @@ extension APIError {
 }
 
 extension PushRefusal.Limit {
-    var words: String {
+    package var words: String {
         switch self {
         case .operationsInPush: "operations in one push"
         case .nameCharacters: "characters in a name"

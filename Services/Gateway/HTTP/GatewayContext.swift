@@ -15,5 +15,5 @@ package struct GatewayContext: TracedRequestContext {
 
     /// The address of the connection's other end, which may be a proxy. `TrustedProxies` finds out
     /// where the request really comes from.
-    var address: String? { peer?.ipAddress }
+    package var address: String? { peer?.ipAddress }
 }

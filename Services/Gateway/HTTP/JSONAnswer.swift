@@ -1,15 +1,17 @@
 internal import Foundation
-internal import HTTPTypes
-internal import Hummingbird
-internal import ListCRDT
+package import HTTPTypes
+package import Hummingbird
+package import ListCRDT
 internal import NIOCore
 
 extension Response {
-    static func json(_ content: some Encodable, status: HTTPResponse.Status = .ok) -> Response {
+    package static func json(_ content: some Encodable, status: HTTPResponse.Status = .ok)
+        -> Response
+    {
         Answer.json(content, status: status).response
     }
 
-    static var noContent: Response { Response(status: .noContent) }
+    package static var noContent: Response { Response(status: .noContent) }
 }
 
 /// An optional value that is encoded as null, instead of being left out, when it is nil.
@@ -33,5 +35,5 @@ extension Nullable: Equatable where Value: Equatable {}
 
 extension Context {
     /// The context in base64: the form that a document's version has in JSON.
-    var base64: String { Data(encoded()).base64EncodedString() }
+    package var base64: String { Data(encoded()).base64EncodedString() }
 }

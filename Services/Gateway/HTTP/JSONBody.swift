@@ -66,19 +66,20 @@ package enum Given<Value: Decodable & Sendable>: Sendable {
     case null
     case value(Value)
 
-    var value: Value? { if case .value(let value) = self { value } else { nil } }
+    package var value: Value? { if case .value(let value) = self { value } else { nil } }
 }
 
 extension KeyedDecodingContainer {
     /// Decodes a field that may be null. Returns nil if the field is missing.
-    func given<Value: Decodable & Sendable>(_ type: Value.Type, _ key: Key) throws -> Given<Value>?
-    {
+    package func given<Value: Decodable & Sendable>(_ type: Value.Type, _ key: Key) throws -> Given<
+        Value
+    >? {
         guard contains(key) else { return nil }
         return try decodeNil(forKey: key) ? .null : .value(value(type, key))
     }
 
     /// Decodes a field that must not be null. Returns nil if the field is missing.
-    func present<Value: Decodable>(_ type: Value.Type, _ key: Key) throws -> Value? {
+    package func present<Value: Decodable>(_ type: Value.Type, _ key: Key) throws -> Value? {
         contains(key) ? try value(type, key) : nil
     }
 

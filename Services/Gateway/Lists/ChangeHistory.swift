@@ -1,4 +1,5 @@
 internal import Bus
+internal import GatewayHTTP
 internal import ListCRDT
 internal import Ring
 

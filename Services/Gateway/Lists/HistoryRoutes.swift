@@ -1,11 +1,13 @@
 internal import Bus
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
 internal import Ring
 
 /// The route `/v1/lists/{list}/history`: who changed what, newest first.
-struct HistoryRoutes: Sendable {
+package struct HistoryRoutes: Sendable {
     private struct Answer: Encodable {
         var changes: [ChangeHistory.Change]
         /// Set if older changes are no longer known.
@@ -14,7 +16,11 @@ struct HistoryRoutes: Sendable {
 
     let handler: ListHandler
 
-    var routes: [Route] {
+    package init(handler: ListHandler) {
+        self.handler = handler
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.get, ListRoutes.path + "/history") { call, caller in
                 let limit = try call.number(
@@ -35,7 +41,7 @@ struct HistoryRoutes: Sendable {
             list, ReadPayload(.list, .history(limit: ReadPayload.historyMax)),
             trace: caller.trace)
         let reading = try DocumentReading(result, .list)
-        _ = try ListHandler.role(of: caller, in: reading)
+        _ = try Require.role(of: caller, in: reading)
         let changes = ChangeHistory(result.operations, reading.document).changes(of: subject)
         let since = result.knownSinceMilliseconds
         return Answer(

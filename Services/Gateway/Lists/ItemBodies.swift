@@ -1,3 +1,5 @@
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
@@ -8,7 +10,7 @@ enum ItemKey: String, CodingKey {
 }
 
 /// The request body that creates items.
-struct NewItemBody: Decodable, Sendable {
+package struct NewItemBody: Decodable, Sendable {
     /// As in an answer, or only the target.
     private struct Quantity: Decodable, Sendable {
         let target, acquired: Int64
@@ -25,16 +27,16 @@ struct NewItemBody: Decodable, Sendable {
         }
     }
 
-    let name, text, today: String?
-    let checked: Bool?
+    package let name, text, today: String?
+    package let checked: Bool?
     let target: Int64?
     private let amount: Quantity?
     let unit, note, category: String?
     let plan: ItemPlan
     let shops: ItemShops?
-    let after: Given<String>?
+    package let after: Given<String>?
 
-    init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: ItemKey.self)
         let line = try fields.present(String.self, .text)
         text = fields.contains(.name) ? nil : line
@@ -74,7 +76,7 @@ struct NewItemBody: Decodable, Sendable {
 
     private func typed(_ today: CivilDate) throws -> [ItemDraft] {
         if let name {
-            return [ItemDraft(name: try ListHandler.name(name, of: "an item").text ?? "")]
+            return [ItemDraft(name: try Require.name(name, of: "an item").text ?? "")]
         }
         let words = Text(text ?? "")
         guard words.count <= GatewayLimits.textBytesMax,
@@ -95,21 +97,21 @@ struct NewItemBody: Decodable, Sendable {
 
 /// The request body that changes an item. A missing field stays as it is. Null removes what an item
 /// need not have, such as its unit.
-struct ItemChanges: Decodable, Sendable {
-    let name, text: String?
+package struct ItemChanges: Decodable, Sendable {
+    package let name, text: String?
     /// The wishes of the item's row, as the caller saw them.
     let wishes: [String]
     let seen: SeenRow?
-    let checked: Bool?
+    package let checked: Bool?
     /// The date where the person is.
     let today: String?
     let unit, note, category: Given<String>?
     let plan: ItemPlan
     let shops: ItemShops?
     let target, acquire: Int64?
-    let after: Given<String>?
+    package let after: Given<String>?
 
-    init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: ItemKey.self)
         name = try fields.present(String.self, .name)
         let line = try fields.present(String.self, .text)
@@ -160,7 +162,7 @@ struct ItemChanges: Decodable, Sendable {
     /// What is the same for each wish, whatever it holds.
     func details(in list: Document) throws -> [FieldChange] {
         var changes: [FieldChange] = []
-        if let name { changes.append(.set(.name, try ListHandler.name(name, of: "an item"))) }
+        if let name { changes.append(.set(.name, try Require.name(name, of: "an item"))) }
         if let note { changes.append(.set(.note, note.value.map { .string($0) } ?? .null)) }
         if let category {
             changes.append(.set(.category, category.value.map { .string($0) } ?? .null))

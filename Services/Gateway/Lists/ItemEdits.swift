@@ -1,5 +1,7 @@
-internal import ItemRules
-internal import ListCRDT
+package import GatewayDocuments
+internal import GatewayHTTP
+package import ItemRules
+package import ListCRDT
 internal import PlainText
 
 /// What the requests that add and change items do to a list.
@@ -7,7 +9,7 @@ extension DocumentEdit {
     /// Returns the entry of the first item.
     ///
     /// - Parameter outline: nil for a `name`, which is taken literally and always makes an entry.
-    mutating func add(_ body: NewItemBody, to outline: ListOutline?, by user: UserID) throws
+    package mutating func add(_ body: NewItemBody, to outline: ListOutline?, by user: UserID) throws
         -> EntryKey
     {
         let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
@@ -44,7 +46,7 @@ extension DocumentEdit {
     }
 
     /// - Parameter ids: the item, and then the other wishes of its row that the caller has named.
-    mutating func change(_ ids: [EntryID], _ body: ItemChanges, by user: UserID) throws {
+    package mutating func change(_ ids: [EntryID], _ body: ItemChanges, by user: UserID) throws {
         let hand = Hand(user, on: try ItemPlan.day(body.today, now: now))
         let details =
             try body.details(in: document)
@@ -80,7 +82,7 @@ extension DocumentEdit {
         perform(checked ? .tick : .untick(anew: false), on: reached)
     }
 
-    mutating func remove(item id: EntryID, by user: UserID) {
+    package mutating func remove(item id: EntryID, by user: UserID) {
         guard let row = row([id]) else { return }
         perform(.remove, on: row, by: Hand(user, on: CivilDate(milliseconds: now)))
     }
@@ -115,7 +117,7 @@ extension DocumentEdit {
     }
 
     /// A removal may read only its item, so it forgets nothing.
-    mutating func forget() {
+    package mutating func forget() {
         let most = max(document.entries.count(in: .retired), document.entries.count(in: .moved))
         if most > Mending.rememberedMax { applyAsFarAsFits(Mending.forgetting(in: document)) }
     }
@@ -155,7 +157,7 @@ extension DocumentEdit {
 
 extension ItemDraft {
     /// The id of a gateway's entry does not tell who has added it.
-    func changes(for hand: Hand) -> [FieldChange] {
+    package func changes(for hand: Hand) -> [FieldChange] {
         var draft = self
         draft.author = hand.person
         return draft.changes

@@ -1,5 +1,7 @@
 internal import Accounts
 internal import Bus
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
@@ -7,12 +9,16 @@ internal import ListCRDT
 internal import Ring
 
 /// The routes `/v1/lists/{list}/items` and `/v1/lists/{list}/items/{item}`.
-struct ItemRoutes: Sendable {
-    static let path = ListRoutes.path + "/items"
+package struct ItemRoutes: Sendable {
+    package static let path = ListRoutes.path + "/items"
 
     let handler: ListHandler
 
-    var routes: [Route] {
+    package init(handler: ListHandler) {
+        self.handler = handler
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.post, Self.path) { call, caller in
                 let (item, request) = try await call.keyedJSON(NewItemBody.self, by: caller)
@@ -40,7 +46,7 @@ struct ItemRoutes: Sendable {
         let edited = try await handler.edit(
             once: request, list, at: place, reading: .whole, by: caller
         ) { edit in
-            try ListHandler.editor(caller, in: edit.reading)
+            try Require.editor(caller, in: edit.reading)
             let outline = item.text.map { _ in handler.library.outline(of: edit.document, list) }
             return try edit.add(item, to: outline, by: caller.user)
         }
@@ -75,7 +81,7 @@ struct ItemRoutes: Sendable {
         let edited = try await handler.edit(
             once: request, list, at: key, and: keys, reading: what, by: caller
         ) { edit in
-            try ListHandler.editor(caller, in: edit.reading)
+            try Require.editor(caller, in: edit.reading)
             // The others go on without it.
             func first(in list: Document) -> EntryKey {
                 ([key] + keys).first { list.entries[$0] != nil } ?? key
@@ -103,7 +109,7 @@ struct ItemRoutes: Sendable {
             $0.item(item)?.checked == true
         }
         _ = try await handler.edit(list, at: key, reading: what, by: caller) { edit in
-            try ListHandler.editor(caller, in: edit.reading)
+            try Require.editor(caller, in: edit.reading)
             try require(key, edit.reading)
             edit.remove(item: item, by: caller.user)
         }

@@ -1,3 +1,4 @@
+internal import GatewayHTTP
 internal import ItemRules
 internal import ListCRDT
 

@@ -1,20 +1,27 @@
 internal import Accounts
+package import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 
 /// Remembers a person's newest keyed requests on the ring as well. Redis is most likely to lose its
 /// note of a request at the very moment at which the answer is lost.
-struct KeyedReceipts: Sendable {
+package struct KeyedReceipts: Sendable {
     /// Says which operations a request has submitted.
-    struct Receipt: Sendable {
+    package struct Receipt: Sendable {
         let fingerprint: String
-        let edit: KeyedRequests.Edit
+        package let edit: KeyedRequests.Edit
         let operations: Context
     }
 
     private static let countMax = 64
 
     let documents: UnloggedStore
-    let now: @Sendable () -> UInt64
+    package let now: @Sendable () -> UInt64
+
+    package init(documents: UnloggedStore, now: @escaping @Sendable () -> UInt64) {
+        self.documents = documents
+        self.now = now
+    }
 
     /// There are several if gateways wrote at the same time.
     func receipts(of request: KeyedRequest) async throws -> [Receipt] {
@@ -29,7 +36,7 @@ struct KeyedReceipts: Sendable {
     }
 
     /// To be called before the operations are submitted.
-    func keep(_ receipt: Receipt, of request: KeyedRequest) async throws {
+    package func keep(_ receipt: Receipt, of request: KeyedRequest) async throws {
         let document = try await read(request, nil)
         let key = EntryKey(.items, request.id)
         let others: [(expiry: UInt64, key: EntryKey)] = document.entries.filter { $0.key != key }

@@ -1,13 +1,14 @@
 internal import Accounts
 internal import Crypto
 internal import Foundation
+internal import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
-internal import ListCRDT
-internal import Redis
+package import ListCRDT
+package import Redis
 
 /// A request with an `Idempotency-Key`.
-struct KeyedRequest: Sendable {
+package struct KeyedRequest: Sendable {
     static let header = HTTPField.Name("Idempotency-Key")
 
     /// Names the person and their key.
@@ -15,8 +16,8 @@ struct KeyedRequest: Sendable {
     /// Tells a repeat from another request with the same key.
     let fingerprint: String
     /// Where its receipt is kept, and under which id.
-    let document: DocumentID
-    let id: EntryID
+    package let document: DocumentID
+    package let id: EntryID
 
     init?(_ request: Request, body: some DataProtocol, by caller: Caller) {
         guard let key = Self.header.flatMap({ request.headers[$0] }), !key.isEmpty else {
@@ -44,11 +45,11 @@ struct KeyedRequest: Sendable {
 }
 
 /// Remembers in Redis, for all gateways, which edit each keyed request has made.
-struct KeyedRequests: Sendable {
+package struct KeyedRequests: Sendable {
     /// The edit of a keyed request.
-    struct Edit: Sendable {
-        let list: DocumentID
-        let key: EntryKey
+    package struct Edit: Sendable {
+        package let list: DocumentID
+        package let key: EntryKey
         /// Its operations, while they are not known to be committed.
         var unconfirmed: (delta: Delta, replica: ReplicaID)?
     }
@@ -63,8 +64,13 @@ struct KeyedRequests: Sendable {
 
     static let lifetimeSeconds: UInt64 = 3_600
 
-    let redis: RedisClient
+    package let redis: RedisClient
     let receipts: KeyedReceipts
+
+    package init(redis: RedisClient, receipts: KeyedReceipts) {
+        self.redis = redis
+        self.receipts = receipts
+    }
 
     /// Throws if the key was used for another request.
     func recall(_ request: KeyedRequest) async throws -> Edit? {
@@ -116,5 +122,18 @@ struct KeyedRequests: Sendable {
             "SET", .string(request.name), .bytes([UInt8](try JSONEncoder().encode(stored))),
             condition, "EX", .int(Int64(Self.lifetimeSeconds)))
         return try await !redis.send(command).isNull
+    }
+}
+
+extension Call {
+    /// Reads the body of a route that honours `Idempotency-Key`.
+    func keyedJSON<Body: Decodable>(_ type: Body.Type, by caller: Caller) async throws
+        -> (Body, KeyedRequest?)
+    {
+        let bytes = try await jsonBytes()
+        return (
+            try JSONBody.decode(type, from: bytes),
+            KeyedRequest(request, body: Array(bytes), by: caller)
+        )
     }
 }

@@ -1,15 +1,17 @@
 internal import Bus
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ItemRules
-internal import ListCRDT
+package import ListCRDT
 
 /// Lists and items in JSON, as described in `openapi.json`.
-struct ListAnswer: Encodable, Sendable {
+package struct ListAnswer: Encodable, Sendable {
     struct Shop: Encodable, Sendable {
         let id: String
         @Nullable var name: String?
     }
 
-    let id, name, role: String
+    package let id, name, role: String
     let trashed: Bool
     /// The document's context in base64.
     let version: String
@@ -79,22 +81,22 @@ extension ItemJSON.Quantity {
     }
 }
 
-struct MembersAnswer: Encodable, Sendable {
-    struct Member: Encodable, Sendable {
-        let id, username, role: String
+package struct MembersAnswer: Encodable, Sendable {
+    package struct Member: Encodable, Sendable {
+        package let id, username, role: String
         let guest: Bool
     }
 
-    struct Invitation: Encodable, Sendable {
-        let id, role: String
+    package struct Invitation: Encodable, Sendable {
+        package let id, role: String
         let expiresAt: String
     }
 
-    let members: [Member]
+    package let members: [Member]
     /// Only shown to owners.
-    let invitations: [Invitation]?
+    package let invitations: [Invitation]?
 
-    init(_ document: Document, role: Role) {
+    package init(_ document: Document, role: Role) {
         let view = document.list
         members = view.members.map {
             Member(id: $0.user.hex, username: $0.name, role: $0.role.name, guest: $0.link != nil)
@@ -104,23 +106,5 @@ struct MembersAnswer: Encodable, Sendable {
                 id: $0.id.hex, role: $0.role.name, expiresAt: timeText($0.expiresMilliseconds ?? 0))
         }
         self.invitations = role.canManage ? invitations : nil
-    }
-}
-
-extension Role {
-    var name: String {
-        switch self {
-        case .owner: "owner"
-        case .editor: "editor"
-        case .viewer: "viewer"
-        }
-    }
-
-    /// Parses the field `role` of a request.
-    init(named name: String) throws {
-        guard let role = Role.allCases.first(where: { $0.name == name }) else {
-            throw APIError(.invalidField, "The field `role` is one of owner, editor and viewer.")
-        }
-        self = role
     }
 }

@@ -1,7 +1,9 @@
 internal import Accounts
-internal import ListCRDT
+package import GatewayDocuments
+package import GatewayHTTP
+package import ListCRDT
 internal import Redis
-internal import Ring
+package import Ring
 
 /// Edits that must happen once, however often their request is sent.
 ///
@@ -9,14 +11,14 @@ internal import Ring
 /// only once, so it does not matter whether that attempt was committed, lost, or is still under way.
 extension ListHandler {
     /// What a request has edited, and how that is now.
-    struct Edited {
-        let list: DocumentID
-        let key: EntryKey
-        let reading: DocumentReading
+    package struct Edited {
+        package let list: DocumentID
+        package let key: EntryKey
+        package let reading: DocumentReading
     }
 
     /// - Parameter change: returns the entry that the answer is about.
-    func edit(
+    package func edit(
         once request: KeyedRequest?, _ list: DocumentID, at lock: EntryKey,
         and others: [EntryKey] = [],
         reading what: ReadPayload.What = .access, by caller: Caller,
@@ -78,7 +80,7 @@ extension ListHandler {
         if let (delta, replica) = edit.unconfirmed {
             let before = try await library.read(edit.list, .list, .access, trace: caller.trace)
             if !delta.context.isSubset(of: before.context) {
-                if before.exists || edit.key != .head { try Self.editor(caller, in: before) }
+                if before.exists || edit.key != .head { try Require.editor(caller, in: before) }
                 try await keyed.keepReceipt(of: edit, delta, for: request)
                 _ = try await library.write(delta, to: edit.list, as: replica, by: caller)
             }
@@ -86,7 +88,7 @@ extension ListHandler {
         }
         let what: ReadPayload.What = edit.key == .head ? .whole : .entries([edit.key])
         let reading = try await library.read(edit.list, .list, what, trace: caller.trace)
-        _ = try Self.role(of: caller, in: reading)
+        _ = try Require.role(of: caller, in: reading)
         return Edited(list: edit.list, key: edit.key, reading: reading)
     }
 }

@@ -1,11 +1,13 @@
 internal import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
-internal import ListCRDT
+package import ListCRDT
 
 /// The routes `/v1/lists` and `/v1/lists/{list}`.
-struct ListRoutes: Sendable {
-    static let path = "/v1/lists/{list}"
+package struct ListRoutes: Sendable {
+    package static let path = "/v1/lists/{list}"
 
     private struct NewList: Decodable {
         var name: String
@@ -39,7 +41,11 @@ struct ListRoutes: Sendable {
 
     let handler: ListHandler
 
-    var routes: [Route] {
+    package init(handler: ListHandler) {
+        self.handler = handler
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.get, "/v1/lists") {
                 .json(ListsAnswer(lists: try await summaries(for: $1)))
@@ -58,7 +64,7 @@ struct ListRoutes: Sendable {
                 return .json(try await handler.answer(list, for: caller))
             },
             .signedIn(.delete, Self.path) { call, caller in
-                try await set(.trashed, .bool(true), of: call.list, by: caller, ListHandler.owner)
+                try await set(.trashed, .bool(true), of: call.list, by: caller, Require.owner)
                 return .noContent
             },
         ]
@@ -96,7 +102,7 @@ struct ListRoutes: Sendable {
     private func create(_ wanted: NewList, once request: KeyedRequest?, by caller: Caller)
         async throws -> ListAnswer
     {
-        let name = try ListHandler.name(wanted.name, of: "a list")
+        let name = try Require.name(wanted.name, of: "a list")
         let own = DocumentID(ofListBy: caller.user, random: .random(in: .min ... .max))
         guard let list = wanted.id.map({ DocumentID(hex: $0) }) ?? own else {
             throw APIError(.invalidField, "The field `id` is 32 lowercase hexadecimal digits.")
@@ -126,17 +132,17 @@ struct ListRoutes: Sendable {
         try await handler.shelves.keep(
             caller.user, made.list, username: caller.username, by: caller)
         return ListAnswer(
-            made.list, made.reading, role: try ListHandler.role(of: caller, in: made.reading),
+            made.list, made.reading, role: try Require.role(of: caller, in: made.reading),
             today: CivilDate(milliseconds: handler.library.now()))
     }
 
     private func change(_ list: DocumentID, _ changes: Changes, by caller: Caller) async throws {
         if let trashed = changes.trashed {
-            try await set(.trashed, .bool(trashed), of: list, by: caller, ListHandler.owner)
+            try await set(.trashed, .bool(trashed), of: list, by: caller, Require.owner)
         }
         guard let name = changes.name else { return }
-        try await set(.name, ListHandler.name(name, of: "a list"), of: list, by: caller) {
-            try ListHandler.editor($0, in: $1)
+        try await set(.name, Require.name(name, of: "a list"), of: list, by: caller) {
+            try Require.editor($0, in: $1)
         }
         try await handler.shelves.keep(caller.user, list, username: caller.username, by: caller)
     }
@@ -155,5 +161,5 @@ struct ListRoutes: Sendable {
 }
 
 extension Call {
-    var list: DocumentID { get throws { try identifier("list", orElse: .listNotFound) } }
+    package var list: DocumentID { get throws { try identifier("list", orElse: .listNotFound) } }
 }

@@ -1,4 +1,6 @@
 internal import Accounts
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ItemRules
 internal import ListCRDT
 

@@ -1,12 +1,14 @@
 internal import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
 
 /// The route `/v1/lists/{list}/products`.
-struct ProductRoutes: Sendable {
-    static let path = ListRoutes.path + "/products"
+package struct ProductRoutes: Sendable {
+    package static let path = ListRoutes.path + "/products"
 
     private struct ProductAnswer: Encodable {
         let id, name: String
@@ -23,11 +25,15 @@ struct ProductRoutes: Sendable {
 
     let handler: ListHandler
 
-    var routes: [Route] {
+    package init(handler: ListHandler) {
+        self.handler = handler
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.get, Self.path) { call, caller in
                 let reading = try await handler.library.whole(call.list, trace: caller.trace)
-                _ = try ListHandler.role(of: caller, in: reading)
+                _ = try Require.role(of: caller, in: reading)
                 return .json(["products": Products(of: reading.document).byUse.map(Self.answer)])
             }
         ]

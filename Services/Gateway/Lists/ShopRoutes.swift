@@ -1,4 +1,6 @@
 internal import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
@@ -7,9 +9,9 @@ internal import PlainText
 internal import Ring
 
 /// The routes `/v1/lists/{list}/shops` and `/v1/lists/{list}/shops/{shop}`.
-struct ShopRoutes: Sendable {
-    static let path = ListRoutes.path + "/shops"
-    static let one = path + "/{shop}"
+package struct ShopRoutes: Sendable {
+    package static let path = ListRoutes.path + "/shops"
+    package static let one = path + "/{shop}"
 
     private struct Named: Decodable {
         var name: String
@@ -17,10 +19,14 @@ struct ShopRoutes: Sendable {
 
     let handler: ListHandler
 
-    var routes: [Route] {
+    package init(handler: ListHandler) {
+        self.handler = handler
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.post, Self.path) { call, caller in
-                let name = try ListHandler.name(await call.json(Named.self).name, of: "a shop")
+                let name = try Require.name(await call.json(Named.self).name, of: "a shop")
                 var (id, isNew) = (EntryID.zero, false)
                 let list = try await edit(call, by: caller) { edit, shops in
                     if let known = shops.named(name.text ?? "").first { return id = known.id }
@@ -35,7 +41,7 @@ struct ShopRoutes: Sendable {
             },
             .signedIn(.patch, Self.one) { call, caller in
                 let id = try call.identifier("shop", orElse: .shopNotFound)
-                let name = try ListHandler.name(await call.json(Named.self).name, of: "a shop")
+                let name = try Require.name(await call.json(Named.self).name, of: "a shop")
                 let list = try await edit(call, by: caller) { edit, shops in
                     _ = try Self.answer(id, in: shops)
                     guard shops.isFree(name.text ?? "", for: id) else {
@@ -64,7 +70,7 @@ struct ShopRoutes: Sendable {
     ) async throws -> [ShopView] {
         let lock = EntryKey(.shops, .zero)
         return try await handler.edit(call.list, at: lock, reading: .whole, by: caller) { edit in
-            try ListHandler.editor(caller, in: edit.reading)
+            try Require.editor(caller, in: edit.reading)
             try change(&edit, edit.document.list.allShops)
         }.document.list.allShops
     }

@@ -1,4 +1,6 @@
 internal import Accounts
+package import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
@@ -9,7 +11,7 @@ internal import Ring
 ///
 /// No write spans two lists. So the copies are committed first, and then those entries are removed
 /// whose copies are there. Whatever fails in between leaves an item on both lists.
-struct TransferRoutes: Sendable {
+package struct TransferRoutes: Sendable {
     private struct Transferred: Encodable, Sendable {
         let items: [ItemAnswer]
         let stayed: [String]
@@ -18,7 +20,12 @@ struct TransferRoutes: Sendable {
     let handler: ListHandler
     let photos: PhotoStore
 
-    var routes: [Route] {
+    package init(handler: ListHandler, photos: PhotoStore) {
+        self.handler = handler
+        self.photos = photos
+    }
+
+    package var routes: [Route] {
         [
             .signedIn(.post, ListRoutes.path + "/transfer") { call, caller in
                 let (body, request) = try await call.keyedJSON(TransferBody.self, by: caller)
@@ -39,17 +46,17 @@ struct TransferRoutes: Sendable {
         let before = try await library.whole(source, trace: caller.trace)
         _ =
             try body.copy
-            ? ListHandler.role(of: caller, in: before) : ListHandler.editor(caller, in: before)
+            ? Require.role(of: caller, in: before) : Require.editor(caller, in: before)
         let carried = parcel.ids.compactMap { before.document.item($0)?.photo }
         if !carried.isEmpty {
             let access = try await library.read(target, .list, .access, trace: caller.trace)
-            try ListHandler.editor(caller, in: access)
+            try Require.editor(caller, in: access)
             try await photos.copy(carried, from: source, to: target, by: caller)
         }
         let edited = try await handler.edit(
             once: request, target, at: parcel.lock, reading: .whole, by: caller
         ) { edit in
-            try ListHandler.editor(caller, in: edit.reading)
+            try Require.editor(caller, in: edit.reading)
             return try edit.receive(parcel, from: before.document)
         }
         // A repeated request has read only its first entry.
@@ -74,7 +81,7 @@ struct TransferRoutes: Sendable {
         do {
             let after = try await handler.edit(source, at: parcel.lock, reading: .whole, by: caller)
             { edit in
-                try ListHandler.editor(caller, in: edit.reading)
+                try Require.editor(caller, in: edit.reading)
                 if target.trashed == nil { edit.release(parcel, to: target) }
             }
             return parcel.ids.filter { after.document.item($0) != nil }

@@ -1,3 +1,4 @@
+internal import GatewayHTTP
 internal import NIOCore
 
 /// One end of a tunnel between two connections on the same event loop. It stands first in its

@@ -1,3 +1,4 @@
+internal import GatewayHTTP
 internal import HTTPTypes
 internal import NIOCore
 internal import NIOHTTPTypes

@@ -1,4 +1,5 @@
 package import Bus
+internal import GatewayHTTP
 internal import HTTPTypes
 package import Logging
 internal import NIOCore

@@ -1,5 +1,9 @@
 internal import Accounts
 internal import Foundation
+internal import GatewayAccounts
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import GatewayLists
 internal import HTTPTypes
 internal import Hummingbird
 internal import JobQueue
@@ -68,7 +72,7 @@ struct NotificationRoutes: Sendable {
                 let list = try call.list
                 let reading = try await accounts.library.read(
                     list, .list, .access, trace: caller.trace)
-                _ = try ListHandler.role(of: caller, in: reading)
+                _ = try Require.role(of: caller, in: reading)
                 try await accounts.admit(.shoppingPerPerson, caller.user.hex)
                 let deed = Deed(by: caller.user, username: caller.username)
                 try await addJob(NotificationJob.shopping(list: list, deed).new())
@@ -112,18 +116,5 @@ struct NotificationRoutes: Sendable {
         }
         return TestResult(
             accepted: false, answer: "no sync-batcher has sent it yet, or their queue is paused")
-    }
-}
-
-extension APIError {
-    init(_ failure: SubscriptionStore.Failure) {
-        switch failure {
-        case .unconfirmed: self = .notConfirmed
-        case .tooMany:
-            self.init(
-                .limitExceeded,
-                "At most \(SubscriptionStore.perPersonMax) devices can get your notifications. End a session that you no longer use."
-            )
-        }
     }
 }

@@ -1,24 +1,25 @@
 internal import Accounts
-internal import ListCRDT
+internal import GatewayHTTP
+package import ListCRDT
 
 /// The document that lists the photos of one list. An entry is written before its photo and removed
 /// after it, so that no photo is out of reach.
-struct Album: Sendable {
-    struct Photo: Sendable {
-        let id: Identifier
-        let bytes: Int
+package struct Album: Sendable {
+    package struct Photo: Sendable {
+        package let id: Identifier
+        package let bytes: Int
         /// Whose quota it uses.
-        let payer: UserID
+        package let payer: UserID
         let uploaded: UInt64
         /// When the upkeep first saw that nothing refers to it.
         var unused: UInt64?
     }
 
-    let list: DocumentID
-    let photos: [Photo]
+    package let list: DocumentID
+    package let photos: [Photo]
     private let document: Document
 
-    init(of list: DocumentID, in documents: UnloggedStore) async throws {
+    package init(of list: DocumentID, in documents: UnloggedStore) async throws {
         guard let document = await documents.read(.album(of: list), entries: nil) else {
             throw APIError.notConfirmed
         }
@@ -43,7 +44,9 @@ struct Album: Sendable {
             && photos.reduce(bytes) { $0 + $1.bytes } <= ListLimits.albumBytes
     }
 
-    func write(_ changed: [Photo], removing gone: [Identifier] = [], in documents: UnloggedStore)
+    package func write(
+        _ changed: [Photo], removing gone: [Identifier] = [], in documents: UnloggedStore
+    )
         async throws
     {
         let contents = changed.map { photo -> EntryContent in

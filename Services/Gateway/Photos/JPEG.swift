@@ -1,23 +1,24 @@
 internal import Crypto
-internal import ListCRDT
+package import GatewayHTTP
+package import ListCRDT
 
 /// A file with the segments of a JPEG (ITU-T T.81, annex B). Its pixels are not decoded.
-struct JPEG: Sendable {
+package struct JPEG: Sendable {
     /// Each phone of the list has to decode it.
     static let edgeMax = 4_096
 
-    let bytes: [UInt8]
+    package let bytes: [UInt8]
     /// Where each lies, with its marker. A scan includes its data.
     private var segments: [(marker: UInt8, range: Range<Int>)] = []
 
     /// The first 16 bytes of its SHA-256.
-    var id: Identifier { Self.id(of: bytes) }
+    package var id: Identifier { Self.id(of: bytes) }
 
-    static func id(of bytes: [UInt8]) -> Identifier {
+    package static func id(of bytes: [UInt8]) -> Identifier {
         Identifier(bytes: Array(SHA256.hash(data: bytes).prefix(16))) ?? .zero
     }
 
-    init(_ bytes: [UInt8]) throws(APIError) {
+    package init(_ bytes: [UInt8]) throws(APIError) {
         self.bytes = bytes
         let unreadable = APIError(.malformed, "This is no JPEG, or it is cut off.")
         guard bytes.starts(with: [0xFF, 0xD8]) else { throw unreadable }
@@ -46,7 +47,7 @@ struct JPEG: Sendable {
     }
 
     /// Without what tells where and by whom it was taken. Its colours and its orientation stay.
-    var anonymous: JPEG {
+    package var anonymous: JPEG {
         get throws(APIError) {
             var kept: [UInt8] = [0xFF, 0xD8]
             for (marker, range) in segments {

@@ -1,5 +1,5 @@
 internal import Accounts
-internal import ListCRDT
+package import ListCRDT
 internal import Ring
 
 /// Deletes photos. An offline device may still refer to one that looks unused, and sends it again then.
@@ -8,7 +8,7 @@ extension PhotoStore {
 
     /// Goes through all lists that have photos, and returns how many it has deleted. A list that fails
     /// keeps no other from its turn.
-    func sweepAll(keepingUnused milliseconds: UInt64) async throws -> Int {
+    package func sweepAll(keepingUnused milliseconds: UInt64) async throws -> Int {
         var (count, failure): (Int, (any Error)?) = (0, nil)
         for first in UInt8.min ... .max {
             for key in try await read(.albums(first)).entries.keys {
@@ -25,7 +25,8 @@ extension PhotoStore {
 
     /// - Parameter milliseconds: nil if room is needed now.
     @discardableResult
-    func sweep(_ list: DocumentID, keepingUnused milliseconds: UInt64?) async throws -> Int {
+    package func sweep(_ list: DocumentID, keepingUnused milliseconds: UInt64?) async throws -> Int
+    {
         let album = try await Album(of: list, in: documents)
         let reading = try DocumentReading(
             await library.ring.read(list, ReadPayload(.list, .whole), trace: 0), .list)
@@ -72,7 +73,7 @@ extension PhotoStore {
         if gone.count == album.photos.count { try await set(album.list, hasPhotos: false) }
     }
 
-    func set(_ list: DocumentID, hasPhotos: Bool) async throws {
+    package func set(_ list: DocumentID, hasPhotos: Bool) async throws {
         let (id, key) = (DocumentID.albums(list.bytes[0]), EntryKey(.items, list))
         let known = try await read(id, entries: [key])
         guard hasPhotos != (known.entries[key] != nil) else { return }

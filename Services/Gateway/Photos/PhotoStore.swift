@@ -1,9 +1,10 @@
-internal import Accounts
-internal import ListCRDT
+package import Accounts
+package import GatewayHTTP
+package import ListCRDT
 internal import Observability
 
 /// Keeps each photo as a document in the ring.
-struct PhotoStore: Sendable {
+package struct PhotoStore: Sendable {
     /// A tick that meets an upload on its way to the shards waits for one part at most.
     private static let partBytes = 16 << 10
     private static let restMax = Duration.milliseconds(50)
@@ -11,16 +12,16 @@ struct PhotoStore: Sendable {
     /// An upload may be under way for so long, or be waiting for the edit that refers to it.
     static let youngMilliseconds: UInt64 = 60_000
 
-    let library: Library
-    let documents: UnloggedStore
+    package let library: Library
+    package let documents: UnloggedStore
     private let turns = KeyedLock()
 
-    init(library: Library) {
+    package init(library: Library) {
         (self.library, documents) = (library, UnloggedStore(library: library))
     }
 
     /// Nil if the list has no such photo.
-    func content(of photo: Identifier, in list: DocumentID) async throws -> [UInt8]? {
+    package func content(of photo: Identifier, in list: DocumentID) async throws -> [UInt8]? {
         let lane = Identifier(high: 1, low: photo.low % Self.readsAtOnce)
         let bytes = try await turns.withLock(.init(document: lane, entry: .head)) {
             try await Self.joined(parts(of: photo, in: list))
@@ -35,7 +36,7 @@ struct PhotoStore: Sendable {
         return nil
     }
 
-    func keep(_ photo: JPEG, in list: DocumentID, by caller: Caller) async throws {
+    package func keep(_ photo: JPEG, in list: DocumentID, by caller: Caller) async throws {
         let wait = library.rates.secondsToWrite(caller.rated, now: library.now())
         if wait > 0 { throw APIError.wroteTooMuch(waitSeconds: wait) }
         try await turns.withLock(.init(document: .zero, entry: .head)) {
@@ -44,7 +45,7 @@ struct PhotoStore: Sendable {
     }
 
     /// Leaves out those that the source lacks. A device that has them will send them.
-    func copy(
+    package func copy(
         _ photos: [Identifier], from source: DocumentID, to list: DocumentID, by caller: Caller
     )
         async throws
@@ -101,14 +102,16 @@ struct PhotoStore: Sendable {
         try await read(.photoDocument(photo, of: list))
     }
 
-    func read(_ id: DocumentID, entries: [EntryKey]? = nil) async throws -> Document {
+    package func read(_ id: DocumentID, entries: [EntryKey]? = nil) async throws -> Document {
         guard let document = await documents.read(id, entries: entries) else {
             throw APIError.notConfirmed
         }
         return document
     }
 
-    func replace(_ contents: [EntryContent], over read: Document, in id: DocumentID) async throws {
+    package func replace(_ contents: [EntryContent], over read: Document, in id: DocumentID)
+        async throws
+    {
         guard await documents.replace(contents, over: read, in: id) else {
             throw APIError.notConfirmed
         }

@@ -1,3 +1,5 @@
+internal import GatewayHTTP
+internal import GatewaySync
 internal import Hummingbird
 internal import HummingbirdCore
 package import Logging

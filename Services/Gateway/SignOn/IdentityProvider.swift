@@ -1,5 +1,7 @@
 internal import Accounts
 internal import Foundation
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 package import Logging
 internal import Synchronization
@@ -285,6 +287,4 @@ extension APIError {
         .unavailable,
         "The service with which people log in here does not answer as it should. Try again in a moment."
     )
-    static let signOnFailed = APIError(
-        .signOnFailed, "This log-in was refused, has been used, or took too long. Begin anew.")
 }

@@ -1,9 +1,10 @@
 internal import ArgumentParser
 internal import Foundation
-internal import Observability
+package import Logging
+package import Observability
 
 /// The options that name the household's identity provider.
-struct ProviderOptions: ParsableArguments {
+package struct ProviderOptions: ParsableArguments {
     private static let secretVariable = "LARDER_OIDC_SECRET"
 
     @Option(
@@ -52,7 +53,9 @@ struct ProviderOptions: ParsableArguments {
 
     private var authentication: ProviderSettings.Authentication? { .init(rawValue: oidcAuthMethod) }
 
-    func validate() throws {
+    package init() {}
+
+    package func validate() throws {
         guard oidcAuthMethod.isEmpty || authentication != nil else {
             throw ValidationError(
                 "--oidc-auth-method is client_secret_basic or client_secret_post.")
@@ -69,19 +72,19 @@ struct ProviderOptions: ParsableArguments {
         }
     }
 
-    /// Makes the provider known to a gateway, and returns the service with which it is asked. Does
-    /// nothing if there is none.
-    func connect(_ parts: inout GatewayAPI.Parts) throws -> [NamedService] {
-        guard !oidcIssuer.isEmpty else { return [] }
+    /// The provider, and the service that sends requests to it. Neither if none is configured.
+    package func connect(now: @escaping @Sendable () -> UInt64, logger: Logger) throws
+        -> (provider: IdentityProvider?, services: [NamedService])
+    {
+        guard !oidcIssuer.isEmpty else { return (nil, []) }
         var settings = ProviderSettings(
             issuer: oidcIssuer, clientID: oidcClientId, secret: try secret(), name: oidcName,
             isOnlyWay: oidcOnly)
         settings.firstIssuer = oidcFirstIssuer.isEmpty ? nil : oidcFirstIssuer
         settings.authentication = authentication
         let client = ProviderClient()
-        parts.provider = IdentityProvider(
-            settings, now: parts.now, logger: parts.logger, fetch: client.fetch)
-        return [NamedService("identity-provider", client)]
+        let provider = IdentityProvider(settings, now: now, logger: logger, fetch: client.fetch)
+        return (provider, [NamedService("identity-provider", client)])
     }
 
     private func secret() throws -> String? {

@@ -1,5 +1,7 @@
 internal import Accounts
-internal import ListCRDT
+internal import GatewayDocuments
+package import GatewayHTTP
+package import ListCRDT
 internal import Ring
 
 /// People who log in through the household's identity provider.
@@ -46,7 +48,7 @@ extension AccountHandler {
 
     /// Lets a person of the provider use an account that exists. Whoever could use it before, no
     /// longer can.
-    func link(_ identity: DocumentID, to owner: Caller) async throws {
+    package func link(_ identity: DocumentID, to owner: Caller) async throws {
         try await inTurn([try Username(identity.hex)]) {
             if let other = try await account(of: identity, trace: owner.trace) {
                 guard other.user == owner.user else { throw APIError.identityTaken }

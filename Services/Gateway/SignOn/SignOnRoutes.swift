@@ -1,4 +1,6 @@
-internal import Accounts
+package import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
@@ -15,7 +17,7 @@ internal import Logging
 ///    has chosen.
 ///
 /// Somebody who links their account gets the cookie from `/v1/oidc/links`, and needs no third step.
-struct SignOnRoutes: Sendable {
+package struct SignOnRoutes: Sendable {
     private static let path = "/v1/oidc"
     private static let fetchSite = HTTPField.Name("Sec-Fetch-Site")
 
@@ -47,11 +49,20 @@ struct SignOnRoutes: Sendable {
     let accounts: AccountRoutes
     let log: SecurityLog
 
+    package init(
+        provider: IdentityProvider?, tokens: SignOnTokens, accounts: AccountRoutes, log: SecurityLog
+    ) {
+        self.provider = provider
+        self.tokens = tokens
+        self.accounts = accounts
+        self.log = log
+    }
+
     private var handler: AccountHandler { accounts.handler }
     private var callback: String { "\(accounts.address.fixed())\(Self.path)/callback" }
     private var cookie: SignOnCookie { SignOnCookie(publicURL: accounts.address.fixed()) }
 
-    var routes: [Route] {
+    package var routes: [Route] {
         [
             .open(.get, Self.path + "/provider") { call in
                 try await admit(.providerQuestions, call)

@@ -1,4 +1,6 @@
 internal import Accounts
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 internal import Ring
 internal import Synchronization

@@ -1,4 +1,6 @@
 internal import Accounts
+internal import GatewayDocuments
+package import GatewayHTTP
 package import ListCRDT
 package import Ring
 package import SyncProtocol

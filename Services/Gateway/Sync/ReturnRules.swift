@@ -1,4 +1,6 @@
 internal import Accounts
+internal import GatewayDocuments
+internal import GatewayHTTP
 package import ListCRDT
 package import Ring
 internal import SyncProtocol

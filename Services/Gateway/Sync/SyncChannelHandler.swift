@@ -1,7 +1,8 @@
+internal import GatewayHTTP
 internal import HTTPTypes
-internal import NIOCore
+package import NIOCore
 internal import NIOHTTP1
-internal import NIOHTTPTypes
+package import NIOHTTPTypes
 internal import Observability
 
 /// Answers syncs directly on the connection, through `SyncEndpoint`. All other requests go to
@@ -16,11 +17,11 @@ internal import Observability
 ///
 /// When the gateway stops, a connection ends with the answer that is under way. Requests behind it
 /// are dropped: each could take seconds, and a client may send hundreds.
-final class SyncChannelHandler: ChannelDuplexHandler, RemovableChannelHandler {
-    typealias InboundIn = HTTPRequestPart
-    typealias InboundOut = HTTPRequestPart
-    typealias OutboundIn = HTTPResponsePart
-    typealias OutboundOut = HTTPResponsePart
+package final class SyncChannelHandler: ChannelDuplexHandler, RemovableChannelHandler {
+    package typealias InboundIn = HTTPRequestPart
+    package typealias InboundOut = HTTPRequestPart
+    package typealias OutboundIn = HTTPResponsePart
+    package typealias OutboundOut = HTTPResponsePart
 
     private enum State {
         /// No sync is under way. What arrives goes to Hummingbird, unless it is a sync.
@@ -55,21 +56,21 @@ final class SyncChannelHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private var isLast = false
     private var isStopping = false
 
-    init(_ endpoint: SyncEndpoint) { self.endpoint = endpoint }
+    package init(_ endpoint: SyncEndpoint) { self.endpoint = endpoint }
 
     private var isWaiting: Bool { if case .waiting = state { true } else { false } }
 
     // MARK: Requests
 
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+    package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         arrive(.part(unwrapInboundIn(data)), context)
     }
 
-    func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    package func errorCaught(context: ChannelHandlerContext, error: any Error) {
         arrive(.error(error), context)
     }
 
-    func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+    package func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         guard event is ChannelShouldQuiesceEvent else { return arrive(.event(event), context) }
         isStopping = true
         switch state {
@@ -178,7 +179,7 @@ final class SyncChannelHandler: ChannelDuplexHandler, RemovableChannelHandler {
         context.read()
     }
 
-    func read(context: ChannelHandlerContext) {
+    package func read(context: ChannelHandlerContext) {
         // Stopping to read and starting again takes two system calls. So reading stops only if the
         // client has sent more before it got its answer.
         if isWaiting, !held.isEmpty { isReadHeld = true } else { context.read() }
@@ -186,7 +187,9 @@ final class SyncChannelHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     // MARK: Hummingbird's answers
 
-    func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+    package func write(
+        context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?
+    ) {
         guard case .end = unwrapOutboundIn(data) else {
             return context.write(data, promise: promise)
         }

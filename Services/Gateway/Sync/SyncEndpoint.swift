@@ -1,6 +1,8 @@
 internal import Foundation
-internal import HTTPTypes
-internal import Logging
+package import GatewayDocuments
+package import GatewayHTTP
+package import HTTPTypes
+package import Logging
 internal import Metrics
 internal import NIOCore
 internal import Observability
@@ -10,22 +12,28 @@ internal import SyncProtocol
 ///
 /// `SyncChannelHandler` calls it, and not Hummingbird. So it has to do everything that the
 /// middleware does for other requests: trace, log, metrics, form of errors, `Date`.
-struct SyncEndpoint: Sendable {
+package struct SyncEndpoint: Sendable {
     /// What is known of a sync before its body arrives.
-    struct Opening: Sendable {
-        let caller: Caller
+    package struct Opening: Sendable {
+        package let caller: Caller
         let isJSON: Bool
     }
 
     let authenticator: Authenticator
-    let handler: SyncHandler
-    let logger: Logger
+    package let handler: SyncHandler
+    package let logger: Logger
     private let log = RequestLog()
     private let date = HTTPDate()
     private let documents = Counter(label: "larder_sync_documents_total")
 
+    package init(authenticator: Authenticator, handler: SyncHandler, logger: Logger) {
+        self.authenticator = authenticator
+        self.handler = handler
+        self.logger = logger
+    }
+
     /// Whether a request is a sync. Like Hummingbird's router, this ignores additional slashes.
-    static func takes(_ head: HTTPRequest) -> Bool {
+    package static func takes(_ head: HTTPRequest) -> Bool {
         guard head.method == .post, let path = head.path else { return false }
         return path == Route.sync.path
             || path.prefix { $0 != "?" }.split(separator: "/") == ["v1", "sync"]
@@ -41,7 +49,7 @@ struct SyncEndpoint: Sendable {
         return Opening(caller: caller, isJSON: isJSON)
     }
 
-    func open(_ head: HTTPRequest) async -> (Opening?, refusal: Answer?) {
+    package func open(_ head: HTTPRequest) async -> (Opening?, refusal: Answer?) {
         let (trace, start) = (TraceID(from: head.headerFields), ContinuousClock.now)
         do {
             let caller = try await authenticator.caller(head.headerFields, trace: trace)

@@ -1,3 +1,5 @@
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 internal import Logging
 internal import Metrics

@@ -1,9 +1,11 @@
 internal import Accounts
+package import GatewayDocuments
+package import GatewayHTTP
 internal import ListCRDT
 package import Logging
 internal import Metrics
 internal import Observability
-internal import Ring
+package import Ring
 package import SyncProtocol
 internal import Synchronization
 
@@ -13,18 +15,18 @@ internal import Synchronization
 /// Documents do not affect one another: if one fails, the others still succeed. In the common case,
 /// one document of which the device lacks nothing, a sync takes one write and no read.
 package struct SyncHandler: Sendable {
-    let ring: any DocumentStore
-    let access: AccessCache
+    package let ring: any DocumentStore
+    package let access: AccessCache
     let quota: ItemQuota
     let legacy: LegacyReplicas
-    let room: DocumentLimiter
-    let rates: RequestRates
-    let logger: Logger
+    package let room: DocumentLimiter
+    package let rates: RequestRates
+    package let logger: Logger
     let executor: any TaskExecutor
-    let now: @Sendable () -> UInt64
+    package let now: @Sendable () -> UInt64
     /// Nil if accounts may store any amount.
-    var storage: StorageQuota?
-    var rollbacks: RollbackReports?
+    package var storage: StorageQuota?
+    package var rollbacks: RollbackReports?
 
     package init(
         ring: any DocumentStore, access: AccessCache, room: DocumentLimiter = DocumentLimiter(),
@@ -43,8 +45,8 @@ package struct SyncHandler: Sendable {
     }
 
     /// Who sends a sync, and from which replica.
-    struct Sender: Sendable {
-        let caller: Caller
+    package struct Sender: Sendable {
+        package let caller: Caller
         let replica: ReplicaID
         /// Where a large sync reads and writes.
         let bulk: (any DocumentStore)?
@@ -182,7 +184,7 @@ package struct SyncHandler: Sendable {
 
     // MARK: Reading
 
-    func read(_ part: SyncRequest.Part, _ what: ReadPayload.What, _ sender: Sender) async
+    package func read(_ part: SyncRequest.Part, _ what: ReadPayload.What, _ sender: Sender) async
         -> ReadResult
     {
         await (sender.bulk ?? ring).read(

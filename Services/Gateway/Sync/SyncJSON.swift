@@ -1,4 +1,5 @@
 internal import Foundation
+internal import GatewayHTTP
 internal import ListCRDT
 internal import SyncProtocol
 

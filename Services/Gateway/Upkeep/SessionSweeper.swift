@@ -1,5 +1,6 @@
 internal import Accounts
 internal import Bus
+internal import GatewayHTTP
 internal import Logging
 internal import Redis
 internal import ServiceLifecycle

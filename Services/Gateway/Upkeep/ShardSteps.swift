@@ -1,4 +1,6 @@
 internal import Bus
+internal import GatewayDocuments
+internal import GatewayHTTP
 internal import ListCRDT
 internal import Observability
 internal import Redis

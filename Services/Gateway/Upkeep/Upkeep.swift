@@ -1,3 +1,4 @@
+internal import GatewayDocuments
 internal import JobQueue
 internal import ListCRDT
 internal import Ring

@@ -22,7 +22,7 @@ package struct WebApp: Sendable {
     static let firstParts = reserved.union(pages.compactMap(\.first) + ["assets"])
 
     /// A file with its compressed forms.
-    struct File: Sendable {
+    package struct File: Sendable {
         struct Form: Sendable {
             let coding: ContentCoding
             let body: ByteBuffer
@@ -30,7 +30,7 @@ package struct WebApp: Sendable {
             let tag: String
         }
 
-        let type: String
+        package let type: String
         /// Whether the file's name contains a hash of its content. Browsers may keep such a file
         /// forever.
         let isHashed: Bool
@@ -56,7 +56,7 @@ package struct WebApp: Sendable {
         inline = InlineHashes(of: String(decoding: contents[Self.index] ?? [], as: UTF8.self))
     }
 
-    func file(at path: String, below subPath: SubPath = .root) -> File? {
+    package func file(at path: String, below subPath: SubPath = .root) -> File? {
         files[path] ?? (Self.isPage(path) ? page(below: subPath) : nil)
     }
 

@@ -1,20 +1,20 @@
 internal import HTTPTypes
-internal import Hummingbird
+package import Hummingbird
 internal import NIOCore
 
 /// Answers requests for the app's files and pages. All other requests go on to the API.
-struct WebAppAnswers: RouterMiddleware {
+package struct WebAppAnswers: RouterMiddleware {
     private let app: WebApp
     private let address: PublicAddress
     private let protection: HTTPFields
 
-    init(app: WebApp, at address: PublicAddress) {
+    package init(app: WebApp, at address: PublicAddress) {
         self.address = address
         self.app = app
         protection = Self.protection(of: app.inline)
     }
 
-    func handle(
+    package func handle(
         _ request: Request, context: GatewayContext,
         next: (Request, GatewayContext) async throws -> Response
     ) async throws -> Response {

@@ -2,6 +2,8 @@ import Accounts
 import ArgumentParser
 import Bus
 import Gateway
+internal import GatewayAccounts
+import GatewayDocuments
 import JobQueue
 import Observability
 import ServiceLifecycle

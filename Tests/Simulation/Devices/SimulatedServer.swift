@@ -1,5 +1,7 @@
 internal import Accounts
-internal import Gateway
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import GatewaySync
 internal import JobQueue
 internal import ListCRDT
 internal import Logging

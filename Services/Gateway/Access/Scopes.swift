@@ -1,0 +1,27 @@
+package import Accounts
+package import GatewayHTTP
+package import ListCRDT
+
+/// Which documents a personal or a guest's token is good for.
+extension Caller {
+    /// For the lists that a request names in its body.
+    package func requireScope(covering list: DocumentID) throws {
+        guard covers(list) else { throw APIError.otherList }
+    }
+
+    package func covers(_ document: DocumentID) -> Bool {
+        guest.map { $0.list == document } ?? scope?.covers(document) ?? true
+    }
+
+    package var isReadOnly: Bool { scope?.isReadOnly ?? false }
+}
+
+extension Guest {
+    package static func mayChange(_ collection: DocumentCollection) -> Bool {
+        [.items, .shops, .retired, .moved, .products].contains(collection)
+    }
+}
+
+extension APIError {
+    package static let otherList = APIError(.forbidden, "This token is for other lists.")
+}

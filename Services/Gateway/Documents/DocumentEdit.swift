@@ -1,0 +1,78 @@
+internal import Accounts
+package import ListCRDT
+
+/// An edit in progress: what was read, and the operations made so far.
+package struct DocumentEdit {
+    package let id: DocumentID
+    package private(set) var reading: DocumentReading
+    package private(set) var delta: Delta
+    /// All dots that it has taken.
+    private(set) var minted = Context()
+    package let life: ReplicaLife
+    package let now: UInt64
+    /// Whether it has read the list's products, and whether more of them cannot get it refused.
+    package var (hasProducts, hasRoom) = (false, false)
+    private var observed = Stamp.zero
+
+    init(_ id: DocumentID, _ reading: DocumentReading, life: ReplicaLife, now: UInt64) {
+        self.id = id
+        self.reading = reading
+        self.life = life
+        self.now = now
+        delta = Delta(kind: reading.document.kind)
+    }
+
+    package var document: Document { reading.document }
+
+    /// Makes one operation. The changes may depend on the operation's dot.
+    package mutating func change(_ key: EntryKey, _ changes: (Dot) -> [FieldChange]) {
+        operate(key) { document, dot, stamp in
+            document.edit(key, changes(dot), dot: dot, stamp: stamp)
+        }
+    }
+
+    package mutating func change(_ key: EntryKey, _ changes: [FieldChange]) {
+        change(key) { _ in changes }
+    }
+
+    /// Adds an entry, whose id is derived from the operation's dot, and returns its key.
+    package mutating func add(to collection: DocumentCollection, _ changes: (Dot) -> [FieldChange])
+        -> EntryKey
+    {
+        var key = EntryKey(collection, .zero)
+        operate(nil) { document, dot, stamp in
+            key = EntryKey(collection, EntryID(dot: dot))
+            return document.edit(key, changes(dot), dot: dot, stamp: stamp)
+        }
+        return key
+    }
+
+    /// Makes the following stamps later than this one.
+    package mutating func observe(_ stamp: Stamp?) { observed = max(observed, stamp ?? .zero) }
+
+    package mutating func remove(_ key: EntryKey) {
+        operate(key) { document, dot, _ in document.remove(key, dot: dot) }
+    }
+
+    private mutating func operate(_ key: EntryKey?, _ body: (inout Document, Dot, Stamp) -> Delta) {
+        let seen = key.flatMap { reading.document.entries[$0]?.shown.latestStamp }
+        let known = reading.context.highest(of: life.replica)
+        let (dot, stamp) = life.mint(
+            on: id, after: max(observed, seen ?? .zero), known: known, now: now)
+        let made = body(&reading.document, dot, stamp)
+        if made.isEmpty, life.takeBack(dot.counter...dot.counter, on: id) { return }
+        minted.insert(dot)
+        delta.merge(made)
+    }
+}
+
+extension Identifier {
+    /// A random id, from the system's secure source. Ids that are reserved for accounts and shelves
+    /// are left out.
+    package static func random() -> Identifier {
+        while true {
+            let id = Identifier(high: .random(in: .min ... .max), low: .random(in: .min ... .max))
+            if !id.isDerived { return id }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package import ItemRules
+package import ListCRDT
+internal import PlainText
+
+/// What adding by `text` has to know of all items of a list. Working that out for an item costs far
+/// more than seeing that the item has not changed, so it is kept with the list, and brought up to
+/// date.
+package struct ListOutline: Sendable {
+    private struct Line {
+        let id: EntryID
+        /// Both are among `numbers`.
+        let thing, category: Int
+    }
+
+    /// About the memory that it takes for an item.
+    private static let itemBytes = 200
+
+    private var document = Document(kind: .list)
+    /// In the order of the list.
+    private var lines: [Line] = []
+    private var numbers: [Text: Int] = [:]
+    package private(set) var products = Products([])
+
+    package init() {}
+
+    package var bytes: Int {
+        lines.count * Self.itemBytes + document.entries.count(in: .products) << 10
+    }
+
+    /// Where the list ends.
+    package var lastPosition: [UInt8]? { lines.last.map { place(of: $0.id).position } }
+
+    /// `new` may be an earlier state of the list, too.
+    package mutating func update(to new: Document) {
+        guard new.context != document.context else { return }
+        // Forgets the words that renamed and removed items have left.
+        if numbers.count > 4 * lines.count + 64 { self = ListOutline() }
+        let items = document.entries.changes(to: new.entries, in: .items)
+        let learnt = document.entries.changes(to: new.entries, in: .products)
+        document = new
+        if !learnt.gone.isEmpty || !learnt.come.isEmpty { products = Products(of: new) }
+        if !items.gone.isEmpty {
+            let gone = Set(items.gone)
+            lines.removeAll { gone.contains($0.id) }
+        }
+        insert(items.come)
+    }
+
+    /// The wishes for the same things as the drafts, in the order of the list.
+    package func wishes(like drafts: [ItemDraft]) -> [Wish] {
+        let isWanted = marks(for: drafts)
+        return wishes(lines.filter { isWanted[$0.thing] })
+    }
+
+    /// As `Aisles.sorting` beside all wishes. That depends only on those for the same things, on the
+    /// first of each category, and on the latest.
+    package func sorting(_ drafts: [ItemDraft]) -> [ItemDraft] {
+        let isWanted = marks(for: drafts)
+        var isMet = [Bool](repeating: false, count: numbers.count)
+        var telling: [Line] = []
+        let latest = lines.count - Aisles.latestMax
+        for (index, line) in lines.enumerated() {
+            if isWanted[line.thing] || !isMet[line.category] || index >= latest {
+                telling.append(line)
+            }
+            isMet[line.category] = true
+        }
+        return Aisles.sorting(drafts, beside: wishes(telling), knowing: products)
+    }
+
+    private func marks(for drafts: [ItemDraft]) -> [Bool] {
+        var marks = [Bool](repeating: false, count: numbers.count)
+        for draft in drafts {
+            if let number = numbers[Sameness.thing(draft.said.name)] { marks[number] = true }
+        }
+        return marks
+    }
+
+    private func wishes(_ lines: [Line]) -> [Wish] {
+        lines.compactMap { document.item($0.id).map(Wish.init) }
+    }
+
+    private func place(of id: EntryID) -> ItemOrder.Place {
+        ItemOrder.Place(id, document.entries[EntryKey(.items, id)] ?? Entry())
+    }
+
+    private mutating func insert(_ ids: [EntryID]) {
+        var start = 0
+        for new in ids.map(place).sorted() {
+            var end = lines.count
+            if let last = lines.last, place(of: last.id) < new { start = end }
+            while start < end {
+                let middle = (start + end) / 2
+                if place(of: lines[middle].id) < new { start = middle + 1 } else { end = middle }
+            }
+            guard let draft = document.item(new.id).map(Wish.init)?.draft else { continue }
+            let line = Line(
+                id: new.id, thing: number(of: Sameness.thing(draft.said.name)),
+                category: number(of: Text(draft.category ?? "")))
+            lines.insert(line, at: start)
+        }
+    }
+
+    private mutating func number(of words: Text) -> Int {
+        if let known = numbers[words] { return known }
+        let next = numbers.count
+        numbers[words] = next
+        return next
+    }
+}

@@ -1,0 +1,125 @@
+internal import Accounts
+package import GatewayDocuments
+package import GatewayHTTP
+internal import HTTPTypes
+internal import Hummingbird
+internal import ItemRules
+internal import ListCRDT
+internal import NIOCore
+internal import Ring
+
+/// The photo of an item, and for devices that sync, the photos of a list by their ids.
+package struct PhotoRoutes: Sendable {
+    package static let ofItem = ItemRoutes.path + "/{item}/photo"
+    package static let all = ListRoutes.path + "/photos"
+    package static let byID = all + "/{photo}"
+    private static let type = "image/jpeg"
+
+    let handler: ListHandler
+    let store: PhotoStore
+
+    package init(handler: ListHandler, store: PhotoStore) {
+        self.handler = handler
+        self.store = store
+    }
+
+    package var routes: [Route] { itemRoutes + listRoutes }
+
+    private var itemRoutes: [Route] {
+        [
+            .signedIn(.get, Self.ofItem) { call, caller in
+                let reading = try await handler.library.whole(call.list, trace: caller.trace)
+                _ = try Require.role(of: caller, in: reading)
+                return try await answer(row(call.item, reading.document).details.photo, call.list)
+            },
+            .signedIn(.put, Self.ofItem) { call, caller in
+                let (list, item) = try (call.list, call.item)
+                let reading = try await handler.library.whole(list, trace: caller.trace)
+                try Require.editor(caller, in: reading)
+                _ = try row(item, reading.document)
+                let photo = try await Self.body(of: call).anonymous
+                try await store.keep(photo, in: list, by: caller)
+                return .json(try await set(photo.id, on: item, of: list, by: caller))
+            },
+            .signedIn(.delete, Self.ofItem) { call, caller in
+                _ = try await set(nil, on: call.item, of: call.list, by: caller)
+                return .noContent
+            },
+        ]
+    }
+
+    private var listRoutes: [Route] {
+        [
+            .signedIn(.get, Self.all) { call, caller in
+                _ = try await Require.role(of: caller, in: access(call))
+                let album = try await Album(of: call.list, in: store.documents)
+                return .json(["photos": album.photos.map(\.id.hex)])
+            },
+            .signedIn(.get, Self.byID) { call, caller in
+                _ = try await Require.role(of: caller, in: access(call))
+                return try await answer(call.identifier("photo", orElse: .photoNotFound), call.list)
+            },
+            .signedIn(.put, Self.byID) { call, caller in
+                try await Require.editor(caller, in: access(call))
+                let photo = try await Self.body(of: call)
+                guard try photo.id == call.identifier("photo", orElse: .photoNotFound) else {
+                    throw APIError(.malformed, "A photo's id is the first 16 bytes of its SHA-256.")
+                }
+                try await store.keep(photo, in: call.list, by: caller)
+                return .noContent
+            },
+        ]
+    }
+
+    private func access(_ call: Call) async throws -> DocumentReading {
+        try await handler.library.read(call.list, .list, .access, trace: call.trace)
+    }
+
+    private static func body(of call: Call) async throws -> JPEG {
+        let tooLarge = APIError(
+            .tooLarge,
+            "A photo has at most \(ListLimits.photoBytes >> 10) KiB. Scale it to 1,024 pixels first."
+        )
+        let length = call.request.headers[.contentLength].flatMap { Int($0) }
+        guard length ?? 0 <= ListLimits.photoBytes else { throw tooLarge }
+        _ = try call.request.headers.bodyType(type)
+        do {
+            let body = try await call.request.body.collect(upTo: ListLimits.photoBytes)
+            return try JPEG(Array(body.readableBytesView))
+        } catch is NIOTooManyBytesError { throw tooLarge }
+    }
+
+    private func answer(_ photo: Identifier?, _ list: DocumentID) async throws -> Response {
+        guard let photo, let bytes = try await store.content(of: photo, in: list) else {
+            throw APIError(.photoNotFound, "There is no such photo, or it has not arrived yet.")
+        }
+        var answer = Answer(bytes, Self.type)
+        answer.headers[.xContentTypeOptions] = "nosniff"
+        return answer.response
+    }
+
+    private func row(_ item: EntryID, _ list: Document) throws -> ItemRow {
+        let today = CivilDate(milliseconds: handler.library.now())
+        let rows = ItemRow.all(list.list.items.map(Wish.init), today: today)
+        guard let row = rows.first(where: { $0.wishes.contains { $0.id == item } }) else {
+            throw APIError.noSuchItem
+        }
+        return row
+    }
+
+    private func set(_ photo: Identifier?, on item: EntryID, of list: DocumentID, by caller: Caller)
+        async throws -> ItemAnswer
+    {
+        let key = EntryKey(.items, item)
+        let reading = try await handler.edit(list, at: key, reading: .whole, by: caller) { edit in
+            try Require.editor(caller, in: edit.reading)
+            let row = try row(item, edit.document)
+            guard photo != nil || row.details.photo != nil else { return }
+            edit.perform(
+                .change(details: [.set(.photo, photo.map { .string($0.hex) } ?? .null)]), on: row,
+                by: Hand(caller.user, on: CivilDate(milliseconds: edit.now)))
+        }
+        guard let view = reading.document.item(item) else { throw APIError.noSuchItem }
+        return ItemAnswer(view, lastEditor: caller.username)
+    }
+}

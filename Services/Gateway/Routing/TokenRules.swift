@@ -1,0 +1,42 @@
+internal import Accounts
+internal import GatewayAccounts
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import GatewayLists
+internal import HTTPTypes
+internal import ListCRDT
+
+/// What a personal token may ask for. A route that is not named here takes none, so no token can
+/// change its account.
+///
+/// | | any token | not read-only | not read-only, for all lists |
+/// |---|---|---|---|
+/// | `GET /v1/tokens/current` | yes | yes | yes |
+/// | `GET /v1/lists`, and `GET` of or below a list | its lists | its lists | yes |
+/// | other methods of or below a list | no | its lists | yes |
+/// | making a list, joining one | no | no | yes |
+///
+/// Syncs are judged for each document, by `SyncHandler` and `PushRules`.
+extension Caller {
+    /// Throws if the caller has a personal or a guest's token that is not good for this request.
+    func requireScope(for route: Route, _ call: Call) throws {
+        try guest?.require(route, call)
+        guard let scope else { return }
+        let isOfList = route.path.hasPrefix(ListRoutes.path)
+        switch (route.method, route.path) {
+        case (.get, TokenRoutes.current), (.get, "/v1/lists"): return
+        case (.post, "/v1/lists"), (.post, "/v1/invitations/{token}"), (.post, LinkRoutes.join):
+            guard scope.lists == nil else { throw APIError.otherList }
+        case _ where isOfList: try requireScope(covering: call.list)
+        default: throw APIError.needsSession
+        }
+        if route.method != .get, scope.isReadOnly { throw APIError.readOnly }
+    }
+
+}
+
+extension APIError {
+    fileprivate static let readOnly = APIError(.forbidden, "This token may only read.")
+    fileprivate static let needsSession = APIError(
+        .forbidden, "A personal token is good for lists only. Log in to do this.")
+}
