@@ -3,7 +3,7 @@ import TestStack
 import TestSupport
 import Testing
 
-extension Integration {
+extension Integration.OnSharedStack {
     @Suite("Accounts and roles, over all services")
     struct AccessTests {
         private func account(_ stack: Stack, _ name: String, _ method: String = "users")
@@ -16,14 +16,14 @@ extension Integration {
 
         @Test("Of many who register one name at once, one gets it")
         func uniqueNames() async throws {
-            try await Stack.run { stack in
+            try await SharedStack.run { stack, names in
                 let statuses = try await withThrowingTaskGroup(of: Int.self) { group in
-                    for _ in 0..<8 { group.addTask { try await account(stack, "ana").status } }
+                    for _ in 0..<8 { group.addTask { try await account(stack, names.ana).status } }
                     return try await group.reduce(into: [Int]()) { $0.append($1) }
                 }
                 #expect(statuses.count { $0 == 201 } == 1, "\(statuses)")
                 #expect(statuses.allSatisfy { [201, 409, 429, 503].contains($0) }, "\(statuses)")
-                #expect(try await account(stack, "ana", "sessions").status == 200)
+                #expect(try await account(stack, names.ana, "sessions").status == 200)
                 #expect(
                     try await account(stack, "nobody", "sessions").errorCode == "wrong_credentials")
             }
@@ -56,9 +56,9 @@ extension Integration {
 
         @Test("A refresh token works until its successor is used; then it ends the session")
         func refresh() async throws {
-            try await Stack.run { stack in
+            try await SharedStack.run { stack, names in
                 let first = try #require(
-                    try await account(stack, "ana").json["refreshToken"] as? String)
+                    try await account(stack, names.ana).json["refreshToken"] as? String)
                 let address = "\(stack.address)/v1/sessions/refresh"
                 _ = try await HTTP.send("POST", address, json: ["refreshToken": first])
                 let again = try await HTTP.send("POST", address, json: ["refreshToken": first])
@@ -77,10 +77,10 @@ extension Integration {
 
         @Test("Strangers see nothing, viewers change nothing, a revoked editor's edits are refused")
         func roles() async throws {
-            try await Stack.run { stack in
+            try await SharedStack.run { stack, names in
                 var tokens: [String: String] = [:]
                 var users: [String: String] = [:]
-                for name in ["ana", "bob", "carl"] {
+                for name in [names.ana, names.bob, names.carl] {
                     let json = try await account(stack, name).json
                     tokens[name] = json["accessToken"] as? String
                     users[name] = (json["user"] as? [String: Any])?["id"] as? String
@@ -95,31 +95,39 @@ extension Integration {
                         method, stack.address + "/v1/" + path, token: tokens[name], json: json)
                 }
                 let list = try #require(
-                    try await send("ana", "POST", "lists", ["name": "Groceries"]).json["id"]
+                    try await send(names.ana, "POST", "lists", ["name": "Groceries"]).json["id"]
                         as? String)
-                #expect(try await send("carl", "GET", "lists/\(list)").status == 403)
-                for (name, role) in [("bob", "editor"), ("carl", "viewer")] {
+                #expect(try await send(names.carl, "GET", "lists/\(list)").status == 403)
+                for (name, role) in [(names.bob, "editor"), (names.carl, "viewer")] {
                     let token = try #require(
-                        try await send("ana", "POST", "lists/\(list)/invitations", ["role": role])
-                            .json["token"]
+                        try await send(
+                            names.ana, "POST", "lists/\(list)/invitations", ["role": role]
+                        )
+                        .json["token"]
                             as? String)
                     #expect(try await send(name, "POST", "invitations/\(token)").status == 200)
                 }
-                #expect(try await send("carl", "GET", "lists/\(list)").status == 200)
+                #expect(try await send(names.carl, "GET", "lists/\(list)").status == 200)
                 #expect(
-                    try await send("carl", "POST", "lists/\(list)/items", ["name": "milk"]).status
+                    try await send(names.carl, "POST", "lists/\(list)/items", ["name": "milk"])
+                        .status
                         == 403)
                 #expect(
-                    try await send("bob", "POST", "lists/\(list)/items", ["name": "milk"]).status
+                    try await send(names.bob, "POST", "lists/\(list)/items", ["name": "milk"])
+                        .status
                         == 201)
                 #expect(
-                    try await send("bob", "POST", "lists/\(list)/invitations", ["role": "editor"])
-                        .status == 403)
-                let bob = try #require(users["bob"])
+                    try await send(
+                        names.bob, "POST", "lists/\(list)/invitations", ["role": "editor"]
+                    )
+                    .status == 403)
+                let bob = try #require(users[names.bob])
                 #expect(
-                    try await send("ana", "DELETE", "lists/\(list)/members/\(bob)").status == 204)
+                    try await send(names.ana, "DELETE", "lists/\(list)/members/\(bob)").status
+                        == 204)
                 try await eventually(within: .seconds(5), "the revoked editor is refused") {
-                    try await send("bob", "POST", "lists/\(list)/items", ["name": "bread"]).status
+                    try await send(names.bob, "POST", "lists/\(list)/items", ["name": "bread"])
+                        .status
                         == 403
                 }
             }

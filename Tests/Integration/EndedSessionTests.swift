@@ -4,10 +4,12 @@ import TestStack
 import TestSupport
 import Testing
 
-extension Integration {
+extension Integration.OnSharedStack {
     @Suite("Sessions that are ended from another device")
     struct EndedSessionTests {
-        private static let old = ["LARDER_PASSWORD": "a password of ana"]
+        private static func old(_ names: Usernames) -> [String: String] {
+            ["LARDER_PASSWORD": "a password of \(names.ana)"]
+        }
 
         /// Waits until the gateway refuses the person's access token, which has not run out.
         private func expectEnd(of person: Person) async throws {
@@ -20,9 +22,9 @@ extension Integration {
             "Another password logs the other device out: its live connection ends, no bridge takes its token, and the old password fails"
         )
         func password() async throws {
-            try await Stack.run { stack in
-                let lost = try await Person.registered("ana", at: stack)
-                try await stack.larder("login", "ana", as: "home", environment: Self.old)
+            try await SharedStack.run { stack, names in
+                let lost = try await Person.registered(names.ana, at: stack)
+                try await stack.larder("login", names.ana, as: "home", environment: Self.old(names))
                 let live = try await RawWebSocket.connected(to: stack, token: lost.token)
                 let wrong = try await stack.larder(
                     "password", as: "home",
@@ -31,7 +33,9 @@ extension Integration {
 
                 let changed = try await stack.larder(
                     "password", as: "home",
-                    environment: Self.old.merging(["LARDER_NEW_PASSWORD": "new horses"]) { $1 })
+                    environment: Self.old(names).merging(["LARDER_NEW_PASSWORD": "new horses"]) {
+                        $1
+                    })
                 #expect(changed.status == 0, "\(changed.errors)")
                 #expect(await live.arrivals(1) == [.close(1008)])
                 try await expectEnd(of: lost)
@@ -47,10 +51,10 @@ extension Integration {
                 }
 
                 let before = try await stack.larder(
-                    "login", "ana", as: "phone", environment: Self.old)
+                    "login", names.ana, as: "phone", environment: Self.old(names))
                 #expect(before.status == 1 && before.errors.contains("password is wrong"))
                 let after = try await stack.larder(
-                    "login", "ana", as: "phone", environment: ["LARDER_PASSWORD": "new horses"])
+                    "login", names.ana, as: "phone", environment: ["LARDER_PASSWORD": "new horses"])
                 #expect(after.status == 0, "\(after.errors)")
                 #expect(try await stack.larder("sync", as: "home").status == 0)
             }
@@ -60,14 +64,15 @@ extension Integration {
             "The command line shows where a person is logged in, and ends one session or all others"
         )
         func sessions() async throws {
-            try await Stack.run { stack in
-                let first = try await Person.registered("ana", at: stack)
+            try await SharedStack.run { stack, names in
+                let first = try await Person.registered(names.ana, at: stack)
                 for device in ["home", "phone"] {
-                    try await stack.larder("login", "ana", as: device, environment: Self.old)
+                    try await stack.larder(
+                        "login", names.ana, as: device, environment: Self.old(names))
                 }
                 let second = try await HTTP.send(
                     "POST", "\(stack.address)/v1/sessions",
-                    json: ["username": "ana", "password": "a password of ana"],
+                    json: ["username": names.ana, "password": "a password of \(names.ana)"],
                     headers: ["User-Agent": "curl/8.5.0"])
                 #expect(second.status == 200)
                 func lines() async throws -> [Substring] {

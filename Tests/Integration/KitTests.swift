@@ -4,14 +4,15 @@ import TestStack
 import TestSupport
 import Testing
 
-extension Integration {
+extension Integration.OnSharedStack {
     @Suite("Programs that use LarderKit")
     struct KitTests {
         @Test("The example adds an item, and prints another device's tick", .timeLimit(.minutes(3)))
         func example() async throws {
-            try await Stack.run { stack in
-                try await stack.sharedList("Groceries")
-                let token = try await stack.patiently("tokens", "new", "fridge", as: "ana").output
+            try await SharedStack.run { stack, names in
+                try await stack.sharedList("Groceries", of: names)
+                let token = try await stack.patiently("tokens", "new", "fridge", as: names.ana)
+                    .output
                 let environment = [
                     "LARDER_SERVER": stack.address, "LARDER_TOKEN": token,
                     "LARDER_DATA": stack.directory.file("fridge").path,
@@ -19,11 +20,13 @@ extension Integration {
                 async let example = CommandResult.of(
                     Programs.path("larder-kit-example"), [], environment: environment)
                 try await eventually(within: .seconds(30), "Bob can check the apples") {
-                    try await stack.patiently("check", "Groceries", "apples", as: "bob").status == 0
+                    try await stack.patiently("check", "Groceries", "apples", as: names.bob).status
+                        == 0
                 }
                 let result = try await example
                 #expect(
-                    result.status == 0 && result.output == "bob has checked apples\n", "\(result)")
+                    result.status == 0 && result.output == "\(names.bob) has checked apples\n",
+                    "\(result)")
             }
         }
 
@@ -31,8 +34,8 @@ extension Integration {
             "Edits outlast the server and the process; errors say what to do",
             .timeLimit(.minutes(3)))
         func store() async throws {
-            try await Stack.run { stack in
-                try await stack.sharedList("Shop")
+            try await SharedStack.run { stack, names in
+                try await stack.sharedList("Shop", of: names)
                 let folder = stack.directory.file("kit")
                 let server = try #require(URL(string: stack.address))
                 let nobody = await #expect(throws: LarderError.self) {
@@ -40,7 +43,8 @@ extension Integration {
                 }
                 #expect(nobody?.kind == .loggedOut)
                 let first = try await LarderStore.logIn(
-                    to: server, username: "bob", password: "a password of bob", in: folder)
+                    to: server, username: names.bob, password: "a password of \(names.bob)",
+                    in: folder)
                 let shop = try await first.list(named: "shop")
 
                 try await stack.end("gateway", SIGTERM)
@@ -58,15 +62,15 @@ extension Integration {
                 try await stack.awaitReady("gateway")
                 #expect(try await store.sync(patience: .seconds(20)).pending == 0)
 
-                try await stack.patiently("check", "Shop", "eggs", as: "ana")
+                try await stack.patiently("check", "Shop", "eggs", as: names.ana)
                 let tick = try await changes.next()
-                #expect(tick?.kind == .checked && tick?.item == "eggs" && tick?.author == "ana")
+                #expect(tick?.kind == .checked && tick?.item == "eggs" && tick?.author == names.ana)
                 try await store.add("tea", to: shop)
                 let own = try await changes.next()
-                #expect(own?.kind == .added && own?.item == "tea" && own?.author == "bob")
+                #expect(own?.kind == .added && own?.item == "tea" && own?.author == names.bob)
 
                 try await stack.patiently(
-                    "members", "Shop", "--member", "bob", "--remove", as: "ana")
+                    "members", "Shop", "--member", names.bob, "--remove", as: names.ana)
                 let removed = await #expect(throws: LarderError.self) {
                     while let change = try await changes.next() { #expect(change.kind == .other) }
                 }

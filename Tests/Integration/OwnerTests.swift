@@ -4,15 +4,15 @@ import TestStack
 import TestSupport
 import Testing
 
-extension Integration {
+extension Integration.OnSharedStack {
     @Suite("Owners")
     struct OwnerTests {
         @Test("Of two who leave or step down at once, one stays")
         func atOnce() async throws {
-            try await Stack.run { stack in
-                let ana = try await Person.registered("ana", at: stack)
-                let bob = try await Person.registered("bob", at: stack)
-                let carl = try await Person.registered("carl", at: stack)
+            try await SharedStack.run { stack, names in
+                let ana = try await Person.registered(names.ana, at: stack)
+                let bob = try await Person.registered(names.bob, at: stack)
+                let carl = try await Person.registered(names.carl, at: stack)
                 for round in 0..<6 {
                     let list = try await ana.newList("list \(round)")
                     try await ana.share(list, with: bob, as: "owner")
@@ -34,13 +34,13 @@ extension Integration {
 
         @Test("The command line reports no success for edits that an owner has forbidden since")
         func demoted() async throws {
-            try await Stack.run { stack in
-                try await stack.sharedList("Party")
-                try await stack.settle("ana", "bob")
-                try await stack.larder("add", "Party", "cake", "--offline", as: "bob")
+            try await SharedStack.run { stack, names in
+                try await stack.sharedList("Party", of: names)
+                try await stack.settle(names.ana, names.bob)
+                try await stack.larder("add", "Party", "cake", "--offline", as: names.bob)
                 let (ana, bob) = (
-                    try await Person.loggedIn("ana", at: stack),
-                    try await Person.loggedIn("bob", at: stack)
+                    try await Person.loggedIn(names.ana, at: stack),
+                    try await Person.loggedIn(names.bob, at: stack)
                 )
                 let lists = try await ana.send("GET", "/v1/lists").json["lists"] as? [[String: Any]]
                 let list = try #require(lists?.first?["id"] as? String)
@@ -51,7 +51,7 @@ extension Integration {
                     _ = device.edit(.head, [.set(.name, .string("Party"))], now: 1)
                     return try await bob.sync(&device) == .forbidden
                 }
-                let sync = try await stack.larder("sync", as: "bob")
+                let sync = try await stack.larder("sync", as: names.bob)
                 #expect(sync.status == 1, "\(sync)")
                 #expect((sync.output + sync.errors).contains("1 not accepted"), "\(sync)")
                 #expect(try await ana.items(of: list).isEmpty)

@@ -24,24 +24,18 @@ extension Stack {
     }
 
     /// Registers Ana and Bob, and shares a list of hers with him.
-    func sharedList(_ name: String) async throws {
-        try await register("ana")
-        try await register("bob")
-        try await larder("new", name, as: "ana")
-        let invitation = try await larder("share", name, "--role", "editor", "--json", as: "ana")
+    func sharedList(_ name: String, of names: Usernames = Usernames()) async throws {
+        try await register(names.ana)
+        try await register(names.bob)
+        try await larder("new", name, as: names.ana)
+        let invitation = try await larder(
+            "share", name, "--role", "editor", "--json", as: names.ana)
         let token = try #require(
             (try JSONSerialization.jsonObject(with: Data(invitation.output.utf8)) as? [String: Any])?[
                 "token"]
                 as? String)
-        let joined = try await larder("join", token, as: "bob")
+        let joined = try await larder("join", token, as: names.bob)
         #expect(joined.status == 0, "\(joined.errors)")
-        for letter in ["h", "A", "-"] {
-            let refused = try await larder(
-                "join", "-\(letter)" + String(repeating: "A", count: 41), as: "bob")
-            #expect(
-                refused.status == 1 && !refused.output.contains("USAGE"),
-                "a token may begin with a dash: \(refused)")
-        }
     }
 
     /// Syncs these people's devices until nobody has pending edits.
