@@ -7,8 +7,7 @@ extension Integration {
     /// The alerts and the dashboard of `compose/monitoring`.
     @Suite("What is watched")
     struct MonitoringTests {
-        private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../compose/monitoring").standardizedFileURL
+        private static let folder = Checkout.file("compose/monitoring")
 
         @Test("Each alert passes its own tests, and the README has a paragraph for it")
         func rules() async throws {

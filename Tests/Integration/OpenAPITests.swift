@@ -17,8 +17,7 @@ extension Integration.BadInputTests {
     func schemathesis(isKnown: Bool) async throws {
         let folder = try TemporaryDirectory("openapi")
         let configuration = folder.file("schemathesis.toml")
-        let base = URL(filePath: #filePath).deletingLastPathComponent().appending(
-            path: "OpenAPI/schemathesis.toml")
+        let base = Checkout.file("Tests/Integration/OpenAPI/schemathesis.toml")
         var text = try String(contentsOf: base, encoding: .utf8)
         if isKnown { text += try await parameters() }
         try text.write(to: configuration, atomically: true, encoding: .utf8)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import ItemRules
 import ListCRDT
 import PlainText
@@ -8,7 +9,7 @@ let monday = CivilDate(daysSince1970: 20_514)  // 2026-03-02
 
 @Suite("How a typed line is read")
 struct TypingTests {
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
+    private static let folder = Checkout.file("Tests/ItemRules")
 
     private func said(_ line: String) -> String {
         let (name, amount) = ItemDraft(line: Text(line)).said

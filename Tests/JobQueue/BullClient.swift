@@ -38,8 +38,7 @@ struct Bull {
     private let directory: TemporaryDirectory
 
     init(_ queue: QueueFixture) throws {
-        let script = URL(filePath: #filePath).deletingLastPathComponent().appending(
-            path: "Interoperability/bull.py")
+        let script = Checkout.file("Tests/JobQueue/Interoperability/bull.py")
         let url = queue.server.url(as: "bull", password: RedisUsers.password(of: "bull"))
         command = [
             try #require(Self.python), script.path, url, queue.queue.keys.queue,

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import ListCRDT
 import Testing
 
@@ -14,8 +15,7 @@ struct PlanTests {
 
     @Test("What repeats is due again whole steps after its date")
     func next() throws {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(
-            path: "../ItemRules/dates.json")
+        let file = Checkout.file("Tests/ItemRules/dates.json")
         let cases = try JSONDecoder().decode([String: [Case]].self, from: Data(contentsOf: file))
         #expect(cases.count > 4)
         for (claim, cases) in cases {

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import ListCRDT
 
 /// The golden vectors in Vectors/vectors.json, bytes that must never change. The native tests make
@@ -106,8 +107,7 @@ struct Vectors: Codable, Equatable {
 }
 
 extension Vectors {
-    private static let file = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "Vectors/vectors.json")
+    private static let file = Checkout.file("Tests/ListCRDT/Vectors/vectors.json")
 
     static func load() throws -> Vectors {
         try JSONDecoder().decode(Vectors.self, from: Data(contentsOf: file))

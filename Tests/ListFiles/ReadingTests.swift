@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import ItemRules
 import Larder
 import ListCRDT
@@ -7,7 +8,7 @@ import PlainText
 import Testing
 
 let today = CivilDate(daysSince1970: 20_813)  // 2026-12-26
-let samples = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Imports")
+let samples = Checkout.file("Tests/Imports")
 
 func sample(_ name: String) throws -> [UInt8] {
     [UInt8](try Data(contentsOf: samples.appending(path: name)))

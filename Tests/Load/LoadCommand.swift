@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import TestSupport
 internal import Foundation
 
 /// `larder-bench`: measures the services, the document library and their peers in one run.
@@ -61,7 +62,7 @@ struct LoadCommand: AsyncParsableCommand {
     func run() async throws {
         let bench = Bench(
             quick: quick, python: ProcessInfo.processInfo.environment["LARDER_BENCH_PYTHON"],
-            folder: URL(filePath: #filePath).deletingLastPathComponent(), release: release,
+            folder: Checkout.file("Tests/Load"), release: release,
             baskets: baskets, couchdb: couchdb)
         var report = Report()
         var failed: [String] = []

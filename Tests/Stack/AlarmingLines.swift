@@ -5,8 +5,7 @@ extension Stack {
     /// Throws if a server has logged a fault that its clients may never notice. Tests in Python and
     /// `compose/test` read the same list of texts, `alarming-lines.txt`.
     func checkLogs() throws {
-        let list = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "alarming-lines.txt")
+        let list = Checkout.file("Tests/Stack/alarming-lines.txt")
         let texts = try String(contentsOf: list, encoding: .utf8).split(separator: "\n")
         let servers = redisGroup.map { $0.nodes.map($0.log) } ?? [redis.log]
         for (name, log) in servers.map({ ("redis", $0) })

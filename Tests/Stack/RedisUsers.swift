@@ -34,7 +34,7 @@ package enum RedisUsers {
 
     /// The users' lines for redis.conf.
     package static func lines() async throws -> [String] {
-        let project = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
+        let project = Checkout.root
         let users = try await CommandResult.of(
             project.appending(path: "compose/servers/larder-redis-users").path, [],
             environment: passwords)

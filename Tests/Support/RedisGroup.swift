@@ -62,8 +62,7 @@ package final class RedisGroup: Sendable {
     // MARK: - Processes
 
     package func start(_ port: Int) throws {
-        let script = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../compose/servers/larder-redis-group")
+        let script = Checkout.file("compose/servers/larder-redis-group")
         let folder = directory.file("\(port)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         let role = sentinels.contains(port) ? "sentinel" : kind == .cluster ? "node" : "member"

@@ -4,8 +4,7 @@ internal import Foundation
 /// `python-socketio` and, within `nicegui`, the JavaScript client.
 package struct SocketClient: Sendable {
     package static let python = ProcessInfo.processInfo.environment["LARDER_TEST_PYTHON"]
-    private static let project = URL(filePath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent()
+    private static let project = Checkout.root
 
     package let process: ChildProcess
     private let directory: TemporaryDirectory
