@@ -1,6 +1,7 @@
 """Counts the tests in the JUnit reports of suites. Fails unless every one has run and passed.
+Before the count, it prints where the time went.
 
-tally.py FOLDER SUITE... [--listed FILE]
+tally.py FOLDER SUITE... [--listed FILE] [--phase NAME SECONDS]...
 """
 
 import argparse
@@ -56,12 +57,34 @@ def listed_names(listing: str) -> list[str]:
     return re.sub(r"/[^/\s]+\.swift:\d+:\d+", "", listing).replace("/", ".").split()
 
 
+def print_times(title: str, times: list[tuple[float, str]]) -> None:
+    if times:
+        print(title, *(f"{seconds:8.1f} s  {name}" for seconds, name in times), sep="\n")
+
+
+def print_longest(folder: Path, suites: list[str]) -> None:
+    timed = [path for suite in suites if (path := folder / f"{suite}.time").exists()]
+    of_suites = [(float(path.read_text()), path.stem) for path in timed]
+    of_tests = [
+        (float(case.get("time", 0)), f"{suite}: {name_of(case)}")
+        for suite in suites
+        for case in cases_in(folder / f"{suite}.xml") or []
+    ]
+    print_times("Longest suites", sorted(of_suites, reverse=True)[:10])
+    print_times("Longest tests", sorted(of_tests, reverse=True)[:10])
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="has SUITE.xml, and SUITE.failed if it has")
     parser.add_argument("suites", nargs="*")
     parser.add_argument("--listed", type=Path, help="Swift's list of the tests that there are")
+    parser.add_argument("--phase", nargs=2, action="append", default=[], help="name and seconds")
     given = parser.parse_args()
+
+    phases = [(float(seconds), name) for name, seconds in given.phase]
+    print_times(f"Phases, {sum(seconds for seconds, _ in phases):.0f} s in all", phases)
+    print_longest(given.folder, given.suites)
 
     failed = sorted(path.stem for path in given.folder.glob("*.failed"))
     found = [(step, "failed") for step in failed if step not in given.suites]
