@@ -408,6 +408,9 @@ let package = Package(
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", logging,
                 ],
                 excluding: ["OpenAPI"]),
+            .executableTarget(
+                name: "larder-kit-0.4", dependencies: ["LarderKit"],
+                path: "Tests/Compatibility/KitProgram", packageAccess: false),
             tests("Lint", ["TestSupport"], excluding: ["exempt.txt"]),
             tests("Support", ["TestSupport"], in: "Support/Checks"),
 

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import profile_copy
+import story_pantry
 import story_rows
 from api import Person, Refused, ask
 from command_line import CommandLine
@@ -22,6 +23,8 @@ def lists_are_whole(release: str, url: str, household: dict[str, Any]) -> None:
     assert_kept(release, differences(household["lists"], found, "stored"))
     if "rows" in household:
         story_rows.api_shows(anna, household["rows"]["servers"], "merged")
+    if "pantry" in household:
+        story_pantry.is_whole(anna, household["pantry"])
 
 
 def sessions_go_on(url: str, household: dict[str, Any]) -> None:
@@ -88,6 +91,8 @@ def browser_delivers(device: Device, person: Person, unsent: dict[str, Any]) -> 
         device.wait_names(*(name for name, _, _ in items), within=PATIENCE_SECONDS)
     device.wait_saved(within=PATIENCE_SECONDS)
     _arrived_once(person, unsent)
+    if "photo" in unsent:
+        story_pantry.photo_has_arrived(person, unsent["photo"])
 
 
 def browser_goes_on(device: Device, person: Person, list_id: str, mark: str) -> None:

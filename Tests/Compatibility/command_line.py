@@ -4,11 +4,13 @@ import json
 import sqlite3
 import subprocess
 import uuid
-from contextlib import closing
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import sync_wire
 from api import PASSWORD
 from programs import PATIENCE_SECONDS, Build, environment, output, run
 from waiting import eventually
@@ -28,6 +30,20 @@ class CommandLine:
         report = self("sync", "--patience", str(PATIENCE_SECONDS))
         assert report["complete"] and report["pending"] == 0, report
         assert not (refused := self("status")["refused"]), refused
+
+    @contextmanager
+    def using_server(self, url: str) -> Iterator[None]:
+        [(before,)] = self.query("SELECT server FROM device")
+        self.query("UPDATE device SET server = ?", url)
+        yield
+        self.query("UPDATE device SET server = ?", before)
+
+    def sync_in_part(self, answer: Callable[[bytes], bytes]) -> None:
+        """Syncs with a function, which has to cut the sync short with an empty answer."""
+        options = ("--patience", str(PATIENCE_SECONDS), "--data", self.folder)
+        with sync_wire.relay(answer) as url, self.using_server(url):
+            done = run(self.build.bin / "larder", "sync", *options)
+        assert done.returncode == 1 and "truncated" in done.stdout, done
 
     def watched_line(self, list_name: str) -> Any:
         """Adds items until `watch` reports one: it does not say when it has begun."""

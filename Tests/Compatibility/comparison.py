@@ -4,10 +4,11 @@ import json
 import re
 from typing import Any
 
-# Fields that hold secrets, encoded state, measurements or sentences. Only their type counts.
+# Fields that hold secrets, encoded state, measurements, sentences or the day of the run. Only their
+# type counts.
 VARYING = re.compile(
     "accessToken|refreshToken|token|url|live|server|version|context|delta|dot"
-    "|seconds|pending|message|done"
+    "|seconds|pending|message|done|renewal|lastUsed"
 )
 # Changes to these fields have encoded values: an item's position, and the id of an inviter.
 ENCODED = re.compile("position|place|field.36")

@@ -13,6 +13,7 @@ from fixture import FIXTURES
 from player import Player
 from programs import TODAY
 from story import log_in
+from web_app import chromium
 
 
 def pytest_configure():
@@ -49,6 +50,12 @@ def players():
             return cleanup.enter_context(closing(Player(servers, fixture.release)))
 
         yield {fixture: pool.submit(start, fixture) for fixture in FIXTURES}
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with chromium() as launched:
+        yield launched
 
 
 @pytest.fixture

@@ -22,7 +22,7 @@ from player import Player
 from profile_copy import Profile
 from programs import output
 from recorder import Recorder
-from web_app import browser_of
+from web_app import chromium, device_in
 
 
 def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
@@ -30,11 +30,21 @@ def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
     laptop = CommandLine(servers.build, servers.folder / "laptop")
     household["commandLine"] = story.fill_command_line(laptop, servers.url)
     (fixture.folder / "command-line.sql").write_text(laptop.dump())
-    with browser_of(story.log_in(servers.url, "bert")) as device:
+    with (
+        chromium() as browser,
+        device_in(browser, servers.url, story.log_in(servers.url, "bert")) as device,
+        device_in(browser, servers.url, None) as guests,
+    ):
         script = CommandLine(servers.build, servers.folder / "script")
         household |= story.fill_since_030(servers, household, device, script)
         if "tokens" in household:
             (fixture.folder / "script.sql").write_text(script.dump())
+        household |= story.fill_since_040(servers, household, device, guests, "")
+        if "pantry" in household:
+            fixture.write("browser-guest", Profile.of(guests.page).content)
+            for name in story.FOLDERS_SINCE_040:
+                larder = CommandLine(servers.build, servers.folder / name)
+                (fixture.folder / f"{name}.sql").write_text(larder.dump())
         household["browser"] = story.fill_browser(device, household)
         fixture.write("browser", Profile.of(device.page).content)
     return household
@@ -77,7 +87,6 @@ def _make(servers: Deployment, fixture: Fixture, redis_url: str) -> None:
             fixture.write(name, recorder.steps)
     offered |= surface_served.of(servers, household["savedAt"])
     (fixture.folder / "surface.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
-    servers.stop(*servers.services())
 
 
 def main(commit: str) -> None:
@@ -86,7 +95,11 @@ def main(commit: str) -> None:
         servers.settings["LARDER_REDIS_URL"] = url
         made = Fixture(servers.folder / release)
         made.folder.mkdir()
-        _make(servers, made, url)
+        try:
+            _make(servers, made, url)
+        finally:
+            # Without Redis they take long to stop.
+            servers.stop(*servers.services())
         if (FOLDER / release).exists():
             shutil.rmtree(FOLDER / release)
         shutil.copytree(made.folder, FOLDER / release)

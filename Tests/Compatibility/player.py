@@ -25,6 +25,7 @@ from waiting import PAUSE_SECONDS
 
 Step = dict[str, Any]
 ACTIONS = ("http", "sync", "larder", "watch", "connect", "send", "receive")
+JPEG = "image/jpeg"
 HEADERS = ("content-type", "x-trace-id", "www-authenticate")
 
 
@@ -85,7 +86,8 @@ class Player:
         by = step.get("by", "")
         match step:
             case {"http": request}:
-                return self._http(request, step.get("body"), by)
+                body = bytes.fromhex(step["jpeg"]) if "jpeg" in step else step.get("body")
+                return self._http(request, body, by)
             case {"larder": line}:
                 return self._larder(shlex.split(line), step)
             case {"watch": name}:
@@ -106,11 +108,14 @@ class Player:
     def _http(self, request: str, body: Any, by: str) -> dict[str, Any]:
         method, path = request.split()
         sent = {"Authorization": f"Bearer {self.values[by]}"} if by else {}
+        if isinstance(body, bytes):
+            sent["Content-Type"] = JPEG
         status, headers, answer = ask(self.servers.url, method, path, body, sent)
+        decode = bytes.hex if headers.get("content-type") == JPEG else json.loads
         return {
             "status": status,
             "headers": [name for name in HEADERS if name in headers],
-            "body": json.loads(answer) if answer else None,
+            "body": decode(answer) if answer else None,
         }
 
     def _larder(self, arguments: list[str], step: Step) -> dict[str, Any]:

@@ -10,6 +10,8 @@ from stack import ROOT
 
 # How long anything may take. Other suites may keep the machine busy.
 PATIENCE_SECONDS = 90
+# The executable of KitProgram.
+KIT_PROGRAM = "larder-kit-0.4"
 
 
 def environment(variables: Mapping[str, str] | None = None) -> dict[str, str]:

@@ -5,7 +5,11 @@ import json
 from typing import Any
 
 import profile_copy
+import story_guests
+import story_kit
+import story_pantry
 import story_push
+import story_races
 import story_ring
 import story_rows
 import story_tokens
@@ -15,6 +19,9 @@ from deployment import Deployment
 from device import Device
 from programs import PATIENCE_SECONDS
 from waiting import equals
+from web_app import show_list
+
+FOLDERS_SINCE_040 = ("races", "guest", "kit")
 
 
 def open_session(url: str, path: str, body: dict[str, str]) -> Any:
@@ -134,12 +141,47 @@ def fill_since_030(
     return {"lists": lists, "tokens": tokens, "push": push, "rows": pairs, "ring": ring}
 
 
+def fill_since_040(
+    servers: Deployment, household: dict[str, Any], berts: Device, guests: Device, *prefixes: str
+) -> dict[str, Any]:
+    """Adds what came with 0.4.0. Each prefix gets three data folders, whose names go on with
+    `races`, `guest` and `kit`. Earlier releases get nothing."""
+    if "/v1/guests" not in servers.get("/v1/openapi.json")["paths"]:
+        return {}
+
+    def larder(name: str) -> CommandLine:
+        return CommandLine(servers.build, servers.folder / name)
+
+    anna = person_of(servers.url, household["sessions"][0])
+    pantry = story_pantry.fill(anna, larder("pantry"), berts)
+    added = {
+        "pantry": pantry,
+        "links": story_guests.fill(anna),
+        "browser-races": story_races.prepare_app(berts),
+        "browser-guest": story_guests.fill_browser(guests, anna),
+    }
+    for prefix in prefixes:
+        races, guest, kit = (prefix + name for name in FOLDERS_SINCE_040)
+        mia, kim = (Person.register(servers.url, name) for name in ("mia", "kim"))
+        mia.join(anna.invite(pantry["id"], "viewer"))
+        added[races] = story_races.fill_command_line(larder(races), mia)
+        pantry["offline"] = larder(races)("products", pantry["id"], "--offline")
+        added[guest] = story_guests.fill_command_line(larder(guest), anna)
+        added[kit] = story_kit.fill(larder(kit), kim, anna)
+    return added | {"lists": household["lists"] | {pantry["id"]: read_list(anna, pantry["id"])}}
+
+
 def fill_browser(device: Device, household: dict[str, Any]) -> dict[str, Any]:
     """Leaves the browser offline, with edits unsent."""
     picnic = device.create_list("Picnic")
     device.add("blanket", "plates")
     device.wait_saved(within=PATIENCE_SECONDS)
     device.go_offline()
+    unsent: dict[str, Any] = {}
+    if "pantry" in household:
+        story_races.edit_in_app(device, household["browser-races"])
+        show_list(device, picnic, "Picnic")
+        unsent["photo"] = story_pantry.take_photo_offline(device, "plates")
     device.add("lemonade")
     device.check("blanket")
     assert profile_copy.waiting(device.page) >= 2, "the edits are not in the outbox"
@@ -148,4 +190,4 @@ def fill_browser(device: Device, household: dict[str, Any]) -> dict[str, Any]:
         story_rows.edit_in_app(device, pair)
         story_rows.add_meanwhile(person_of(device.url, household["sessions"][0]), pair)
     items = [["blanket", True, 0], ["lemonade", False, 0], ["plates", False, 0]]
-    return {"lists": {picnic: items}}
+    return unsent | {"lists": {picnic: items}}

@@ -14,7 +14,7 @@ from device import Device
 from playwright.sync_api import expect
 from programs import PATIENCE_SECONDS
 from waiting import equals
-from web_app import show_list
+from web_app import move_in_app, show_list
 
 # Ids and names of two lists, and the rows of both at each stage.
 Pair = dict[str, Any]
@@ -43,7 +43,7 @@ def prepare(name: str, anna: Person, berts: Device) -> Pair:
     weekly = ids[0]
     for text in "0.5 kg flour", "2 onions", "soap":
         _add(anna, weekly, text)
-    _add_shops(show_list(berts, weekly, names[0]))
+    _add_shops(show_list(berts, weekly, names[0]), weekly)
     _add(anna, weekly, "12 eggs", "Market")
     _add(bert, weekly, "6 eggs", "Market")
     _add(bert, weekly, "6 rolls", "Bakery")
@@ -56,11 +56,16 @@ def prepare(name: str, anna: Person, berts: Device) -> Pair:
     return pair
 
 
-def _add_shops(device: Device) -> None:
-    """Only the app can."""
+def _add_shops(device: Device, list_id: str) -> None:
+    """In 0.3.0 only the app can."""
+    names = "Bakery", "Market"
+    if "/v1/lists/{list}/shops" in device.person.call("GET", "/openapi.json")["paths"]:
+        for name in names:
+            device.person.call("POST", f"/lists/{list_id}/shops", {"name": name})
+        return
     device.choose("Arrange aisles")
     sheet = device.page.get_by_role("dialog")
-    for name in "Bakery", "Market":
+    for name in names:
         sheet.get_by_role("button", name="Add a shop").click()
         sheet.get_by_role("textbox").fill(name)
         sheet.get_by_role("textbox").press("Enter")
@@ -102,12 +107,7 @@ def edit_in_app(device: Device, pair: Pair) -> None:
     with device.editor("soap") as sheet:
         sheet.get_by_role("group", name="Where to buy").get_by_role("button", name="Market").click()
         sheet.get_by_role("button", name="Save", exact=True).click()
-    with device.editor("onions") as sheet:
-        sheet.get_by_role("button", name="To another list").click()
-    dialog = device.page.get_by_role("dialog", name="To another list")
-    dialog.get_by_role("radio", name=pair["names"][1]).check()
-    dialog.get_by_role("button", name="Move", exact=True).click()
-    expect(dialog).to_have_count(0)
+    move_in_app(device, "onions", pair["names"][1])
     app_shows(device, pair, "edited")
 
 

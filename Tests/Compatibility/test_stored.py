@@ -7,7 +7,11 @@ from functools import partial
 import checks
 import pytest
 import redis_dump
+import story_guests
+import story_kit
+import story_pantry
 import story_push
+import story_races
 import story_ring
 import story_rows
 import story_tokens
@@ -18,7 +22,7 @@ from profile_copy import Profile
 from programs import PATIENCE_SECONDS, TODAY, output
 from story import log_in
 from waiting import equals
-from web_app import browser_of
+from web_app import device_in
 
 
 def releases_with(has):
@@ -29,6 +33,12 @@ def releases_with(has):
 
 def releases_that_stored(part):
     return releases_with(lambda fixture: fixture.tells_of(part))
+
+
+def stored_command_line(fixture, servers, name, user):
+    larder = CommandLine(TODAY, servers.folder / name)
+    larder.load((fixture.folder / f"{name}.sql").read_text(), user, servers.url)
+    return larder
 
 
 def schedules(fixture):
@@ -106,31 +116,81 @@ def test_a_subscription_is_notified_in_its_language(fixture, servers):
 @releases_that_stored("rows")
 def test_a_command_line_with_a_token_shows_and_delivers_sums_shops_and_a_move(fixture, servers):
     anna = log_in(servers.url, "anna")
-    larder = CommandLine(TODAY, servers.folder / "script")
-    larder.load((fixture.folder / "script.sql").read_text(), anna.user, servers.url)
+    larder = stored_command_line(fixture, servers, "script", anna.user)
     story_rows.command_line_delivers(larder, anna, fixture.read("story")["rows"]["script"])
 
 
 def test_the_command_line_delivers_unsent_edits_once_and_stays_logged_in(fixture, servers):
     unsent = fixture.read("story")["commandLine"]
-    larder = CommandLine(TODAY, servers.folder / "laptop")
-    larder.load((fixture.folder / "command-line.sql").read_text(), unsent["user"], servers.url)
+    larder = stored_command_line(fixture, servers, "command-line", unsent["user"])
     anna = log_in(servers.url, "anna")
     checks.command_line_delivers(larder, anna, unsent)
     checks.command_line_goes_on(larder, anna)
 
 
-def test_the_web_app_delivers_unsent_edits_once_and_stays_logged_in(fixture, servers):
+@releases_that_stored("pantry")
+def test_adding_a_product_brings_back_its_details_and_photo(fixture, servers):
+    pantry = fixture.read("story")["pantry"]
+    story_pantry.adding_recalls_a_product(log_in(servers.url, "anna"), pantry)
+
+
+@releases_that_stored("races")
+def test_the_command_line_has_its_products_finishes_a_move_and_merges_late_edits(fixture, servers):
+    household = fixture.read("story")
+    mia = log_in(servers.url, household["races"]["username"])
+    larder = stored_command_line(fixture, servers, "races", mia.user)
+    story_pantry.command_line_shows(larder, household["pantry"])
+    story_races.command_line_finishes(larder, mia, household["races"])
+
+
+@releases_that_stored("kit")
+def test_a_larderkit_program_opens_its_folder_and_delivers_unsent_edits_once(fixture, servers):
+    stored = fixture.read("story")["kit"]
+    kim = log_in(servers.url, stored["username"])
+    larder = stored_command_line(fixture, servers, "kit", kim.user)
+    story_kit.opens_and_delivers(larder, kim, stored)
+
+
+@releases_that_stored("kit")
+def test_a_larderkit_program_logs_in_edits_syncs_and_follows(fixture, servers, tmp_path):
+    story_kit.works(CommandLine(TODAY, tmp_path), log_in(servers.url, "anna"))
+
+
+@releases_that_stored("links")
+def test_links_and_guests_keep_their_rights_and_ended_ones_stay_ended(fixture, servers):
+    story_guests.keep_their_rights(log_in(servers.url, "anna"), fixture.read("story")["links"])
+
+
+@releases_that_stored("guest")
+def test_a_guests_command_line_delivers_unsent_edits_once(fixture, servers):
+    unsent = fixture.read("story")["guest"]
+    larder = stored_command_line(fixture, servers, "guest", unsent["user"])
+    checks.command_line_delivers(larder, log_in(servers.url, "anna"), unsent)
+
+
+@releases_that_stored("browser-guest")
+def test_a_guests_web_app_delivers_unsent_edits_once(fixture, servers, browser):
+    unsent = fixture.read("story")["browser-guest"]
+    with device_in(browser, servers.url, None, Profile(fixture.read("browser-guest"))) as device:
+        checks.browser_delivers(device, log_in(servers.url, "anna"), unsent)
+
+
+def test_the_web_app_delivers_unsent_edits_once_and_stays_logged_in(fixture, servers, browser):
     household = fixture.read("story")
     unsent = household["browser"]
     bert = log_in(servers.url, "bert")
-    with browser_of(bert, Profile(fixture.read("browser"))) as device:
+    if "pantry" in household:
+        story_races.servers_show(bert, household["browser-races"], "stored")
+    with device_in(browser, servers.url, bert, Profile(fixture.read("browser"))) as device:
         checks.browser_delivers(device, bert, unsent)
         checks.browser_goes_on(device, bert, next(iter(unsent["lists"])), "later")
         if "rows" in household:
             story_rows.app_delivers(device, household["rows"]["browser"])
             anna = log_in(servers.url, "anna")
             story_push.browser_keeps_its_choices(device, anna, household["push"])
+        if "pantry" in household:
+            story_races.app_finishes(device, household["browser-races"])
+            story_pantry.app_shows(device, household["pantry"])
 
 
 @releases_with(lambda fixture: "command larder backup" in fixture.surface("command"))
@@ -145,4 +205,8 @@ def test_a_backup_is_restored_to_empty_servers(fixture):
         if "ring" in household:
             story_ring.is_as_grown(servers, household["ring"])
             story_tokens.keep_their_scopes(log_in(servers.url, "anna"), household["tokens"])
+        if "pantry" in household:
+            story_guests.keep_their_rights(log_in(servers.url, "anna"), household["links"])
+            mia = log_in(servers.url, household["races"]["username"])
+            story_races.servers_show(mia, household["races"], "stored")
         servers.wait_replicated()

@@ -66,6 +66,8 @@ def commands(tour: Recorder) -> None:
             tour.larder("hana", f"tokens {line} --json")
     tour.larder("hana", SYNC, types_only=True)
     tour.record({"watch": "Kitchen", "by": "hana", "types_only": True})
+    if "command larder products" in tour.offered:
+        _products_and_links(tour)
     _failures(tour)
     tour.larder("ivo", "logout --json")
     _operators(tour)
@@ -83,6 +85,30 @@ def _sharing(tour: Recorder) -> None:
     tour.larder("hana", SYNC, types_only=True)
     tour.larder("hana", "members Kitchen --member ivo --role editor --json")
     tour.larder("ivo", "login ivo --json")
+
+
+def _products_and_links(tour: Recorder) -> None:
+    for line in (
+        "new Deli",
+        "shops Deli --add Stall",
+        "shops Deli --rename Stall --to Corner",
+        "add Deli '200 g olivs' --category Jars --shop Corner",
+        "check Deli olivs",
+        "rm Deli olivs --exact",
+        "products Deli --rename olivs --to olives",
+        "products Deli",
+        "add Deli olives",
+        "shops Deli",
+        "show Deli",
+        "products Deli --forget olives",
+        "shops Deli --remove Corner",
+    ):
+        tour.larder("hana", f"{line} --offline --json")
+    tour.larder("hana", SYNC, types_only=True)
+    tour.larder("hana", "share Deli --link --days 1 --json", keep={"url": "url", "url_id": "id"})
+    tour.larder("guest", "join $url --name Gil --json")
+    tour.larder("hana", "links Deli --json", reads=True)
+    tour.larder("hana", "links Deli --revoke $url_id --json")
 
 
 def _failures(tour: Recorder) -> None:

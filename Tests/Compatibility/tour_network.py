@@ -2,6 +2,7 @@
 so that it can be replayed alone."""
 
 import inboxes
+import photos
 import sync_wire
 from api import PASSWORD, ask
 from command_line import CommandLine
@@ -39,6 +40,9 @@ def api(tour: Recorder) -> None:
         _rows(tour)
         _tokens(tour)
         _notifications(tour)
+    if "route POST /v1/guests" in tour.offered:
+        _products(tour)
+        _links(tour)
     if "route GET /v1/admin" in tour.offered:
         _accounts(tour)
     tour.http("cleo", "DELETE /v1/sessions", 204)
@@ -122,6 +126,53 @@ def _notifications(tour: Recorder) -> None:
     tour.http("cleo", "POST /v1/lists/$baking/shopping", 204)
 
 
+def _products(tour: Recorder) -> None:
+    deli = "/v1/lists/$deli"
+    tour.http("cleo", "POST /v1/lists", 201, {"name": "Deli"}, keep={"deli": "id"})
+    tour.http("cleo", f"POST {deli}/shops", 201, {"name": "Stall"}, keep={"shop": "id"})
+    tour.http("cleo", f"PATCH {deli}/shops/$shop", 200, {"name": "Corner"})
+    olives = {"text": "200 g olives", "note": "black", "category": "Jars", "shops": ["$shop"]}
+    tour.http("cleo", f"POST {deli}/items", 201, olives, keep={"olives": "id"})
+    item, jpeg = f"{deli}/items/$olives", photos.taken(size=(16, 16)).hex()
+    tour.http("cleo", f"PUT {item}/photo", 200, jpeg=jpeg, keep={"photo": "photo"})
+    tour.http("cleo", f"PUT {item}/photo", 415, {"name": "no photo"})
+    for path in f"{item}/photo", f"{deli}/photos", f"{deli}/photos/$photo":
+        tour.http("cleo", f"GET {path}", 200)
+    served = tour.steps[-1]["answer"]["body"]
+    tour.http("cleo", "PUT /v1/lists/$other/photos/$photo", 204, jpeg=served)
+    tour.http("cleo", f"PATCH {item}", 200, {"target": 300})
+    seen = {"amounts": [{"number": "200", "unit": "g"}], "checked": False}
+    tour.http("cleo", f"PATCH {item}", 200, {"wishes": ["$olives"], "checked": True, "seen": seen})
+    chore = {"name": "sweep", "due": "2026-01-05", "repeat": "P1W", "weekdays": ["MO", "TH"]}
+    tour.http("cleo", f"POST {deli}/items", 201, chore, keep={"sweep": "id"})
+    tour.http("cleo", f"PATCH {deli}/items/$sweep", 200, {"checked": True, "today": "2026-01-05"})
+    tour.http("cleo", f"GET {deli}", 200)
+    tour.http("cleo", f"PATCH {item}", 200, {"checked": True})
+    tour.http("cleo", f"DELETE {item}", 204)
+    tour.http("cleo", f"GET {deli}/products", 200)
+    tour.http("cleo", f"POST {deli}/items", 201, {"text": "olives"}, keep={"olives": "id"})
+    tour.http("cleo", f"DELETE {item}/photo", 204)
+    tour.http("cleo", f"GET {item}/photo", 404)
+    tour.http("cleo", f"DELETE {deli}/shops/$shop", 204)
+    tour.http("cleo", "GET /v1/storage", 200, types_only=True)
+
+
+def _links(tour: Recorder) -> None:
+    deli, role = "/v1/lists/$deli", {"role": "editor", "expiresInSeconds": 3600}
+    tour.http("cleo", f"POST {deli}/links", 201, role, keep={"link": "token", "link_id": "id"})
+    keep = {"gil": "accessToken", "gil_refresh": "refreshToken"}
+    tour.http("", "POST /v1/guests", 201, {"token": "$link", "name": "Gil"}, keep=keep)
+    tour.http("", "POST /v1/sessions/refresh", 200, {"refreshToken": "$gil_refresh"})
+    tour.http("gil", f"POST {deli}/items", 201, {"name": "capers"})
+    tour.http("gil", f"PATCH {deli}", 403, {"name": "Mine"})
+    tour.http("dora", "POST /v1/links/join", 200, {"token": "$link"})
+    for part in "links", "members":
+        tour.http("cleo", f"GET {deli}/{part}", 200)
+    tour.http("cleo", f"DELETE {deli}/links/$link_id", 204)
+    tour.http("gil", f"GET {deli}", 401)
+    tour.http("", "POST /v1/guests", 404, {"token": "$link"})
+
+
 def _accounts(tour: Recorder) -> None:
     other = "another long phrase"
     tour.http("", "GET /v1/oidc/provider", 200)
@@ -191,6 +242,8 @@ def live(tour: Recorder) -> None:
     bridge = tour.player.servers.address("bridge")
     if ask(bridge, "GET", "/socket.io/?EIO=4&transport=polling")[0] == 200:
         _socket_io(tour)
+    if "route POST /v1/guests" in tour.offered:
+        _exact_copy(tour)
     tour.send("finn", "follow", [{"list": "12" * 16}])
     tour.receive("finn", "error")
     tour.send("finn", "unfollow", ["$list"])
@@ -209,6 +262,14 @@ def _changes(tour: Recorder) -> None:
     tour.receive("finn", "change", "$pegs")
     tour.http("finn", "PATCH /v1/lists/$list", 200, {"name": "Campsite"})
     tour.receive("finn", "change", "Campsite")
+
+
+def _exact_copy(tour: Recorder) -> None:
+    """It came with the same release as guests, and has no line in the surface."""
+    tour.send("gus", "follow", [{"list": "$list", "items": True, "context": ""}])
+    tour.record({"receive": "items", "by": "gus", "containing": "tent", "types_only": True})
+    tour.http("finn", "DELETE /v1/lists/$list/items/$tent", 204)
+    tour.receive("gus", "items", "$tent")
 
 
 def _socket_io(tour: Recorder) -> None:

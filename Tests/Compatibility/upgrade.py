@@ -10,8 +10,12 @@ import guest_rights
 import releases
 import rolling
 import story
+import story_guests
+import story_kit
+import story_pantry
 import story_products
 import story_push
+import story_races
 import story_ring
 import story_rows
 import story_tokens
@@ -20,7 +24,7 @@ from command_line import CommandLine
 from deployment import Deployment, deployed
 from device import Device
 from programs import TODAY, Build
-from web_app import browser_of
+from web_app import chromium, device_in
 
 # Services of earlier releases do not understand today's.
 FIRST_ROLLING = "4ff584e"
@@ -45,8 +49,13 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
     kept, updated = (CommandLine(old, servers.folder / name) for name in ("kept", "updated"))
     unsent = {larder: story.fill_command_line(larder, url) for larder in (kept, updated)}
     scripts = [CommandLine(old, servers.folder / name) for name in ("old script", "new script")]
-    with browser_of(bert) as device:
+    with (
+        chromium() as browser,
+        device_in(browser, url, bert) as device,
+        device_in(browser, url, None) as guests,
+    ):
         household |= story.fill_since_030(servers, household, device, *scripts)
+        household |= story.fill_since_040(servers, household, device, guests, "old-", "new-")
         unsent_in_browser = story.fill_browser(device, household)
         upgrade(servers)
         checks.lists_are_whole(release, url, household)
@@ -59,6 +68,9 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
             story_rows.app_delivers(device, household["rows"]["browser"])
             story_push.browser_keeps_its_choices(device, anna, household["push"])
             print("ok  it shows sums, shops and a move made offline, and is still notified")
+        if "pantry" in household:
+            _test_browsers_since_040(device, guests, anna, household)
+            _test_since_040(servers, old, anna, household)
     checks.command_line_delivers(kept, anna, unsent[kept])
     checks.command_line_goes_on(kept, anna)
     print("ok  the old command line delivers its edits once, refreshes, and syncs both ways")
@@ -92,6 +104,36 @@ def _test_since_030(
     story_ring.drain(servers)
     checks.lists_are_whole(release, servers.url, household)
     print("ok  the grown ring is kept, and can be drained without loss")
+
+
+def _test_browsers_since_040(
+    berts: Device, guests: Device, anna: Person, household: dict[str, Any]
+) -> None:
+    story_races.app_finishes(berts, household["browser-races"])
+    story_pantry.app_shows(berts, household["pantry"])
+    print("ok  it has finished a move and merged late edits, and shows products and a photo")
+    guests.go_online()
+    checks.browser_delivers(guests, anna, household["browser-guest"])
+    print("ok  a guest's old web app delivers its edits once")
+
+
+def _test_since_040(
+    servers: Deployment, old: Build, anna: Person, household: dict[str, Any]
+) -> None:
+    story_pantry.adding_recalls_a_product(anna, household["pantry"])
+    story_guests.keep_their_rights(anna, household["links"])
+    print("ok  a product is recalled, and links and guests keep their rights")
+    for prefix, build, whose in ("old-", old, "the old"), ("new-", TODAY, "today's"):
+        names = [prefix + name for name in story.FOLDERS_SINCE_040]
+        races, guest, kit = (CommandLine(build, servers.folder / name) for name in names)
+        race, unsent, stored = (household[name] for name in names)
+        story_pantry.command_line_shows(races, household["pantry"])
+        story_races.command_line_finishes(races, story.log_in(servers.url, race["username"]), race)
+        checks.command_line_delivers(guest, anna, unsent)
+        print(f"ok  {whose} command line finishes a move, merges late edits, and stays a guest")
+        story_kit.opens_and_delivers(kit, story.log_in(servers.url, stored["username"]), stored)
+        story_kit.works(CommandLine(build, servers.folder / f"{prefix}empty"), anna)
+        print(f"ok  a program with {whose} LarderKit opens its folder, and all its calls work")
 
 
 def _test_browser(device: Device, person: Person, unsent: dict[str, Any], old: Build) -> None:

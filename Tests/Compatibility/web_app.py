@@ -8,7 +8,7 @@ import inboxes
 from api import Person
 from device import Device
 from notifying import subscribing_at
-from playwright.sync_api import expect, sync_playwright
+from playwright.sync_api import Browser, expect, sync_playwright
 from profile_copy import Profile
 from programs import PATIENCE_SECONDS
 
@@ -28,22 +28,40 @@ def show_list(device: Device, list_id: str, name: str) -> Device:
     return device
 
 
+def move_in_app(device: Device, name: str, to: str) -> None:
+    with device.editor(name) as sheet:
+        sheet.get_by_role("button", name="To another list").click()
+    dialog = device.page.get_by_role("dialog", name="To another list")
+    dialog.get_by_role("radio", name=to).check()
+    dialog.get_by_role("button", name="Move", exact=True).click()
+    expect(dialog).to_have_count(0)
+
+
 @contextmanager
-def browser_of(person: Person, profile: Profile | None = None) -> Iterator[Device]:
-    """A browser with the data of `profile`, or a new one in which the person logs in."""
+def chromium() -> Iterator[Browser]:
     expect.set_options(timeout=PATIENCE_SECONDS * 1000)
-    with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
-        context = browser.new_context(locale="en-GB", reduced_motion="reduce")
+    with (
+        sync_playwright() as playwright,
+        playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"]) as browser,
+    ):
+        yield browser
+
+
+@contextmanager
+def device_in(
+    browser: Browser, url: str, person: Person | None, profile: Profile | None = None
+) -> Iterator[Device]:
+    """It has the data of `profile`, or else the person logs in. A guest's has no person."""
+    with browser.new_context(locale="en-GB", reduced_motion="reduce") as context:
         context.set_default_timeout(PATIENCE_SECONDS * 1000)
         if profile:
-            profile.restore_into(context, person.url)
+            profile.restore_into(context, url)
         allow = ALLOW_NOTIFICATIONS + subscribing_at(inboxes.named("browser"))
         context.add_init_script(f'if ("PushManager" in window) {{ {allow} }}')
-        device = Device(context, person.url, person, f"{person.username}'s browser")
+        name = person.username if person else "a guest"
+        device = Device(context, url, person, f"{name}'s browser")
         device.expects("status of 401")  # an access token is refused before it is refreshed
-        if not profile:
+        if person and not profile:
             device.open().log_in()
         yield device
         assert not device.unexpected, device.unexpected
-        browser.close()
