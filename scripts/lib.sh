@@ -10,11 +10,13 @@ LARDER_HOME="$(realpath -m "${LARDER_HOME:-$ROOT/.larder}")"
 BIN="$ROOT/.build/release"
 TEST_PYTHON="$ROOT/.build/python"
 
-# Debug information takes long to compile and link, and images strip it. Symbols stay without it.
-SWIFT_OPTIONS=(-c release -debug-info-format "${LARDER_DEBUG_INFO:-none}")
+# The compiler checks its own intermediate code, which takes up to two fifths of its time and does not
+# change its output. The checks of our code, when compiling and when running, are not affected.
+SWIFTC_OPTIONS=(-Xfrontend -sil-verify-none -Xfrontend -disable-sil-ownership-verifier -Xfrontend -disable-llvm-verify)
 
 # The programs of a deployment: all services in one, the command line, and each service alone.
-PROGRAMS=(larderd larder gateway ring-router storage-replica sync-batcher bridge)
+SERVICE_PROGRAMS=(gateway ring-router storage-replica sync-batcher bridge)
+PROGRAMS=(larderd larder "${SERVICE_PROGRAMS[@]}")
 
 # The Debian packages that building and running need.
 BUILD_PACKAGES=(libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)
@@ -29,6 +31,8 @@ die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
 # shellcheck source=scripts/machine.sh
 . "$ROOT/scripts/machine.sh"
+# shellcheck source=scripts/cache.sh
+. "$ROOT/scripts/cache.sh"
 
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
 
@@ -48,25 +52,18 @@ install_packages() {
   as_root env DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
 
-# Installs Python packages into a virtual environment, unless it has them from the same file.
-install_python() { # FOLDER REQUIREMENTS [OPTION-OF-PIP...]
-  local installed="$1/installed-${2##*/}"
-  cmp --silent "$2" "$installed" && return
-  say "installing the Python packages of ${2#"$ROOT/"}"
-  [ -x "$1/bin/pip" ] || python3 -m venv "$1"
-  "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile "${@:3}" -r "$2"
-  cp "$2" "$installed"
+need_test_packages() {
+  install_packages rsync "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
 }
 
-need_test_packages() {
-  install_packages "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
+need_test_python() {
+  "$ROOT/scripts/install-python" "$TEST_PYTHON" Tests/requirements.txt --no-deps Tests/SocketServer/Clients/bundles.txt
 }
 
 need_test_tools() {
   need_test_packages
-  install_python "$TEST_PYTHON" "$ROOT/Tests/requirements.txt"
-  install_python "$ROOT/.build/bull" "$ROOT/Tests/Scripts/bull-v6.txt"
-  install_python "$TEST_PYTHON" "$ROOT/Tests/SocketServer/Clients/bundles.txt" --no-deps
+  need_test_python
+  "$ROOT/scripts/install-python" .build/bull Tests/Scripts/bull-v6.txt
 }
 
 need_swift() {
@@ -85,15 +82,15 @@ build() { # PRODUCT...
   local product
   for product in "$@"; do grep -qF "\"$product\"" "$ROOT/Package.swift" || die "Package.swift has no product $product"; done
   say "building the programs"
-  LARDER_BUILD_ONLY="$*" swift_build programs
+  LARDER_BUILD_ONLY="$*" "$ROOT/scripts/build-swift" programs release
 }
 
 # Builds what a deployment needs: the programs, by default all, and meanwhile the list app.
 build_everything() { # [PROGRAM...]
   [ $# -gt 0 ] || set -- "${PROGRAMS[@]}"
   need_swift
-  need_room "$ROOT"
-  install_packages "${BUILD_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
+  need_memory "$(memory)"
+  install_packages rsync "${BUILD_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
   say "building the list app for browsers"
   # A pipeline, because Ctrl-C would not reach a background job.
   { "$ROOT/scripts/build-webapp" >&2 || die "the list app could not be built"; } | build "$@"
@@ -106,51 +103,6 @@ need_built() { # PROGRAM...
   for page in webapp studio; do
     [ -e "$ROOT/.build/$page/index.html" ] || die "$ROOT/.build/$page is missing: scripts/build-webapp makes it"
   done
-}
-
-# The two copies of BoringSSL have 500 files of C++, and much of their time would go into reading the
-# same standard headers. The options are those that SwiftPM gives them; clang refuses a mismatch, so
-# other versions of Swift go without. Checked by content, the headers stay valid if apt replaces them
-# during a build.
-precompile_cxx_headers() {
-  local CXX_HEADERS="$ROOT/.build/cxx-headers"
-  CXX_OPTIONS=()
-  # A debug build optimises C++ too: otherwise each password would take seconds to hash.
-  [[ " ${SWIFT_OPTIONS[*]} " != *" debug "* ]] || CXX_OPTIONS=(-Xcxx -O2)
-  [[ "$(swiftc --version 2>&1)" == *"Swift version 6.3"* ]] || return 0
-  CXX_OPTIONS+=(-Xcxx -include-pch -Xcxx "$CXX_HEADERS.pch" -Xcxx -fpch-validate-input-files-content)
-  # A file with a new date would have all of them compiled again.
-  [ -s "$CXX_HEADERS.h" ] ||
-    printf '#include <%s>\n' algorithm array atomic cstdint iterator memory optional string_view type_traits utility >"$CXX_HEADERS.h"
-  "${CC:-$(toolchain)/bin/clang}" -x c++-header -std=c++17 -O2 -fblocks -fPIC -fpch-instantiate-templates \
-    -fpch-validate-input-files-content "$CXX_HEADERS.h" -o "$CXX_HEADERS.pch"
-}
-
-swift_build() { # WHAT OPTION...
-  local log="$ROOT/.build/build.log"
-  mkdir -p "$ROOT/.build"
-  precompile_cxx_headers
-  # The compilers are faster with the allocator that the programs link anyway, and with large pages.
-  (cd "$ROOT" && LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1 swift build -j "$(build_jobs)" "${SWIFT_OPTIONS[@]}" "${CXX_OPTIONS[@]}" "${@:2}") 2>&1 | tee "$log" | show_steps "$1" || {
-    grep -A 5 'error:' "$log" >&2 || tail -n 20 "$log" >&2
-    die "$1 could not be built; the whole output is in $log"
-  }
-}
-
-# Shows the steps that a build prints, such as "[312/922] Compiling NIOPosix": on a terminal in one
-# line that changes, in a log every half minute.
-show_steps() { # PRODUCT
-  local step shown=-30
-  while IFS= read -r step; do
-    [[ "$step" == [[:upper:][]* ]] || continue # neither a warning nor what belongs to one
-    if [ -t 1 ]; then
-      printf '\r\033[K%.78s' "$1: $step"
-    elif [ $((SECONDS - shown)) -ge 30 ]; then
-      echo "$1: $step"
-      shown=$SECONDS
-    fi
-  done
-  [ ! -t 1 ] || printf '\r\033[K'
 }
 
 # Makes sure that LARDER_HOME is not a copy. A copy has the process ids, ports and passwords of the

@@ -31,9 +31,9 @@ need_disk() { # FOLDER NEEDED
 Make room, or build elsewhere: compose/guide/platforms.md"
 }
 
-need_room() { # FOLDER-OF-THE-SOURCE
+need_room() { # FOLDER
   need_memory "$(memory)"
-  [ -e "$1/.build/release" ] || need_disk "$1" $BUILD_DISK
+  need_disk "$1" $BUILD_DISK
 }
 
 # Prints how many compilers may run at once: one a core, if the memory holds them.

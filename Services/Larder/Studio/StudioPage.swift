@@ -7,8 +7,9 @@ struct StudioPage: Sendable {
         "index.html": "text/html; charset=utf-8", "studio.js": "text/javascript; charset=utf-8",
         "studio.css": "text/css; charset=utf-8", "icon.svg": "image/svg+xml",
     ]
-    /// From the folder of the program: in the image, in a package, and in a build.
-    private static let places = ["studio", "../share/larder/studio", "../../studio"]
+    /// From the folder of the program: in the image, in a package, in `.build/release`, and
+    /// after a plain `swift build`.
+    private static let places = ["studio", "../share/larder/studio", "../studio", "../../studio"]
 
     private var files: [String: (type: String, bytes: [UInt8])] = [:]
 
