@@ -13,6 +13,8 @@ TEST_PYTHON="$ROOT/.build/python"
 # The compiler checks its own intermediate code, which takes up to two fifths of its time and does not
 # change its output. The checks of our code, when compiling and when running, are not affected.
 SWIFTC_OPTIONS=(-Xfrontend -sil-verify-none -Xfrontend -disable-sil-ownership-verifier -Xfrontend -disable-llvm-verify)
+# The compilers are faster with the allocator that the programs link anyway, and with large pages.
+COMPILER_ALLOCATOR=(LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1)
 
 # The programs of a deployment: all services in one, the command line, and each service alone.
 SERVICE_PROGRAMS=(gateway ring-router storage-replica sync-batcher bridge)
