@@ -54,7 +54,7 @@ final class LocalCopy {
         let preferred = "LARDER_SYNC_WAIT_SECONDS"
         let name = environment[preferred] == nil ? "LARDER_WAIT_SECONDS" : preferred
         guard let seconds = Int(environment[name] ?? "1"), (1...3_600).contains(seconds) else {
-            throw DeviceError(.usage, "bad_wait", "\(name) is a number from 1 to 3600.")
+            throw DeviceError(.usage, "bad_wait", "\(name) is a whole number from 1 to 3600.")
         }
         return .seconds(seconds)
     }

@@ -131,6 +131,6 @@ extension APIError {
         .registrationClosed, "This server takes no new accounts.")
     fileprivate static let invitationNeeded = APIError(
         .invitationNeeded,
-        "A new account needs an invitation: ask the owner of a list for one. A link for anyone is none."
+        "A new account needs an invitation: ask the owner of a list for one. A link for anyone is not an invitation."
     )
 }
