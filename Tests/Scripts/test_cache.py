@@ -183,3 +183,13 @@ def test_swift_reuses_unchanged_modules_and_notices_every_change(first, second):
     first.write("Package.swift", without)
     done = run(*first.compiler, variables=first.variables)
     assert done.returncode == 1 and "main.swift imports Words" in done.stderr, done.stderr
+
+
+@pytest.mark.parametrize(
+    ("module", "level"), [("X509", "-Onone"), ("Crypto", "-O"), ("ConfigurationFile", "-O")]
+)
+def test_only_listed_modules_are_left_unoptimised(first, module, level):
+    wrapper, source = first.root / "scripts/swiftc-wrapper", first.root / "Services/main.swift"
+    options = ["-module-name", module, "-c", "-wmo", "-O", "-driver-print-jobs"]
+    jobs = output(run(wrapper, *options, source, variables={"SWIFT_EXEC_MANIFEST": "swiftc"}))
+    assert [word for word in jobs.split() if word.startswith("-O")] == [level]
