@@ -15,15 +15,7 @@ V8_FLAGS = (
     "--no-memory-reducer",
     "--single-threaded-gc",
 )
-# Drawing and the network run in the browser's main process, and no GPU is emulated. The list of
-# features replaces Playwright's, so it repeats the one for screenshots.
-CPU_SAVING_OPTIONS = [
-    f"--js-flags={' '.join(V8_FLAGS)}",
-    "--in-process-gpu",
-    "--disable-gpu",
-    "--disable-software-rasterizer",
-    "--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2",
-]
+CPU_SAVING_OPTIONS = [f"--js-flags={' '.join(V8_FLAGS)}"]
 
 
 def make_visibility_checks_cheap(default_timeout: float) -> None:
