@@ -72,10 +72,14 @@ package struct ByteReader: Sendable {
     package mutating func string() throws(DecodingFailure) -> String {
         let length = try count()
         defer { position += length }
-        let utf8 = content.span.extracting(position..<position + length)
-        do { return String(copying: try UTF8Span(validating: utf8)) } catch {
-            throw .malformed(.text)
+        let text = content.withUnsafeBufferPointer { all -> String? in
+            let utf8 = UnsafeBufferPointer(rebasing: all[position..<position + length])
+            // Decoding replaces what is not UTF-8, so only valid bytes come out as they went in.
+            let text = String(decoding: utf8, as: UTF8.self)
+            return text.withBytes { $0.elementsEqual(utf8) } ? text : nil
         }
+        guard let text else { throw .malformed(.text) }
+        return text
     }
 
     /// Throws unless everything was read.

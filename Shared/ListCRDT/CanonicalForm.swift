@@ -49,7 +49,7 @@ extension Delta {
         writer.byte(kind.rawValue)
         writer.context(loose)
         writer.grouped(entries.count, key: { entries[$0].key }) { writer, index in
-            writer.entryDelta(entries.span[index].value)
+            entries.withUnsafeBufferPointer { writer.entryDelta($0[index].value) }
         }
         return writer.bytes
     }
@@ -80,7 +80,7 @@ extension Document {
         writer.byte(kind.rawValue)
         writer.context(context)
         writer.grouped(keys.count, key: { keys[$0] }) { writer, index in
-            writer.entry(values.span[index])
+            values.withUnsafeBufferPointer { writer.entry($0[index]) }
         }
         return writer.bytes
     }
@@ -107,7 +107,7 @@ extension CanonicalWriter {
         context(delta.covered)
         context(delta.replaced)
         count(delta.versions.count)
-        if !delta.versions.isEmpty { versions(delta.versions.span) }
+        if !delta.versions.isEmpty { delta.versions.withUnsafeBufferPointer { versions($0) } }
     }
 
     /// The lowest bit of the first number says whether `replaced` follows, because it is nearly
@@ -115,7 +115,7 @@ extension CanonicalWriter {
     mutating func entry(_ entry: borrowing Entry) {
         count(entry.versions.count * 2 + (entry.replaced.isEmpty ? 0 : 1))
         if !entry.replaced.isEmpty { context(entry.replaced) }
-        if !entry.versions.isEmpty { versions(entry.versions.span) }
+        if !entry.versions.isEmpty { entry.versions.withUnsafeBufferPointer { versions($0) } }
     }
 
     /// Writes entries grouped by collection: the number of collections, then for each its number,

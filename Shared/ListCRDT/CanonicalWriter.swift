@@ -102,7 +102,7 @@ struct CanonicalWriter: ~Copyable {
         }
     }
 
-    private mutating func registers(_ registers: Span<Fields.Slot<Register>>) {
+    private mutating func registers(_ registers: UnsafeBufferPointer<Fields.Slot<Register>>) {
         for index in registers.indices {
             out.varint(
                 UInt64(registers[index].field.rawValue) << 3
@@ -117,7 +117,7 @@ struct CanonicalWriter: ~Copyable {
         }
     }
 
-    private mutating func counters(_ counters: Span<Fields.Slot<Counter>>) {
+    private mutating func counters(_ counters: UnsafeBufferPointer<Fields.Slot<Counter>>) {
         for index in counters.indices {
             out.varint(UInt64(counters[index].field.rawValue) << 3 | CanonicalReader.counterTag)
             stamp(counters[index].content.epoch)
@@ -147,18 +147,17 @@ struct CanonicalWriter: ~Copyable {
         previousBytes = bytes
     }
 
-    /// Takes spans because they lend their elements, where arrays return copies and count
-    /// references. Never take the span of an empty array: in WebAssembly its memory is not aligned,
-    /// which traps.
-    mutating func versions(_ versions: Span<Version>) {
+    /// Takes buffers because they lend their elements, where arrays return copies and count
+    /// references. The span of an array would need macOS 26.
+    mutating func versions(_ versions: UnsafeBufferPointer<Version>) {
         for index in versions.indices {
             dot(versions[index].dot)
             count(versions[index].fields.registers.count + versions[index].fields.counters.count)
             if !versions[index].fields.registers.isEmpty {
-                registers(versions[index].fields.registers.span)
+                versions[index].fields.registers.withUnsafeBufferPointer { registers($0) }
             }
             if !versions[index].fields.counters.isEmpty {
-                counters(versions[index].fields.counters.span)
+                versions[index].fields.counters.withUnsafeBufferPointer { counters($0) }
             }
         }
     }

@@ -168,12 +168,9 @@ package struct Document: Hashable, Sendable {
         let standing = entries[key]
         let before = standing?.shown ?? Fields()
         var fields = before
-        fields.convertCount(for: changes)
-        fields.keepAmendment(before: changes)
+        fields.prepareAmount(for: changes)
         for change in changes { fields.apply(change.joining(standing), stamp: stamp) }
-        fields.keepUntick(of: before)
-        fields.keepTickedTarget(of: before)
-        fields.overwrite(.reconciled, with: nil)
+        fields.finishAmount(after: before)
         guard !Document.needsName(key, in: kind) || fields[.name]?.text?.isEmpty == false else {
             return Delta(kind: kind)
         }

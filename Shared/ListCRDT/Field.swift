@@ -42,7 +42,7 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let author = Field(rawValue: 22)
     package static let amendedBy = Field(rawValue: 23)
     /// A counter: each change of an item's amount adds one, and its undo takes one off. See
-    /// `Fields.reconcile`, also for the next five.
+    /// `reconcileAmounts`, also for the next five.
     package static let amendments = Field(rawValue: 24)
     /// The time at which counting began, and that of the epoch for which this holds.
     package static let countedSince = Field(rawValue: 25)

@@ -16,6 +16,18 @@ package struct Fields: Hashable, Sendable {
 
     package init() {}
 
+    init(joining versions: [Fields]) {
+        self.init()
+        for version in versions {
+            if version.isDeparture {
+                self = version
+                return
+            }
+            merge(version)
+        }
+        reconcileAmounts(of: versions)
+    }
+
     package var isEmpty: Bool { registers.isEmpty && counters.isEmpty }
 
     package subscript(field: Field) -> Value? {

@@ -1,9 +1,8 @@
 extension String {
-    /// Calls `body` with the string's UTF-8 bytes, without copying them. Only strings from
-    /// Objective-C may lack contiguous UTF-8, and none occur here. Iterating over a view of the
-    /// string would support those too, with code that makes up a tenth of the WebAssembly module.
+    /// Calls `body` with the string's UTF-8 bytes. Only a string from Objective-C is copied for that.
+    /// Iterating over a view of the string would take far more code in WebAssembly.
     func withBytes<Result>(_ body: (UnsafeBufferPointer<UInt8>) -> Result) -> Result {
-        // swift-format-ignore: NeverForceUnwrap
-        utf8.withContiguousStorageIfAvailable(body)!
+        var text = self
+        return text.withUTF8(body)
     }
 }
