@@ -88,6 +88,17 @@ func tests(
         exclude: excluded, swiftSettings: optimised ? settings : unoptimised)
 }
 
+/// Apps that use LarderKit may take any compatible version. Our scripts build with the lowest, so that a
+/// commit's programs are the same whenever they are built.
+func dependency(
+    _ repository: String, from version: Version, traits: Set<Package.Dependency.Trait> = [.defaults]
+) -> Package.Dependency {
+    let url = "https://github.com/\(repository)"
+    return Context.environment["LARDER_BUILD_ONLY"] == nil
+        ? .package(url: url, from: version, traits: traits)
+        : .package(url: url, exact: version, traits: traits)
+}
+
 let argumentParser = Target.Dependency.product(
     name: "ArgumentParser", package: "swift-argument-parser")
 let asyncHTTPClient = Target.Dependency.product(
@@ -120,28 +131,28 @@ let servicePrograms: [Target] = services.map {
 
 let package = Package(
     name: "larder",
-    platforms: [.macOS(.v15)],
+    platforms: [.macOS(.v15), .iOS(.v18)],
     products: [
         .executable(name: "larderd", targets: ["LarderdMain"]),
         .executable(name: "larder", targets: ["LarderMain"]),
         .library(name: "LarderKit", targets: ["LarderKit"]),
     ] + services.map { .executable(name: $0.program, targets: ["\($0.part)Main"]) },
     dependencies: [
-        .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
-        .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),
-        .package(url: "https://github.com/apple/swift-crypto", exact: "4.5.2"),
-        .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
-        .package(url: "https://github.com/apple/swift-metrics", exact: "2.13.0"),
-        .package(url: "https://github.com/apple/swift-nio", exact: "2.101.2"),
-        .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
-        .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
+        dependency("apple/swift-argument-parser", from: "1.8.2"),
+        dependency("apple/swift-collections", from: "1.6.0"),
+        dependency("apple/swift-crypto", from: "4.5.2"),
+        dependency("apple/swift-log", from: "1.16.2"),
+        dependency("apple/swift-metrics", from: "2.13.0"),
+        dependency("apple/swift-nio", from: "2.101.2"),
+        dependency("apple/swift-nio-ssl", from: "2.37.6"),
+        dependency("groue/GRDB.swift", from: "7.10.0"),
         // SwiftPM passes several traits in a random order, so every other build would compile it again.
-        .package(
-            url: "https://github.com/hummingbird-project/hummingbird", exact: "2.28.1",
+        dependency(
+            "hummingbird-project/hummingbird", from: "2.28.1",
             traits: ["FullFoundation"]),
-        .package(url: "https://github.com/swift-server/async-http-client", exact: "1.37.0"),
-        .package(url: "https://github.com/swift-server/swift-service-lifecycle", exact: "2.13.0"),
-        .package(url: "https://github.com/vapor/jwt-kit", exact: "5.7.1"),
+        dependency("swift-server/async-http-client", from: "1.37.0"),
+        dependency("swift-server/swift-service-lifecycle", from: "2.13.0"),
+        dependency("vapor/jwt-kit", from: "5.7.1"),
     ],
     targets: [
         // Pure
@@ -152,6 +163,7 @@ let package = Package(
         module("SocketIO"),
         module("PlainText"),
         module("ItemRules", ["ListCRDT", "PlainText"]),
+        module("ListCommands", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
         module("ListFiles", ["ItemRules", "ListCRDT", "PlainText"]),
 
         // Adapters
@@ -189,7 +201,7 @@ let package = Package(
         module(
             "ReplicaStore",
             [
-                "ItemRules", "ListCRDT", "PlainText", "ReplicaCore", "SyncProtocol",
+                "ItemRules", "ListCRDT", "ListCommands", "PlainText", "ReplicaCore", "SyncProtocol",
                 asyncHTTPClient,
                 crypto, grdb, nioCore, nioHTTP1, nioPosix, nioSSL, nioWebSocket,
             ]),
@@ -222,7 +234,7 @@ let package = Package(
                 folders: ["Access", "Directory", "Documents", "Jobs", "Photos"],
                 ["Bus", "GatewayHTTP", "ItemRules", "PlainText", "Ring", logging, metrics]),
             gateway("GatewaySync", folders: ["Sync"], ["GatewayDocuments"]),
-            gateway("GatewayLists", folders: ["Lists"], ["GatewayDocuments"]),
+            gateway("GatewayLists", folders: ["Lists"], ["GatewayDocuments", "ListCommands"]),
             gateway(
                 "GatewayAccounts", folders: ["Accounts", "Guests", "SignOn"],
                 ["GatewayDocuments", argumentParser, asyncHTTPClient]),
@@ -287,15 +299,21 @@ let package = Package(
             tests("SyncProtocol", ["ListCRDT", "SyncProtocol", "TestSupport"]),
             tests("Ring", ["ListCRDT", "Ring", "TestSupport"], optimised: true),
             tests(
-                "ItemRules", ["ItemRules", "ListCRDT", "PlainText", "TestSupport"],
+                "ItemRules", ["ItemRules", "MemoryStorage", "TestSupport"],
                 excluding: ["dates.json", "typed.json"]),
             tests(
                 "ListFiles",
                 ["ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "TestSupport"]),
+            .target(
+                name: "MemoryStorage", dependencies: ["ListCommands"], path: "Tests/MemoryStore",
+                swiftSettings: settings),
+            tests(
+                "ListCommands", ["MemoryStorage", "ReplicaStore", "TestSupport", crypto, grdb],
+                excluding: ["README.md", "transcripts"]),
             .target(name: "RowLaws", path: "Tests/Rows/Laws", swiftSettings: settings),
             .target(
                 name: "RowChecker",
-                dependencies: ["ItemRules", "ListCRDT", "PlainText", "RowLaws"],
+                dependencies: ["MemoryStorage", "RowLaws"],
                 path: "Tests/Rows/Checker", swiftSettings: settings),
             tests("Rows", ["RowChecker", "RowLaws", "TestSupport"], in: "Rows/Checks"),
             tests("SocketIO", ["SocketIO"]),
@@ -379,7 +397,8 @@ let package = Package(
             .target(
                 name: "Chaos",
                 dependencies: [
-                    "Bus", "ListCRDT", "Postgres", "ReplicaCore", "ReplicaStore", "Ring",
+                    "Bus", "ListCRDT", "MemoryStorage", "Postgres", "ReplicaCore", "ReplicaStore",
+                    "Ring",
                     "ShardStore",
                     "SyncProtocol", "TestStack",
                     "TestSupport", asyncHTTPClient, logging, nioCore, nioHTTP1,
@@ -455,9 +474,18 @@ let package = Package(
         ]
 )
 
+// The names of all targets must differ from an app's own. The servers run only on Linux, so elsewhere the
+// package has only LarderKit.
+#if os(Linux)
+    let kitOnly = Context.environment["LARDER_KIT_ONLY"].map { _ in "LarderKit" }
+#else
+    let kitOnly: String? = "LarderKit larder-kit-example"
+#endif
+
 // SwiftPM builds either one product or all, and always all tests. So the scripts name the products
 // and targets that they need in LARDER_BUILD_ONLY, and the package shrinks to these and what they use.
-if let asked = Context.environment["LARDER_BUILD_ONLY"]?.split(separator: " ").map(String.init) {
+if let names = Context.environment["LARDER_BUILD_ONLY"] ?? kitOnly {
+    let asked = names.split(separator: " ").map(String.init)
     package.products.removeAll { !asked.contains($0.name) }
     let programs = package.products.compactMap { $0 as? Product.Executable }
     var needed = Set(asked + programs.flatMap(\.targets))

@@ -1,3 +1,4 @@
+internal import ListCommands
 import ArgumentParser
 import ItemRules
 import LarderKit
@@ -140,7 +141,7 @@ struct UncheckCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await items.each("unchecked", done: true) { writer, list, item in
-            try writer.perform(.untick(anew: false), on: item, of: list)
+            try writer.perform(.untick(anew: false), on: [item], of: list)
             return nil
         }
     }
@@ -177,7 +178,7 @@ struct TakeCommand: AsyncParsableCommand {
         let (item, count) = (item, count)
         let (list, before) = try await copy.edit(list) { writer, list in
             let row = try writer.rows(named: [item], in: list)[0]
-            try writer.perform(.take(count), on: row, of: list)
+            try writer.perform(.take(count), on: [row], of: list)
             return row
         }
         let document = try await copy.store.document(list)
@@ -236,7 +237,7 @@ struct EditCommand: AsyncParsableCommand {
                 try others + plan.changes(of: row, in: list, writer)
                 + shops.changes(in: list, writer)
             let amount = NewAmount.stored(target: target, unit: unit.map { $0.isEmpty ? nil : $0 })
-            try writer.perform(.change(amount: amount, details: details), on: row, of: list)
+            try writer.perform(.change(amount: amount, details: details), on: [row], of: list)
             return row
         }
         // With several units, a bare number does not say what it has become.
@@ -261,11 +262,8 @@ struct MoveCommand: AsyncParsableCommand {
         let (item, after) = (item, after)
         let (list, (id, names)) = try await copy.edit(list) { writer, list in
             let rows = try writer.rows(named: [item] + (after.map { [$0] } ?? []), in: list)
-            var before = rows.dropFirst().first?.id
-            for wish in rows[0].wishes {
-                try writer.move(wish.id, of: list, after: before)
-                before = wish.id
-            }
+            let placement: ItemPlacement = rows.count > 1 ? .after(rows[1].id) : .top
+            try writer.run(editing: [list]) { $0.reorder([rows[0].ids], to: placement, in: list) }
             return (rows[0].id, rows.map(\.name.string))
         }
         let place = names.dropFirst().first.map { "after \($0)" } ?? "to the top"

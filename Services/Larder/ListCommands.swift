@@ -108,7 +108,7 @@ struct RenameCommand: AsyncParsableCommand {
             } else {
                 let row = try writer.rows(named: [rest[0]], in: list, to: .destroy)[0]
                 let name = try ReplicaWriter.checked(rest[1], of: "item")
-                try writer.perform(.change(name: Text(name)), on: row, of: list)
+                try writer.perform(.change(name: Text(name)), on: [row], of: list)
             }
         }
         try await copy.finish(list, ["renamed to \(rest.last ?? "")"])

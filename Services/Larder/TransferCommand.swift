@@ -27,7 +27,7 @@ struct TransferCommand: AsyncParsableCommand {
         let (named, items, to, copy) = (list, items, to, copy)
         let purpose: NameChoice.Purpose = copy ? .use : .destroy
         let (target, _) = try await local.edit(to) { writer, target in
-            _ = try writer.destination(target, from: writer.list(named: named, to: purpose))
+            try writer.checkDestination(target, from: writer.list(named: named, to: purpose))
         }
         let (source, (made, words, photos)) = try await local.edit(named, to: purpose) {
             writer, source in

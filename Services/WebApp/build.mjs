@@ -111,7 +111,7 @@ function writeGuide() {
 function prepare() {
     for (const name of ["src", "studio", "react.mjs"]) cpSync(join(app, name), join(work, name), { recursive: true });
     cpSync(join(app, "public"), out, { recursive: true });
-    for (const path of ["core/listcrdt.wasm", "core/rules.wasm", "io/files.wasm"]) cpSync(join(wasm, basename(path)), join(work, "src", path));
+    for (const path of ["core/larder.wasm", "io/files.wasm"]) cpSync(join(wasm, basename(path)), join(work, "src", path));
     writeGuide();
     shakeReact();
     esbuild("react.mjs", "--outfile=react.js");

@@ -28,7 +28,7 @@ package struct Adding: Sendable {
 
     private var table: RowTable
     private let products: Products
-    private let hand: Hand
+    private let author: Author
     /// Stands for the device in the ids of fresh wishes, which count their index.
     private static let unborn = UInt64.max
     /// How many wishes of a row are looked at, so that adding costs the same on any list.
@@ -38,17 +38,19 @@ package struct Adding: Sendable {
     /// - Parameter wishes: at least those of the list that are for the same things as the drafts.
     package init(
         _ drafts: [ItemDraft], to wishes: [Wish], knowing products: Products = Products([]),
-        by hand: Hand
+        by author: Author
     ) {
-        (table, self.hand, self.products) = (RowTable(wishes, today: hand.today), hand, products)
+        (table, self.author, self.products) = (
+            RowTable(wishes, today: author.today), author, products
+        )
         for draft in drafts { results.append(add(draft)) }
     }
 
     /// Retires the ticked rows in whose place these wishes come from another list.
-    static func makingRoom(for drafts: [ItemDraft], among wishes: [Wish], by hand: Hand)
+    static func makingRoom(for drafts: [ItemDraft], among wishes: [Wish], by author: Author)
         -> [EntryEdit]
     {
-        var adding = Adding([], to: wishes, by: hand)
+        var adding = Adding([], to: wishes, by: author)
         for draft in drafts { _ = adding.retire(for: draft, Sameness.thing(draft.said.name)) }
         return adding.edits
     }
@@ -70,7 +72,7 @@ package struct Adding: Sendable {
         }
         let product = products.named(name)
         guard let first = open.first else {
-            guard let old = Recall(draft, from: ticked, by: hand) else {
+            guard let old = Recall(draft, from: ticked, by: author) else {
                 return (.added, make(product?.recalled(for: draft) ?? draft))
             }
             let isOverruled = ticked.contains { product?.overrules($0) == true }
@@ -117,7 +119,7 @@ package struct Adding: Sendable {
             // The date of what is done says nothing. What repeats is the same on any of its dates.
             let isOtherDay =
                 draft.repetition?.unit == .week && draft.due?.weekday != row.details.due?.weekday
-                && draft.due != nil && draft.due != hand.today && draft.repetition?.days == 0
+                && draft.due != nil && draft.due != author.today && draft.repetition?.days == 0
             if state == .checked && !draft.checked || row.details.repetition != nil && !isOtherDay {
                 asked.due = nil
             }
@@ -163,7 +165,7 @@ package struct Adding: Sendable {
     /// Records the wish without an amount of its own. What repeats is wanted now.
     private mutating func second(_ host: Wish, in index: Int, with draft: ItemDraft) -> Place {
         guard host.id.high != Self.unborn else { return place(host.id) }
-        let day = draft.due ?? hand.today
+        let day = draft.due ?? author.today
         edits += table.rows[index].each { $0.waking(on: day) }.filter { $0.id.high != Self.unborn }
         var wish = draft
         wish.say(draft.said.name, nil)
@@ -181,7 +183,7 @@ package struct Adding: Sendable {
     private mutating func replaceOwn(in index: Int, by draft: ItemDraft, within: EntryID?) -> Place?
     {
         let own = table.rows[index].wishes.suffix(Self.lookedAtMax).lastIndex {
-            (hand.owns($0) || $0.id.high == Self.unborn) && $0.draft.said.amount == nil
+            (author.owns($0) || $0.id.high == Self.unborn) && $0.draft.said.amount == nil
                 && $0.draft.repetition == nil && $0.draft.acquired == 0
                 && (within == nil || $0.draft.isSeconding && $0.draft.within == within)
         }

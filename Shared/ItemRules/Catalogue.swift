@@ -48,7 +48,7 @@ package struct Catalogue: Sendable {
     private static let german = Catalogue(.german)
     private static let arabic = Catalogue(.arabic)
 
-    private init(_ language: Language) {
+    @inline(never) private init(_ language: Language) {
         self.language = language
         describing = Folding.words(Language.describing.column(language.rawValue))
         ignored = Folding.words(Groceries.ignored.column(language.rawValue))

@@ -32,11 +32,11 @@ package struct EntryEdit: Sendable {
 }
 
 extension FieldChange {
-    static func text(_ field: Field, _ text: String?) -> FieldChange {
+    package static func text(_ field: Field, _ text: String?) -> FieldChange {
         .set(field, text.map { .string($0) } ?? .null)
     }
 
-    static func assignee(_ user: UserID?) -> FieldChange {
+    package static func assignee(_ user: UserID?) -> FieldChange {
         .set(.assignee, user.map { .bytes($0.bytes) } ?? .null)
     }
 }

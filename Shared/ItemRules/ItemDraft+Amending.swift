@@ -1,7 +1,7 @@
 internal import ListCRDT
 internal import PlainText
 
-/// How the name and amount of one wish are written, so that `Fields.reconcile` can merge them.
+/// How the name and amount of one wish are written, so that `reconcileAmounts` can merge them.
 extension ItemDraft {
     private static let signaturesMax = 12
 
@@ -13,9 +13,9 @@ extension ItemDraft {
         name = [(isUneven ? said.amount?.words : nil) ?? "", words].phrase.string
     }
 
-    mutating func sign(_ hand: Hand) {
+    mutating func sign(_ author: Author) {
         let number = (Text(amendedBy ?? "") + (said.amount?.words ?? "")).bytes.reduce(
-            hand.person.rawValue
+            author.person.rawValue
         ) {
             ($0 ^ $0 >> 32 ^ UInt64($1)).scattered
         }

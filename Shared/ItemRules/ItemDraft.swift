@@ -1,33 +1,106 @@
 package import ListCRDT
-package import PlainText
 
 /// What an item's entry holds, apart from its position.
+///
+/// Its storage is copy-on-write. The rules pass drafts around all the time, and the code that copies
+/// each field would be a large part of the WebAssembly module.
 package struct ItemDraft: Hashable, Sendable {
-    package var name: String
-    package var target: Int64?
+    private struct Values: Hashable {
+        var (name, acquired, checked) = ("", Int64(0), false)
+        var unit, note, category, series, amendedBy: String?
+        var assignee, photo, origin, within: Identifier?
+        var target: Int64?
+        var due: CivilDate?
+        var repetition: Repetition?
+        var shops: ShopSet?
+        var author: ReplicaID?
+    }
+
+    private final class Box: @unchecked Sendable {  // guard: only its sole owner writes to it
+        var values: Values
+
+        init(_ values: Values) { self.values = values }
+    }
+
+    private var box = Box(Values())
+
+    package var name: String {
+        get { box.values.name }
+        set { unshared().values.name = newValue }
+    }
+    package var target: Int64? {
+        get { box.values.target }
+        set { unshared().values.target = newValue }
+    }
     /// The unit in which `target` and `acquired` count.
-    package var unit: String?
-    package var acquired: Int64 = 0
-    package var checked = false
-    package var note, category: String?
-    package var assignee: UserID?
-    package var due: CivilDate?
-    package var repetition: Repetition?
-    package var shops: ShopSet?
-    package var photo: Identifier?
+    package var unit: String? {
+        get { box.values.unit }
+        set { unshared().values.unit = newValue }
+    }
+    package var acquired: Int64 {
+        get { box.values.acquired }
+        set { unshared().values.acquired = newValue }
+    }
+    package var checked: Bool {
+        get { box.values.checked }
+        set { unshared().values.checked = newValue }
+    }
+    package var note: String? {
+        get { box.values.note }
+        set { unshared().values.note = newValue }
+    }
+    package var category: String? {
+        get { box.values.category }
+        set { unshared().values.category = newValue }
+    }
+    package var assignee: UserID? {
+        get { box.values.assignee }
+        set { unshared().values.assignee = newValue }
+    }
+    package var due: CivilDate? {
+        get { box.values.due }
+        set { unshared().values.due = newValue }
+    }
+    package var repetition: Repetition? {
+        get { box.values.repetition }
+        set { unshared().values.repetition = newValue }
+    }
+    package var shops: ShopSet? {
+        get { box.values.shops }
+        set { unshared().values.shops = newValue }
+    }
+    package var photo: Identifier? {
+        get { box.values.photo }
+        set { unshared().values.photo = newValue }
+    }
     /// See `Series`.
-    package var series: String?
+    package var series: String? {
+        get { box.values.series }
+        set { unshared().values.series = newValue }
+    }
     /// The wish that this one asks for again. Wishes with one origin are *twins*, and count once.
-    package var origin: EntryID?
+    package var origin: EntryID? {
+        get { box.values.origin }
+        set { unshared().values.origin = newValue }
+    }
     /// The wish whose amount and details stand for this one, while both are listed. Zero if it only
     /// says again what was listed, and equal to `origin` if its own were recalled.
-    package var within: EntryID?
+    package var within: EntryID? {
+        get { box.values.within }
+        set { unshared().values.within = newValue }
+    }
     /// A replica of the person for whom a gateway added it.
-    package var author: ReplicaID?
+    package var author: ReplicaID? {
+        get { box.values.author }
+        set { unshared().values.author = newValue }
+    }
     /// A word for each of the last changes that led to its amount, by which an undo finds its own.
-    package var amendedBy: String?
+    package var amendedBy: String? {
+        get { box.values.amendedBy }
+        set { unshared().values.amendedBy = newValue }
+    }
 
-    package init(
+    @inline(never) package init(
         name: String, target: Int64? = nil, unit: String? = nil, note: String? = nil,
         category: String? = nil
     ) {
@@ -35,97 +108,12 @@ package struct ItemDraft: Hashable, Sendable {
         (self.note, self.category) = (note, category)
     }
 
-    /// Reads the amount in a line.
-    package init(line: Text) {
-        let words = line.squeezed
-        if let typed = TypedItem(words), let whole = typed.amount.whole {
-            self.init(name: typed.name.string, target: whole.target, unit: whole.unit)
-        } else {
-            self.init(name: words.string)
-        }
+    @inline(never) private mutating func unshared() -> Box {
+        if !isKnownUniquelyReferenced(&box) { box = Box(box.values) }
+        return box
     }
 
-    /// Reads a line as the add box does: its amount, and the date at its end.
-    package init(typed line: Text, today: CivilDate) {
-        let ending = Plan.ending(line, today: today)
-        self.init(line: ending?.rest ?? line)
-        (due, repetition) = (ending?.plan.due, ending?.plan.repetition)
-    }
+    package static func == (left: Self, right: Self) -> Bool { left.box.values == right.box.values }
 
-    /// Reads pasted text. Bullets are left out, and among several lines so are headings.
-    package static func all(typed text: Text, today: CivilDate) -> [ItemDraft] {
-        let lines = text.lines.filter { !$0.trimmed.isEmpty }
-        return lines.compactMap { words in
-            let line = MarkedLine(words)
-            if case .heading = line.mark {
-                return lines.count > 1 ? nil : ItemDraft(typed: words, today: today)
-            }
-            var draft = ItemDraft(typed: line.text, today: today)
-            draft.checked = line.isChecked
-            return line.text.isEmpty ? nil : draft
-        }
-    }
-
-    /// What is wanted, and how much. A counter holds whole numbers, so a fraction or a range stays
-    /// in the name, where devices of any release show it, and is read from there.
-    package var said: (name: Text, amount: Amount?) {
-        let words = Text(name)
-        if let target, target > 0 { return (words, Amount(target, unit)) }
-        guard TypedNumber.mayBeUneven(words), let typed = TypedItem(words.squeezed),
-            typed.amount.whole == nil
-        else {
-            return (words, nil)
-        }
-        return (typed.name, typed.amount)
-    }
-
-    /// What is still wanted of its target, at least 0.
-    package var remaining: Int64? { target.map { Counted($0, unit, acquired: acquired).remaining } }
-
-    /// The reverse of `said`.
-    package mutating func say(_ words: Text, _ amount: Amount?) {
-        let whole = amount?.whole
-        let before = whole == nil ? amount?.words : nil
-        name = [before ?? "", words].phrase.string
-        (target, unit) = whole?.target == 0 ? (nil, nil) : (whole?.target, whole?.unit)
-    }
-
-    /// Takes the note, category, shops, photo, person and dates that it lacks.
-    mutating func complete(with other: ItemDraft) {
-        if note.isBlank { note = other.note }
-        if category.isBlank { category = other.category }
-        (assignee, due) = (assignee ?? other.assignee, due ?? other.due)
-        if shops == nil { shops = other.shops }
-        if photo == nil { photo = other.photo }
-        if repetition == nil { (repetition, series) = (other.repetition, other.series) }
-    }
-
-    /// Whether it was added for something that was wanted already, which is no news.
-    package var isSeconding: Bool { within != nil && within != origin }
-
-    /// Without what ties it to other wishes and to its author.
-    var loose: ItemDraft {
-        var draft = self
-        (draft.origin, draft.within, draft.author, draft.amendedBy) = (nil, nil, nil, nil)
-        return draft
-    }
-
-    var texts: [(field: Field, text: String?)] {
-        [
-            (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
-            (.repetition, repetition?.text), (.series, series), (.origin, origin?.hex),
-            (.shops, shops?.text), (.within, within?.hex), (.author, author?.hex),
-            (.weekdays, repetition?.weekdays), (.photo, photo?.hex),
-        ]
-    }
-
-    /// The fields of a new entry.
-    package var changes: [FieldChange] {
-        var changes = texts.compactMap { field, text in text.map { FieldChange.text(field, $0) } }
-        if let assignee { changes.append(.set(.assignee, .bytes(assignee.bytes))) }
-        if let target { changes.append(.setTarget(.quantity, target)) }
-        if acquired > 0 { changes.append(.add(.quantity, acquired)) }
-        if checked { changes.append(.set(.checked, .bool(true))) }
-        return changes
-    }
+    package func hash(into hasher: inout Hasher) { hasher.combine(box.values) }
 }

@@ -48,12 +48,14 @@ extension ItemRow {
 
     /// The last wishes change first, on every device. Plus and minus begin with the person's own,
     /// which nobody else's undo takes away.
-    func drafts(_ amount: Amount, preferring hand: Hand? = nil) -> [ItemDraft] {
+    func drafts(_ amount: Amount, preferring author: Author? = nil) -> [ItemDraft] {
         var (drafts, finest) = (wishes.map { $0.draft }, Sum(amount))
         var terms = terms.filter { $0.amount.high > 0 }
         if terms.isEmpty { terms = [plainTerm] }
         var fitting = terms.filter { $0.unit.dimension == finest.unit.dimension && $0.size != nil }
-        func isOwn(_ term: Sum) -> Bool { term.members.contains { hand?.owns(wishes[$0]) == true } }
+        func isOwn(_ term: Sum) -> Bool {
+            term.members.contains { author?.owns(wishes[$0]) == true }
+        }
         fitting = fitting.filter { !isOwn($0) } + fitting.filter(isOwn)
         var shares = [(term: fitting.first ?? terms[0], amount: amount)]
         if var rest = finest.size, fitting.count > 1, rest >= fitting[0].size ?? 0 {

@@ -26,32 +26,33 @@ extension ItemRow {
         for wish in wishes.dropFirst() { join(wish, named: wish.draft.said.name) }
     }
 
-    package func edits(_ action: RowAction, by hand: Hand) -> [EntryEdit] {
+    package func edits(_ action: RowAction, by author: Author) -> [EntryEdit] {
         switch action {
         case .tick:
             // What only asked for a repeating item is done with this occurrence.
             let spent = wishes.filter {
                 details.repetition != nil && $0.draft.repetition == nil && $0.draft.isSeconding
             }
-            return each { $0.ticking(on: hand.today) } + Mending.retiring(spent)
+            return each { $0.ticking(on: author.today) } + Mending.retiring(spent)
         case .untick(let anew):
             let isComplete = counted.map { $0.acquired >= $0.target } ?? false
-            return each { $0.unticking(on: hand.today, anew: anew && isComplete) }
+            return each { $0.unticking(on: author.today, anew: anew && isComplete) }
         case .take(let count): return taking(count)
         case .pick(let count):
             guard let whole = counted else { return [] }
             let now = max(0, min(whole.target, whole.acquired.plus(count)))
             let taken = taking(now.plus(whole.acquired.times(-1)))
             guard count > 0, now == whole.target else { return taken }
-            return (details.repetition == nil ? taken : []) + edits(.tick, by: hand)
+            return (details.repetition == nil ? taken : []) + edits(.tick, by: author)
         case .step(let up):
             let next = (counted ?? Counted(0, details.unit)).stepped(up: up)
-            return changing(to: drafts(Amount(next.target, next.unit), preferring: hand), by: hand)
+            return changing(
+                to: drafts(Amount(next.target, next.unit), preferring: author), by: author)
         case .change(let name, let amount, let details):
             var drafts = drafts(for: amount)
             if let name { for index in drafts.indices { drafts[index].rename(name) } }
-            return changing(to: drafts, anew: amount?.countsAnew ?? false, and: details, by: hand)
-        case .retype(let line): return edits(reading(line), by: hand)
+            return changing(to: drafts, anew: amount?.countsAnew ?? false, and: details, by: author)
+        case .retype(let line): return edits(reading(line), by: author)
         case .remove: return Mending.removing(wishes)
         }
     }
@@ -63,11 +64,12 @@ extension ItemRow {
 
     /// One operation for each wish, because conflicts are found in the last one.
     private func changing(
-        to drafts: [ItemDraft], anew: Bool = false, and details: [FieldChange] = [], by hand: Hand
+        to drafts: [ItemDraft], anew: Bool = false, and details: [FieldChange] = [],
+        by author: Author
     ) -> [EntryEdit] {
         zip(wishes, drafts).compactMap { wish, draft in
             var draft = draft
-            if draft.said.amount != wish.draft.said.amount { draft.sign(hand) }
+            if draft.said.amount != wish.draft.said.amount { draft.sign(author) }
             let restarts = anew && (wishes.count == 1 || draft.acquired != 0)
             // An item that never had days gets no field for them.
             let own = details.filter {

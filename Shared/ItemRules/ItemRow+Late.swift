@@ -4,21 +4,21 @@ internal import PlainText
 /// its author has missed, and is not merged with them. These give it the outcome of the merge.
 extension ItemRow {
     /// The tick of somebody who saw these amounts.
-    package func ticking(having seen: [Amount], by hand: Hand) -> [EntryEdit] {
+    package func ticking(having seen: [Amount], by author: Author) -> [EntryEdit] {
         if wishes.allSatisfy({ $0.draft.checked }) { return [] }
-        return settling(seen) ?? edits(.tick, by: hand)
+        return settling(seen) ?? edits(.tick, by: author)
     }
 
     /// Opens the ticked wishes that somebody has raised without seeing the tick.
     ///
     /// - Parameter before: the wishes before the raise.
-    package func reopening(beyond before: [Wish], by hand: Hand) -> [EntryEdit] {
+    package func reopening(beyond before: [Wish], by author: Author) -> [EntryEdit] {
         wishes.flatMap { wish -> [EntryEdit] in
             guard wish.draft.checked, let row = ItemRow(seen: [wish]),
                 let ticked = ItemRow(seen: before.filter { $0.id == wish.id }),
                 let taken = row.settling(ticked.amounts)
             else { return [] }
-            return row.edits(.untick(anew: false), by: hand) + taken
+            return row.edits(.untick(anew: false), by: author) + taken
         }
     }
 

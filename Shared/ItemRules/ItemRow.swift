@@ -17,6 +17,7 @@ package struct ItemRow: Sendable {
     private var sorter: ReplicaID
 
     package var id: EntryID { wishes[0].id }
+    package var ids: [EntryID] { wishes.map { $0.id } }
 
     /// The rows of a list, each in the place of its first wish.
     package static func all(_ wishes: [Wish], today: CivilDate) -> [ItemRow] {

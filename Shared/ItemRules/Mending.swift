@@ -56,10 +56,7 @@ package enum Mending: Sendable {
             ? arrived > last.moved || (arrived, last.list) > (own.arrived, here.list)
             : there != nil && last.movedTo == nil
         if here.retired != nil, here.wish != nil || hasMoved {
-            self = .edit([
-                EntryEdit(EntryKey(.items, own.id), adopting: EntryKey(.retired, own.id)),
-                EntryEdit(id: own.id, in: .retired, changes: nil),
-            ])
+            self = .edit(Self.restoring(own.id))
         } else if hasMoved {
             self = .follow(last.list)
         } else if let next = last.movedTo, last.moved >= own.arrived, trail.count <= Self.movesMax,
@@ -80,18 +77,9 @@ package enum Mending: Sendable {
         ids.dropLast(rememberedMax).map { EntryEdit(id: $0, in: collection, changes: nil) }
     }
 
-    package static func forgetting(in document: Document) -> [EntryEdit] {
-        [DocumentCollection.retired, .moved].flatMap { collection -> [EntryEdit] in
-            let entries = document.entries.filter { $0.key.collection == collection }
-            guard entries.count > rememberedMax else { return [] }
-            let aged = entries.map { ($0.value.shown.latestStamp ?? .zero, $0.key.id) }
-            return forgetting(aged.sorted(by: <).map { $0.1 }, in: collection)
-        }
-    }
-
     /// A late edit brings a wish back, and must find its tick. One with a long note is forgotten at
     /// once, so that removing it makes room on a full list.
-    static func removing(_ wishes: [Wish]) -> [EntryEdit] {
+    package static func removing(_ wishes: [Wish]) -> [EntryEdit] {
         var room = rememberedMax
         return wishes.flatMap {
             guard $0.draft.checked, room > 0, $0.draft.note?.utf8.count ?? 0 <= noteBytesMax else {
@@ -109,6 +97,14 @@ package enum Mending: Sendable {
                 EntryEdit(id: $0.id, changes: nil),
             ]
         }
+    }
+
+    /// Merges a retired item into the list again.
+    package static func restoring(_ id: EntryID) -> [EntryEdit] {
+        [
+            EntryEdit(EntryKey(.items, id), adopting: EntryKey(.retired, id)),
+            EntryEdit(id: id, in: .retired, changes: nil),
+        ]
     }
 
     /// One version says the same to every release.

@@ -3,7 +3,7 @@ internal import PlainText
 
 /// What a list remembers of one thing.
 ///
-/// It is not `Equatable`: comparing strings, even to nil, brings Unicode's tables into `rules.wasm`.
+/// It is not `Equatable`: comparing strings, even to nil, brings Unicode's tables into WebAssembly.
 package struct Product: Sendable {
     package var id = EntryID.zero
     /// Its name, category, shops, note, photo and usual amount. The category is empty if it is to have

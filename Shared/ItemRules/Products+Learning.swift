@@ -7,23 +7,6 @@ extension Products {
     package static let noteBytesMax = 1_000
     private static let overruledMax = 16
 
-    /// Whether the action may change a product, so that they have to be read.
-    package static func follow(_ action: RowAction, on row: ItemRow) -> Bool {
-        switch action {
-        case .remove: row.wishes.contains { $0.draft.checked }
-        case .change(_, _, let details): !details.isEmpty
-        default: false
-        }
-    }
-
-    package mutating func note(_ action: RowAction, on row: ItemRow, today: CivilDate) {
-        switch action {
-        case .remove: learn(from: row.wishes, today: today)
-        case .change(let name, _, let details): correct(row, named: name, by: details)
-        default: break
-        }
-    }
-
     /// Learns from the wishes that an add or a move replaces.
     package mutating func learn(from edits: [EntryEdit], to wishes: [Wish], today: CivilDate) {
         let gone = Set(edits.filter { $0.removesItem }.map { $0.id })
@@ -45,7 +28,7 @@ extension Products {
 
     /// A category and a photo hold at once. A note and shops may be for this time only, and hold when
     /// the item is bought. Taking one off an item takes it off its product.
-    private mutating func correct(_ row: ItemRow, named new: Text?, by changes: [FieldChange]) {
+    package mutating func correct(_ row: ItemRow, named new: Text?, by changes: [FieldChange]) {
         let (name, had) = (
             new.map { ItemDraft(name: $0.string).said.name } ?? row.name, row.details
         )
@@ -67,7 +50,9 @@ extension Products {
     }
 
     /// The wishes for it get its new name, unless theirs says more, as “onions, chopped” does.
-    package mutating func rename(_ name: Text, to new: Text, listed wishes: [Wish], by hand: Hand)
+    package mutating func rename(
+        _ name: Text, to new: Text, listed wishes: [Wish], by author: Author
+    )
         -> [EntryEdit]
     {
         guard let old = named(name).map({ Sameness.thing(Text($0.details.name)) }) else {
@@ -78,7 +63,7 @@ extension Products {
         return wishes.flatMap { wish -> [EntryEdit] in
             let own = wish.draft.said.name
             guard Sameness.thing(own) == old, Sameness.bare(own) == own else { return [] }
-            return ItemRow(seen: [wish])?.edits(change, by: hand) ?? []
+            return ItemRow(seen: [wish])?.edits(change, by: author) ?? []
         }
     }
 

@@ -8,10 +8,10 @@ struct Recall {
     let place: EntryID
 
     /// Nil without rows.
-    init?(_ asked: ItemDraft, from rows: [ItemRow], by hand: Hand) {
+    init?(_ asked: ItemDraft, from rows: [ItemRow], by author: Author) {
         let (name, amount) = asked.said
         // Without an amount all devices choose alike, so that they make twins.
-        let own = amount == nil ? nil : rows.first { $0.wishes.contains(where: hand.owns) }
+        let own = amount == nil ? nil : rows.first { $0.wishes.contains(where: author.owns) }
         guard let row = own ?? rows.first else { return nil }
         var kept = row.details
         (kept.due, kept.series) = (nil, nil)

@@ -20,8 +20,4 @@ extension [ShopView] {
         return id
     }
 
-    /// The fields of a new shop. It begins with the order of the first.
-    package func adding(_ name: Value) -> [FieldChange] {
-        [.set(.name, name), .text(.aisles, first?.aisles.map { Text($0) }.joined("\n").string)]
-    }
 }

@@ -13,9 +13,6 @@ package struct Transfer: Sendable {
             (self.id, self.shops, self.members) = (id, shops, members)
         }
 
-        package init(_ id: DocumentID, _ list: ListView) {
-            self.init(id, shops: list.allShops, members: list.members.map { $0.user })
-        }
     }
 
     private let source, target: Side
@@ -49,11 +46,13 @@ package struct Transfer: Sendable {
     }
 
     /// Retires the ticked rows of the target whose things arrive. A ticked row that is moved joins them.
-    package func makingRoom(for wishes: [Wish], among there: [Wish], isCopy: Bool, by hand: Hand)
+    package func makingRoom(
+        for wishes: [Wish], among there: [Wish], isCopy: Bool, by author: Author
+    )
         -> [EntryEdit]
     {
         let arriving = wishes.filter { isCopy || !$0.draft.checked }
-        return Adding.makingRoom(for: arriving.map { carried($0.draft) }, among: there, by: hand)
+        return Adding.makingRoom(for: arriving.map { carried($0.draft) }, among: there, by: author)
     }
 
     /// The edit of the target that moves a wish there; the caller adds a position. The wish keeps
@@ -115,7 +114,7 @@ package struct Transfer: Sendable {
 
 extension EntryID {
     /// It does not depend on the way taken, and the half that names the author stays.
-    func moved(from source: DocumentID, to target: DocumentID) -> EntryID {
+    package func moved(from source: DocumentID, to target: DocumentID) -> EntryID {
         let distance =
             (source.high.scattered ^ source.low).scattered
             ^ (target.high.scattered ^ target.low).scattered

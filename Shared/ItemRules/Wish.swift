@@ -38,7 +38,7 @@ package struct Wish: Sendable {
 }
 
 /// Who acts, and the date where they are.
-package struct Hand: Sendable {
+package struct Author: Sendable {
     /// Any replica of the person.
     package let person: ReplicaID
     package let today: CivilDate

@@ -1,3 +1,4 @@
+internal import ListCommands
 package import ItemRules
 package import ListCRDT
 internal import PlainText
@@ -19,7 +20,11 @@ extension LarderStore {
 
     /// Checks off as much as the row showed when it was read. One that repeats moves on to its next
     /// date.
-    public func check(_ row: Row) async throws(LarderError) { try await perform(.tick, on: row) }
+    public func check(_ row: Row) async throws(LarderError) {
+        try await edit(row) { editor, current, _, list in
+            for ids in current { editor.tick(ids, having: row.seen.row.amounts, in: list) }
+        }
+    }
 
     /// Opens a row that was checked off.
     public func uncheck(_ row: Row) async throws(LarderError) {
@@ -29,12 +34,94 @@ extension LarderStore {
     /// Removes a row, but not what has been added to it since it was read.
     public func remove(_ row: Row) async throws(LarderError) { try await perform(.remove, on: row) }
 
-    private func perform(_ action: RowAction, on row: Row) async throws(LarderError) {
-        _ = try await LarderError.catching {
-            try await edit(.id(row.list.document)) {
-                try $0.perform(action, onSeen: row.seen.row, of: $1)
+    /// Gives a row an amount such as “3” or “1.5 kg”, or none. A bare number keeps the row's unit. What
+    /// has been added to the row since it was read comes on top.
+    public func setAmount(_ text: String?, of row: Row) async throws(LarderError) {
+        let (typed, unit) = (Text(text ?? "").trimmed, row.seen.row.amounts.first?.said.unit ?? "")
+        guard let amount = typed.isEmpty ? Amount(0, nil) : Amount(field: typed, unit: unit) else {
+            throw LarderError(
+                DeviceError.refused("invalid_amount", "“\(typed.string.prefix(40))” is no amount."))
+        }
+        try await edit(row) { editor, _, seen, list in
+            var entered = RowEdit(amount: .typed(amount))
+            entered.wasOpen = !row.isDone
+            editor.edit([seen], entered, in: list)
+        }
+    }
+
+    /// Gives a row a note, or none.
+    public func setNote(_ note: String?, of row: Row) async throws(LarderError) {
+        try await edit(row) { editor, _, seen, list in
+            editor.edit(
+                [seen], RowEdit(details: [.text(.note, Text(note ?? "").trimmed.nonEmpty?.string)]),
+                in: list)
+        }
+    }
+
+    /// Moves a row to the end of another list. If the server refuses it there, it comes back.
+    public func move(_ row: Row, to list: List.ID) async throws(LarderError) {
+        try await transfer(row, to: list, copying: false)
+    }
+
+    /// Adds what a row asks for to another list.
+    public func copy(_ row: Row, to list: List.ID) async throws(LarderError) {
+        try await transfer(row, to: list, copying: true)
+    }
+
+    /// “Done shopping”: puts the checked rows away, and remembers them as products. Rows that repeat stay.
+    public func clearChecked(in list: List.ID) async throws(LarderError) {
+        try await edit(list) { writer, list in
+            try writer.run(editing: [list]) {
+                $0.clearTicked(among: $0.store.itemIDs(for: nil, in: list), in: list)
             }
         }
+    }
+
+    private func transfer(_ row: Row, to target: List.ID, copying: Bool) async throws(LarderError) {
+        try await edit(row.list) { writer, list in
+            _ = try row.current(in: writer)
+            _ = try writer.transfer(
+                [row.seen.row], from: list, to: target.document, copying: copying)
+        }
+    }
+
+    private func perform(_ action: RowAction, on row: Row) async throws(LarderError) {
+        try await edit(row) { editor, _, seen, list in editor.perform(action, on: [seen], in: list)
+        }
+    }
+
+    private func edit(
+        _ row: Row,
+        _ body:
+            @escaping @Sendable (
+                ListEditor<SQLiteListStore>, _ current: [[EntryID]], _ seen: [EntryID], DocumentID
+            ) -> Void
+    ) async throws(LarderError) {
+        try await edit(row.list) { writer, list in
+            let current = try row.current(in: writer)
+            try writer.run(editing: [list]) { body($0, current, row.seen.row.ids, list) }
+        }
+    }
+
+    func edit(
+        _ list: List.ID,
+        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID) throws -> Void
+    ) async throws(LarderError) {
+        _ = try await LarderError.catching { try await edit(Choice.id(list.document), body) }
+    }
+}
+
+extension LarderStore.Row {
+    /// The rows that its items are in by now. Throws if there are none.
+    fileprivate func current(in writer: ReplicaWriter) throws -> [[EntryID]] {
+        let ids = Set(seen.row.ids)
+        let rows = try writer.rows(of: list.document).map(\.ids).filter {
+            !ids.isDisjoint(with: $0)
+        }
+        guard !rows.isEmpty else {
+            throw DeviceError.refused("unknown_item", "“\(name.visible)” is no longer on the list.")
+        }
+        return rows
     }
 }
 
@@ -68,15 +155,18 @@ extension LarderStore {
         _ choice: Choice,
         _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID) throws -> Value
     ) async throws -> (list: DocumentID, result: Value) {
-        try await replica.edit { writer in
+        let (list, result, step) = try await replica.edit { writer in
+            let list: DocumentID
             switch choice {
-            case .id(let list): return (list, try body(&writer, list))
+            case .id(let id): list = id
             case .name(let name, let purpose, let isExact):
                 writer.takesExactNames = isExact
-                let list = try writer.list(named: name, to: purpose)
-                return (list, try body(&writer, list))
+                list = try writer.list(named: name, to: purpose)
             }
+            return (list, try body(&writer, list), writer.undoStep)
         }
+        history.add(step)
+        return (list, result)
     }
 }
 

@@ -9,6 +9,7 @@ package import ReplicaStore
 /// ``sync(patience:)`` brings it to the server. Tasks and processes may share a folder.
 public struct LarderStore: Sendable {
     let replica: ReplicaStore
+    let history = UndoHistory()
 
     package init(replica: ReplicaStore) { self.replica = replica }
 

@@ -90,7 +90,7 @@ package struct ListFollower: Sendable {
             switch message {
             case .following(list, let context, let delta):
                 await tell(.live)
-                if let delta { try await store.join(delta, into: list) }
+                if let delta { try await join(delta, tell) }
                 try await catchUp(with: context, tell)
                 try await look(tell)
             case .unfollowed(list):
@@ -98,7 +98,7 @@ package struct ListFollower: Sendable {
             case .digest(list, let context): try await catchUp(with: context, tell)
             case .change(let change) where change.list == list:
                 if let delta = change.delta {
-                    try await store.join(delta, into: list)
+                    try await join(delta, tell)
                 } else {
                     try await sync(tell)
                 }
@@ -118,10 +118,15 @@ package struct ListFollower: Sendable {
         try await sync(tell)
     }
 
+    private func join(_ delta: Delta, _ tell: Tell) async throws {
+        let repaired = try await store.join(delta, into: list)
+        if !repaired.isEmpty { try await sync(tell, and: repaired) }
+    }
+
     @discardableResult
-    private func sync(_ tell: Tell) async throws -> SyncOutcome {
+    private func sync(_ tell: Tell, and others: [DocumentID] = []) async throws -> SyncOutcome {
         let report = try await SyncEngine(store)
-            .run(.only([list]), patience: .zero, limit: .seconds(10))
+            .run(.only([list] + others), patience: .zero, limit: .seconds(10))
         await tell(.synced(report))
         if case .unfinished(let why) = report.outcome {
             await tell(.trouble(.tryAgain("unreachable", why)))

@@ -98,3 +98,21 @@ extension EntryTable: RandomAccessCollection {
 
     package subscript(index: Int) -> (key: EntryKey, value: Entry) { (keys[index], values[index]) }
 }
+
+/// The entries of one collection lie side by side, so the others need not be looked at.
+extension EntryTable {
+    package func count(in collection: DocumentCollection) -> Int { range(of: collection).count }
+
+    package func range(of collection: DocumentCollection) -> Range<Int> {
+        boundary { $0 >= collection }..<boundary { $0 > collection }
+    }
+
+    private func boundary(isReached: (DocumentCollection) -> Bool) -> Int {
+        var (low, high) = (0, keys.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if isReached(keys[middle].collection) { high = middle } else { low = middle + 1 }
+        }
+        return low
+    }
+}

@@ -34,9 +34,4 @@ package struct FileList: Sendable {
     package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
 
     /// What a new list has to be given for its `products`.
-    package var productEdits: [EntryEdit] {
-        var made = Products([])
-        for (product, aliases) in products { made.adopt(product, aliases: aliases) }
-        return made.edits
-    }
 }

@@ -7,7 +7,7 @@ package enum Intent: Hashable, Sendable {
     /// Removes the entry as it was earlier. What has reached it since stays.
     case removeAsOf(Entry)
 
-    var removes: Bool { if case .change = self { false } else { true } }
+    package var removes: Bool { if case .change = self { false } else { true } }
 
     var adopts: Bool {
         guard case .change(let changes) = self else { return false }

@@ -13,16 +13,22 @@ extension Document {
         if let latest = (entries[key] ?? hidden[key])?.shown.latestStamp { clock.observe(latest) }
         let stamp =
             stampTime.map { Stamp(time: $0, replica: clock.replica) } ?? clock.next(now: now)
-        let delta =
-            switch intent {
-            case .change(let changes): edit(key, changes, dot: dot, stamp: stamp)
-            case .remove: remove(key, dot: dot)
-            // A replay may have given it other dots and stamps.
-            case .removeAsOf(let earlier) where entries[key]?.repeats(earlier, by: dot) == true:
-                remove(key, dot: dot)
-            case .removeAsOf(let earlier): remove(key, asOf: earlier, dot: dot)
-            }
+        let delta = perform(intent, on: key, dot: dot, stamp: stamp)
         return delta.isEmpty ? nil : (delta, stamp)
+    }
+
+    /// The delta is empty if the document does not accept it.
+    package mutating func perform(_ intent: Intent, on key: EntryKey, dot: Dot, stamp: Stamp)
+        -> Delta
+    {
+        switch intent {
+        case .change(let changes): edit(key, changes, dot: dot, stamp: stamp)
+        case .remove: remove(key, dot: dot)
+        // A replay may have given it other dots and stamps.
+        case .removeAsOf(let earlier) where entries[key]?.repeats(earlier, by: dot) == true:
+            remove(key, dot: dot)
+        case .removeAsOf(let earlier): remove(key, asOf: earlier, dot: dot)
+        }
     }
 }
 

@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import Foundation
 internal import GRDB
 package import ListCRDT
@@ -52,6 +53,16 @@ extension DeviceError {
         case .looseDots, .foreignOperations, .dotInTwoEntries:
             self = .refused("unexpected", "\(refusal)")
         }
+    }
+
+    init(_ error: CommandError) {
+        self =
+            switch error {
+            case .tooManyItems:
+                .refused("limit_exceeded", "A list holds at most \(ListLimits.items) items.")
+            case .shopExists: .refused("shop_exists", "Another shop of this list has that name.")
+            case .invalidAmount, .malformed: .refused("unexpected", "\(error)")
+            }
     }
 
     /// Turns any error into one with a message for people.

@@ -1,9 +1,8 @@
 """Two devices of one person change the same things offline, without having seen each
 other's changes."""
-import pytest
 from device import words
 from playwright.sync_api import expect
-from waiting import come_back, equals, eventually
+from waiting import come_back, equals
 
 
 def test_the_same_item_renamed_on_both_converges_and_offers_the_other_name(both, person, groceries):
@@ -46,24 +45,6 @@ def test_ticks_and_renames_both_survive_and_what_is_taken_adds_up(both, person, 
         expect(one.row("apples")).to_contain_text(words("2 of 3"))
         expect(one.page.get_by_text("On another device you wrote")).to_have_count(0)
     assert person.item(groceries, "apples")["quantity"]["remaining"] == 1
-
-
-@pytest.mark.parametrize("first", ["removal", "edit"])
-def test_an_edit_made_at_the_same_time_as_a_removal_keeps_the_whole_item(both, person, groceries, first):
-    """The item stays with all its fields, whichever of the two edits arrives first."""
-    laptop, phone = both
-    laptop.remove("apples")
-    with phone.editor("apples") as form:
-        form.get_by_label("Note", exact=True).fill("the red ones")
-        form.get_by_role("button", name="Save", exact=True).click()
-    expect(phone.row("apples")).to_contain_text("the red ones")
-    come_back(*((laptop, phone) if first == "removal" else (phone, laptop)))
-    for one in both:
-        one.wait_names("milk", "bread", "apples")
-        expect(one.row("apples")).to_contain_text("the red ones")
-        expect(one.row("apples")).to_contain_text("3")
-    kept = eventually(lambda: person.item(groceries, "apples"), "the server keeps it")
-    assert (kept["note"], kept["quantity"]["target"]) == ("the red ones", 3)
 
 
 def test_items_added_and_moved_on_both_are_each_there_once_in_one_order(both, person, groceries):

@@ -41,7 +41,7 @@ def test_a_workbook_is_the_first_import_of_a_device_without_a_network(device, pe
     """The page has not fetched the module for files. The service worker has it."""
     device.wait_installed()
     fetched = device.page.evaluate("performance.getEntriesByType('resource').map((r) => r.name)")
-    assert any("/assets/listcrdt-" in name for name in fetched)
+    assert any("/assets/larder-" in name for name in fetched)
     assert not any("/assets/files-" in name for name in fetched)
     device.context.new_cdp_session(device.page).send("Network.clearBrowserCache")
     device.go_offline()

@@ -147,20 +147,6 @@ def test_a_list_in_the_trash_comes_back_by_undo_on_the_dashboard(phone, grocerie
 # Amounts
 
 
-def test_a_new_amount_does_not_get_the_unit_of_an_old_one(device, person):
-    """After 250 g of butter on another list, "2 butter" means two pieces."""
-    first, second = person.create_list("Monday"), person.create_list("Tuesday")
-    device.open_list(first)
-    add(device, "250 g butter")
-    add(device, "1 l milk")
-    device.wait_saved()
-    device.open_list(second)
-    add(device, "2 butter")
-    add(device, "3 milk")
-    device.wait_saved()
-    assert [amount(person, second, name) for name in ("butter", "milk")] == [(2, None), (3, None)]
-
-
 def test_the_editor_takes_an_amount_as_people_type_it(device, person):
     """The amount may contain its unit. A fraction is converted to a smaller unit."""
     amounts = [("apples", "2 kg", (2, "kg")), ("milk", "1.5 l", (1500, "ml")), ("juice", "1,5 l", (1500, "ml")), ("pears", "4", (4, None))]

@@ -21,8 +21,8 @@ POLICY = {
     "default-src": "'none'", "img-src": "'self' data: blob:",
     "connect-src": "'self' ws: wss:", "manifest-src": "'self'", "worker-src": "'self'",
 }
-FIRST_VISIT_BYTES_MAX = 520 * 1024
-FILE_FORMATS_BYTES_MAX = 285 * 1024
+FIRST_VISIT_BYTES_MAX = 478 * 1024
+FILE_FORMATS_BYTES_MAX = 260 * 1024
 
 
 @pytest.fixture
@@ -85,7 +85,7 @@ def test_every_asset_comes_compressed_and_unpacks_to_the_same_bytes(assets, fetc
             assert path.endswith((".svg", ".png", ".webmanifest")) or len(body) < 1_500, f"{path} is not compressed"
 
 
-def test_a_first_visit_downloads_at_most_450_kilobytes_and_the_file_formats(assets, fetched, measured):
+def test_a_first_visit_is_within_its_budgets(assets, fetched, measured):
     """Counts the gzipped answers for the page, the styles, all scripts, the WebAssembly modules, one
     language, the service worker and everything that it keeps. Nothing waits for
     the module for files, rare dialogs and the QR encoder, which have a budget of their own."""

@@ -1,3 +1,4 @@
+internal import MemoryStorage
 internal import Foundation
 internal import ListCRDT
 internal import ReplicaCore

@@ -1,3 +1,4 @@
+internal import MemoryStorage
 internal import ListCRDT
 internal import ReplicaCore
 internal import TestSupport

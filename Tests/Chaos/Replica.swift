@@ -1,3 +1,4 @@
+package import MemoryStorage
 package import ListCRDT
 package import ReplicaCore
 package import SyncProtocol

@@ -78,6 +78,50 @@ extension Integration.OnSharedStack {
             }
         }
 
+        @Test("Amounts, notes, moves and products are edited and undone", .timeLimit(.minutes(3)))
+        func commands() async throws {
+            try await SharedStack.run { stack, names in
+                try await stack.sharedList("Shop", of: names)
+                let store = try await LarderStore.logIn(
+                    to: #require(URL(string: stack.address)), username: names.bob,
+                    password: "a password of \(names.bob)",
+                    in: stack.directory.file("kit-\(names.bob)"))
+                let (shop, party) = (
+                    try await store.list(named: "Shop"), try await store.makeList(named: "Party")
+                )
+                func shown(_ list: LarderStore.List.ID) async throws -> [[String?]] {
+                    try await store.rows(of: list).map { [$0.amount, $0.name, $0.note] }
+                }
+                #expect(try await !store.undo())
+                try await store.add("1.5 kg flour", to: shop)
+                let flour = try #require(try await store.rows(of: shop).first)
+                try await store.setAmount("3", of: flour)
+                try await store.setNote("rye", of: flour)
+                let invalid = await #expect(throws: LarderError.self) {
+                    try await store.setAmount("many", of: flour)
+                }
+                #expect(invalid?.code == "invalid_amount")
+                try await store.move(flour, to: party)
+                #expect(try await store.sync(patience: .seconds(20)).pending == 0)
+                #expect(
+                    try await [shown(shop), shown(party)] == [[], [["3 kg", "flour", "rye"]]])
+                #expect(try await [store.undo(), store.undo()] == [true, true])
+                #expect(try await [shown(shop), shown(party)] == [[["3 kg", "flour", nil]], []])
+                #expect(try await store.redo())
+
+                try await store.copy(flour, to: party)
+                try await store.check(store.rows(of: party)[0])
+                try await store.clearChecked(in: party)
+                try await store.rename(store.products(of: party)[0], to: "meal")
+                try await store.add("meal", to: party)
+                #expect(try await shown(party) == [["3 kg", "meal", "rye"]])
+                let products = try await store.products(of: party)
+                #expect(products.map(\.aliases) == [["flour"]])
+                try await store.forget(products[0])
+                #expect(try await store.products(of: party).isEmpty)
+            }
+        }
+
         private static func edit(_ list: LarderStore.List.ID, in store: LarderStore) async throws {
             let rows = try await store.rows(of: list)
             try #require(rows.map(\.name) == ["eggs", "sugar", "jam"])

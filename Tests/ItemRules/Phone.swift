@@ -1,3 +1,7 @@
+import Testing
+import ReplicaCore
+import MemoryStorage
+import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
@@ -6,18 +10,17 @@ import PlainText
 struct Phone {
     let replica: ReplicaID
     var today = monday
-    private(set) var document = Document(kind: .list)
-    private var clock: HybridClock
-    private var counter: UInt64 = 0
-    /// Milliseconds. Phones disagree about the time.
-    private let now: UInt64
+    private var store: MemoryStore
 
+    /// - Parameter now: milliseconds. Phones disagree about the time.
     init(_ number: UInt64, now: UInt64 = 1_000) {
         replica = ReplicaID(rawValue: number << 32)
-        (clock, self.now) = (HybridClock(replica: replica), now)
+        store = MemoryStore(.zero, replica: replica, lists: [.zero])
+        store.wallClock = now
     }
 
-    var hand: Hand { Hand(replica, on: today) }
+    var document: Document { store.document(.zero) }
+    var hand: Author { Author(replica, on: today) }
     var wishes: [Wish] { document.list.items.map(Wish.init) }
     var products: Products { Products(of: document) }
     var rows: [ItemRow] { ItemRow.all(wishes, today: today) }
@@ -27,24 +30,24 @@ struct Phone {
     mutating func add(_ text: String, category: String? = nil) -> [Adding.Outcome] {
         var drafts = ItemDraft.all(typed: Text(text), today: today)
         for index in drafts.indices { drafts[index].category = category }
-        let wishes = wishes
-        let adding = Adding(drafts, to: wishes, knowing: products, by: hand)
-        for (draft, _) in adding.fresh {
-            let dot = Dot(replica, counter + 1)
-            let position = Position.between(document.list.items.last?.position, nil, dot: dot)
-            edit(EntryID(dot: dot), draft.changes + [.set(.position, .bytes(position))])
+        do { return try run { try $0.add(drafts, to: .zero).map(\.outcome) } } catch {
+            Issue.record(error)
         }
-        apply(adding.edits)
-        remember { [today] in $0.learn(from: adding.edits, to: wishes, today: today) }
-        return adding.results.map(\.outcome)
+        return []
     }
 
     mutating func tick(_ row: Int = 0) { act(.tick, on: row) }
 
     mutating func act(_ action: RowAction, on row: Int = 0) {
-        let row = rows[row]
-        apply(row.edits(action, by: hand))
-        remember { [today] in $0.note(action, on: row, today: today) }
+        run { [rows] in $0.perform(action, on: [rows[row].ids], in: .zero) }
+    }
+
+    private mutating func run<Found>(_ commands: (ListEditor<MemoryStore>) throws -> Found) rethrows
+        -> Found
+    {
+        let editor = ListEditor(store, by: hand)
+        defer { store = editor.store }
+        return try commands(editor)
     }
 
     mutating func remember(_ change: (inout Products) -> Void) {
@@ -62,16 +65,14 @@ struct Phone {
     mutating func edit(
         _ id: EntryID, _ changes: [FieldChange]?, in collection: DocumentCollection = .items
     ) {
-        counter += 1
-        let (key, dot) = (EntryKey(collection, id), Dot(replica, counter))
-        guard let changes else { return _ = document.remove(key, dot: dot) }
-        _ = document.edit(key, changes, dot: dot, stamp: clock.next(now: now))
+        run {
+            $0.write(
+                changes.map { .change($0) } ?? .remove, to: EntryKey(collection, id), in: .zero)
+        }
     }
 
     mutating func hear(_ other: Phone) {
-        let delta = other.document.delta(since: document.context)
-        document.merge(delta)
-        if let stamp = delta.latestStamp { clock.observe(stamp) }
+        store.join(other.document.delta(since: document.context), into: 0)
     }
 }
 

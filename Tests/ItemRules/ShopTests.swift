@@ -65,7 +65,9 @@ struct ShopTests {
         let (source, target) = (
             list((bakery, "Trader Joe’s"), (market, "Market")), list((market, "TRADER JOE'S"))
         )
-        let transfer = Transfer(from: .init(bakery, source), to: .init(market, target))
+        let transfer = Transfer(
+            from: .init(bakery, shops: source.allShops, members: []),
+            to: .init(market, shops: target.allShops, members: []))
         for (shops, wanted) in [([bakery, market], [market]), ([market, .zero], nil)] {
             var draft = ItemDraft(name: "rolls")
             draft.shops = ShopSet(shops)

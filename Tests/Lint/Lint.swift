@@ -64,6 +64,7 @@ enum Lint {
         ("Shared/Ring/", ["ListCRDT"]),
         ("Shared/PlainText/", []),
         ("Shared/ItemRules/", ["ListCRDT", "PlainText"]),
+        ("Shared/ListCommands/", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
         ("Shared/ListFiles/", ["ItemRules", "ListCRDT", "PlainText"]),
         // Foundation for JSON and base64.
         ("Shared/SocketIO/", ["Foundation"]),

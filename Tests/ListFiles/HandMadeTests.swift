@@ -1,7 +1,7 @@
 import ListFiles
 import Testing
 
-@Suite("Hand-made files")
+@Suite("Author-made files")
 struct HandMadeTests {
     @Test(
         "Titles and headings are told from items",

@@ -47,3 +47,11 @@ struct ProductFileTests {
                 == "too_long 1")
     }
 }
+
+extension FileList {
+    fileprivate var productEdits: [EntryEdit] {
+        var made = Products([])
+        for (product, aliases) in products { made.adopt(product, aliases: aliases) }
+        return made.edits
+    }
+}

@@ -72,7 +72,7 @@ struct PullTests {
         one.transport.set(.init())
         try await two.sync()
         try await two.store.edit { writer in
-            try writer.perform(.remove, on: writer.rows(named: ["milk"], in: list)[0], of: list)
+            try writer.perform(.remove, on: writer.rows(named: ["milk"], in: list), of: list)
         }
         try await two.add("jam", to: list)
         try await two.sync()

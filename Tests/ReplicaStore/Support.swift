@@ -1,3 +1,5 @@
+import ReplicaCore
+import ListCommands
 import Foundation
 import ItemRules
 import ListCRDT
@@ -122,3 +124,26 @@ struct Device: Sendable {
 }
 
 func base64(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
+
+/// Edits of one operation each.
+extension ReplicaWriter {
+    mutating func add(_ item: ItemDraft, to list: DocumentID) throws -> EntryID {
+        try run(editing: [list]) { try $0.insert([Self.checked(item)], into: list)[0] }
+    }
+
+    mutating func change(_ item: EntryID, of list: DocumentID, _ changes: [FieldChange]) throws {
+        try run(editing: [list]) {
+            $0.write(.change(changes), to: EntryKey(.items, item), in: list)
+        }
+    }
+
+    mutating func removeItem(_ item: EntryID, of list: DocumentID) throws {
+        try run(editing: [list]) { $0.write(.remove, to: EntryKey(.items, item), in: list) }
+    }
+
+    mutating func move(_ item: EntryID, of list: DocumentID, after: EntryID?) throws {
+        try run(editing: [list]) {
+            $0.reorder([[item]], to: after.map { .after($0) } ?? .top, in: list)
+        }
+    }
+}

@@ -167,7 +167,7 @@ struct TransferTests {
         try await device.change(milk, of: home, .set(.name, .string("oat milk")))
         try await device.transfer("oat milk", from: home, to: party)
         try await device.store.edit { [party] in
-            try $0.perform(.remove, on: $0.rows(named: ["oat milk"], in: party)[0], of: party)
+            try $0.perform(.remove, on: $0.rows(named: ["oat milk"], in: party), of: party)
         }
         for each in [device, other] { try await each.sync() }
         #expect(stored == [["bread"], []])
@@ -181,7 +181,7 @@ struct TransferTests {
         try await device.store.edit { [home] in
             try $0.perform(
                 .change(amount: .stored(target: 12, unit: nil)),
-                on: $0.rows(named: ["milk"], in: home)[0], of: home)
+                on: $0.rows(named: ["milk"], in: home), of: home)
         }
         try await device.sync()
         try await other.change(milk, of: home, .set(.checked, .bool(true)))
@@ -201,7 +201,7 @@ struct TransferTests {
             }
             let rows = try await device.view(party).rows
             try await device.store.edit { [party] in
-                for row in rows { try $0.perform(.tick, on: row, of: party) }
+                for row in rows { try $0.perform(.tick, on: [row], of: party) }
             }
             try await device.sync()
             #expect(stored[1].count == 30)
@@ -219,7 +219,7 @@ struct TransferTests {
         try await device.add("jam", to: source, target: 3)
         try await device.transfer("jam", from: source, to: target)
         try await device.store.edit {
-            try $0.perform(.take(1), on: $0.rows(named: ["jam"], in: target)[0], of: target)
+            try $0.perform(.take(1), on: $0.rows(named: ["jam"], in: target), of: target)
         }
         #expect(try await device.sync().pending == 0)
         let jams = [source, target].map {

@@ -1,3 +1,4 @@
+internal import MemoryStorage
 internal import Chaos
 internal import ListCRDT
 internal import ReplicaCore

@@ -26,10 +26,9 @@ const budgets = [
     ["the page", ["index.html"], 10 * 1460],
     // What has to come before the form can be used: 0.6 s.
     ["the log-in", ["index.html", ...linked, "assets/*.json"], 120 * KiB],
-    // It comes while somebody types: 2.7 s.
-    ["the app", all.filter((part) => !onDemand.includes(part)), 520 * KiB],
-    ["the module that merges", all.filter((part) => /^assets\/listcrdt-\w+\.wasm$/.test(part)), 100 * KiB],
-    ["what comes on demand", onDemand, 285 * KiB],
+    // It comes while somebody types: 2.4 s.
+    ["the app", all.filter((part) => !onDemand.includes(part)), 478 * KiB],
+    ["what comes on demand", onDemand, 260 * KiB],
 ];
 
 for (const [what, parts, most] of budgets) {

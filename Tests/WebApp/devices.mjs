@@ -2,19 +2,16 @@
 // In place of a server they exchange their operations through an array.
 import "./withPage.mjs";
 import "./withRules.mjs";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { today } from "../../Services/WebApp/src/core/dates";
-import { ListModule } from "../../Services/WebApp/src/core/listModule";
+import { joinDeltas } from "../../Services/WebApp/src/core/listModule";
 import { rules } from "../../Services/WebApp/src/core/rules";
 import { PersonalModel } from "../../Services/WebApp/src/model/personalModel";
 import { MemoryDatabase } from "../../Services/WebApp/src/model/storage/database";
 import { Replica } from "../../Services/WebApp/src/model/storage/replica";
 import { randomReplica } from "../../Services/WebApp/src/model/storage/replicaWriter";
-import { mend } from "../../Services/WebApp/src/model/sync/mending";
+import { finishSync } from "../../Services/WebApp/src/model/sync/finishSync";
 import { patchOf } from "../../Services/WebApp/src/ui/list/itemDraft";
 
-const module = await ListModule.load(readFileSync(join(process.env.LARDER_ROOT, ".build/wasm/listcrdt.wasm")));
 const [user, shelf] = ["a".repeat(32), `${"c".repeat(28)}5e1f`];
 
 // Each edit is later than the one before, however fast the test runs.
@@ -34,7 +31,7 @@ class Device {
         const database = new MemoryDatabase();
         const row = { one: 1, user, username: "anna", shelf, replica: randomReplica(user), stamp: 0n, clockOffset: 0, revision: 0, sequence: 0 };
         await database.run("readwrite", (transaction) => transaction.put("device", row));
-        return new Device(await Replica.open(module, database), log);
+        return new Device(await Replica.open(database), log);
     }
 
     row = (name) => this.model.peek(this.list).items.find((item) => item.name === name);
@@ -56,12 +53,12 @@ class Device {
             const missing = this.log.slice(this.#received);
             for (const id of new Set(missing.map(({ document }) => document))) {
                 const deltas = missing.filter(({ document }) => document === id).map(({ delta }) => delta);
-                await writer.join(id, id === shelf ? 1 : 0, module.join(deltas));
+                await writer.join(id, joinDeltas(deltas));
             }
             const sent = await writer.transaction.all("operation");
             for (const operation of sent) writer.deleteOperations([operation]);
             this.#received = this.log.push(...sent);
-            await mend(writer);
+            await finishSync(writer);
         });
     }
 }

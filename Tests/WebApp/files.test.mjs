@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "node:test";
-import { JSONModule } from "../../Services/WebApp/src/core/jsonModule";
+import { WasmModule } from "../../Services/WebApp/src/core/wasmModule";
 import { Files, formats } from "../../Services/WebApp/src/io/files";
 import { fileList, fileName, listDrafts } from "../../Services/WebApp/src/io/lists";
 
 const file = (...path) => readFileSync(join(process.env.LARDER_ROOT, ...path));
-const files = new Files(await JSONModule.load(file(".build/wasm/files.wasm")));
+const files = new Files(await WasmModule.load(file(".build/wasm/files.wasm"), "files"));
 const words = JSON.parse(file("Services/WebApp/messages/rare/en.json"));
 const today = "2026-12-01";
 const pasted = (text) => files.read(new TextEncoder().encode(text), "", today);

@@ -1,16 +1,13 @@
 // Which lists the live connection follows. The bridge is a script here, so that the order of its
 // frames is certain.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import test from "node:test";
 import { keyText } from "../../Services/WebApp/src/core/forms";
-import { ListModule } from "../../Services/WebApp/src/core/listModule";
+import "./withRules.mjs";
 import { Library } from "../../Services/WebApp/src/model/library";
 import { Live } from "../../Services/WebApp/src/model/sync/live";
 
 const [shelf, list] = ["c".repeat(32), "a".repeat(32)];
-const module = await ListModule.load(readFileSync(join(process.env.LARDER_ROOT, ".build/wasm/listcrdt.wasm")));
 
 /** A connection that is ready, and the lists that it has asked the bridge to follow. */
 async function connected(page = "http://localhost", named = "") {
@@ -34,7 +31,7 @@ async function connected(page = "http://localhost", named = "") {
     globalThis.window = globalThis;
     globalThis.location = new URL(page);
     globalThis.setTimeout = (...given) => setTimeout(...given).unref();
-    const live = new Live({ library, module, serverAhead: 0, onOpen: () => undefined }, { json: async () => ({ live: named }), token: async () => "" });
+    const live = new Live({ library, serverAhead: 0, onOpen: () => undefined }, { json: async () => ({ live: named }), token: async () => "" });
     const behind = [];
     live.onBehind = (documents) => behind.push(...documents);
     live.start();
@@ -80,7 +77,7 @@ test("attempts to connect come ever more slowly, and quickly again once the netw
     const pauses = [];
     globalThis.window = { setTimeout: (attempt, pause) => void pauses.push({ attempt, pause }) };
     context.after(() => globalThis.window = globalThis);
-    const live = new Live({ module }, { json: () => Promise.reject(new Error("offline")), token: async () => "" });
+    const live = new Live({}, { json: () => Promise.reject(new Error("offline")), token: async () => "" });
     const after = async (action) => {
         action();
         await new Promise(setImmediate);

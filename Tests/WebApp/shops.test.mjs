@@ -1,9 +1,8 @@
 // The shops for which an item is meant.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { edits } from "../../Services/WebApp/src/core/edits";
 import { isForElsewhere, shopsText } from "../../Services/WebApp/src/core/shops";
-import "./withRules.mjs";
+import { twoDevices } from "./devices.mjs";
 
 const [usual, market, bakery] = [{ id: "0", name: null }, { id: "b", name: "Market" }, { id: "a", name: "Bakery" }];
 const shops = [usual, market, bakery];
@@ -14,9 +13,14 @@ test("an item is for elsewhere only if the list still has one of its shops, and 
     assert.deepEqual([shopsText([market, bakery]), shopsText([])], ["a b", null]);
 });
 
-test("on another list an item has the shops of the same names", () => {
-    const [one, two] = ["a", "b"].map((digit) => digit.repeat(32));
-    const side = (id, name) => ({ id, shops: [{ id, name }], members: [] });
-    const way = { from: side(one, "Trader Joe’s"), to: side(two, "TRADER JOE'S") };
-    assert.deepEqual([one, two, null].map((shops) => edits.copies(way, [{ id: one, name: "tea", shops }])[0].shops), [two, undefined, undefined]);
+test("on another list an item has the shops of the same names", async () => {
+    const [{ model, list }] = await twoDevices();
+    const other = await model.createList("Party");
+    await model.addShop(list, "Trader Joe’s");
+    await model.addShop(other, "Market");
+    const [one, two] = [list, other].map((id) => model.peek(id).shop.id);
+    await model.renameShop(other, two, "TRADER JOE'S");
+    const items = await model.addItems(list, [{ name: "tea", shops: one }, { name: "jam", shops: two }, { name: "rice" }]);
+    await model.transferItems(list, items, other, true);
+    assert.deepEqual(model.peek(other).items.map(({ shops }) => shops), [two, null, null]);
 });

@@ -1,10 +1,8 @@
 // What the app says and does while the server lacks changes that it once confirmed.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import test from "node:test";
 import { keyText } from "../../Services/WebApp/src/core/forms";
-import { ListModule } from "../../Services/WebApp/src/core/listModule";
+import "./withRules.mjs";
 import { occasions } from "../../Services/WebApp/src/core/syncMachine";
 import { Library } from "../../Services/WebApp/src/model/library";
 import { statuses } from "../../Services/WebApp/src/model/storage/rows";
@@ -12,7 +10,6 @@ import { SyncQueue } from "../../Services/WebApp/src/model/sync/syncQueue";
 import { SyncReport } from "../../Services/WebApp/src/model/sync/syncReport";
 
 const [shelf, list] = ["c".repeat(32), "a".repeat(32)];
-const module = await ListModule.load(readFileSync(join(process.env.LARDER_ROOT, ".build/wasm/listcrdt.wasm")));
 
 /** A device with a live connection, after a sync that has left its list with this trouble. */
 function synced(trouble) {
@@ -27,7 +24,7 @@ function synced(trouble) {
     globalThis.navigator ??= { onLine: true };
     const report = new SyncReport({ library }, true);
     report.say({ phase: "synced", live: true });
-    const queue = new SyncQueue({ library, module }, null, report);
+    const queue = new SyncQueue({ library }, null, report);
     return { phase: report.status.get().phase, syncsEachMinute: queue.notice(occasions.interval) };
 }
 

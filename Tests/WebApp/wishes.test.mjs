@@ -2,7 +2,6 @@
 // tested in Swift.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { edits } from "../../Services/WebApp/src/core/edits";
 import { fields } from "../../Services/WebApp/src/core/forms";
 import { rules } from "../../Services/WebApp/src/core/rules";
 import { ListRows } from "../../Services/WebApp/src/model/listRows";
@@ -66,10 +65,7 @@ test("a row that has not changed stays the same object, also beside another for 
 });
 
 test("a resting row wakes on the day that it is due", () => {
-    const bins = { name: "bins", due: monday, repeat: "P1W" };
-    const [{ changes }] = edits.act([{ id: whole("a1"), ...bins }], { checked: true }, whole("a"), monday);
-    const set = (field) => changes.find((change) => change.field === field).set;
-    const { items } = list({ a1: { ...bins, due: set(fields.due), series: set(fields.series) } });
+    const { items } = list({ a1: { name: "bins", repeat: "P1W", due: "2026-03-09", series: `P1W ${monday} ${monday} 2026-03-09` } });
     const on = (day) => items(day).map(({ checked, resting }) => [checked, resting]);
     assert.deepEqual([on(monday), on("2026-03-08"), on("2026-03-09")], [[[true, true]], [[true, true]], [[false, false]]]);
 });

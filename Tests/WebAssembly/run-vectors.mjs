@@ -1,25 +1,14 @@
 // Checks the WebAssembly module through the list app's own wrapper, against the golden vectors that
 // the native tests also check.
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { Writer } from "../../Services/WebApp/src/core/bytes";
-import { decodeIntent, encodeIntent, fields } from "../../Services/WebApp/src/core/forms";
-import { ListError, ListModule } from "../../Services/WebApp/src/core/listModule";
+import { decodeIntent, fields } from "../../Services/WebApp/src/core/forms";
+import { covers, joinDeltas } from "../../Services/WebApp/src/core/listModule";
 import { steps, SyncMachine } from "../../Services/WebApp/src/core/syncMachine";
+import { built, decode, deltaSince, encode, encodeIntent, merge, open, operate, positionBetween } from "./documents.mjs";
 import vectors from "../ListCRDT/Vectors/vectors.json";
-
-globalThis.crypto ??= webcrypto; // Node 18
-
-const built = `${process.env.LARDER_ROOT}/.build/wasm`;
-const binary = await readFile(`${built}/listcrdt-checked.wasm`);
-const module = await ListModule.load(binary);
-
-// Functions that only the module built for these checks exports. The app does not need them.
-const decode = (bytes) => module.number("larder_document_decode", [], bytes);
-const encode = (handle) => module.bytes("larder_document_encode", [handle]);
-const deltaSince = (handle, context) => module.bytes("larder_document_delta_since", [handle], context);
 
 const fromHex = (hex) => Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
 const toHex = (bytes) => Buffer.from(bytes).toString("hex");
@@ -36,22 +25,21 @@ function value({ bool, int, string, bytes }) {
     return bool ?? string ?? null;
 }
 
-function perform(handle, { collection, id, replica, counter, time, changes }) {
+function perform(copy, { collection, id, replica, counter, time, changes }) {
     const intent = changes?.map(({ field, set, target, amount }) => {
         if (set !== undefined) return { field, set: value(set) };
         return target !== undefined ? { field, target: BigInt(target) } : { field, amount: BigInt(amount) };
     }) ?? null;
     const encoded = encodeIntent(intent);
     equal(decodeIntent(encoded).map(({ field }) => field), intent?.map(({ field }) => field) ?? [], "fields of an intent");
-    return module.perform(handle, { collection, id }, { replica, counter: BigInt(counter) }, encoded, { stamp: BigInt(time) }).delta;
+    return operate(copy, { collection, id }, { replica, counter: BigInt(counter) }, encoded, BigInt(time)).delta;
 }
 
 /**
  * The list in the form of the vectors, made from what its entries show. Absent fields are left out.
  */
-function list(handle) {
-    const shown = module.shown(handle);
-    for (const entry of shown) if (entry.versions === 1) equal(entry.by, module.versions(handle, entry)[0].dot.replica, "who changed it last");
+function list(copy) {
+    const shown = copy.entries.filter(({ shown }) => shown).map(({ shown, ...key }) => ({ ...key, ...shown, versions: shown.versions.length || 1 }));
     const entries = shown.map((entry) => ({ ...entry, get: (field) => entry.fields.registers.get(field)?.value }));
     const within = (collection) => entries.filter((entry) => entry.collection === collection).sort((a, b) => a.id < b.id ? -1 : 1);
     const [head] = within(0);
@@ -82,21 +70,23 @@ function list(handle) {
  * in the same state, however the deltas are joined.
  */
 function checkHistory({ name, kind, replicas, steps, joined, context, list: words }) {
-    const handles = Object.fromEntries(replicas.map((replica) => [replica, module.open(kind)]));
+    const copies = Object.fromEntries(replicas.map((replica) => [replica, open(kind)]));
     const deltas = [];
     for (const { operation, delta, receive } of steps) {
         if (operation) {
             deltas.push(fromHex(delta));
-            equal(toHex(perform(handles[operation.replica], operation)), delta, `${name}: delta of an operation`);
+            equal(toHex(perform(copies[operation.replica], operation)), delta, `${name}: delta of an operation`);
+            const made = copies[operation.replica].entries.find(({ collection, id }) => collection === operation.collection && id === operation.id);
+            if (made?.shown) equal(made.shown.by, operation.replica, "who changed it last");
         } else {
-            module.merge(handles[receive.replica], deltas[receive.delta]);
+            merge(copies[receive.replica], deltas[receive.delta]);
         }
     }
-    const whole = module.open(kind);
-    for (const delta of deltas.reverse()) module.merge(whole, delta);
-    for (const delta of deltas) equal(module.merge(whole, delta), 0, `${name}: a delta that comes again`);
+    const whole = open(kind);
+    for (const delta of deltas.reverse()) merge(whole, delta);
+    for (const delta of deltas) equal(toHex(encode(merge(whole, delta))), joined, `${name}: a delta that comes again`);
     equal(toHex(encode(whole)), joined, `${name}: all deltas, backwards`);
-    equal(toHex(module.context(whole)), context, `${name}: context`);
+    equal(toHex(whole.context), context, `${name}: context`);
     // The vectors also name who updated an item by its stamp. The module does not report that;
     // see `Entry.latest`.
     const items = words?.items.map(({ updatedBy, ...item }) => item);
@@ -104,37 +94,34 @@ function checkHistory({ name, kind, replicas, steps, joined, context, list: word
 
     const decoded = decode(fromHex(joined));
     equal(toHex(encode(decoded)), joined, `${name}: decoded and encoded`);
-    const again = module.open(kind, module.context(whole), module.entries(whole));
+    const again = open(kind, whole.context, whole.entries);
     equal(toHex(encode(again)), joined, `${name}: taken apart and put together`);
-    for (const handle of Object.values(handles)) {
-        const before = module.context(handle);
-        module.merge(handle, deltaSince(whole, before));
-        equal(toHex(encode(handle)), joined, `${name}: a replica that caught up`);
-        equal(module.covers(module.context(whole), before), true, `${name}: a context that grew`);
+    for (const copy of Object.values(copies)) {
+        const before = copy.context;
+        merge(copy, deltaSince(whole, before));
+        equal(toHex(encode(copy)), joined, `${name}: a replica that caught up`);
+        equal(covers(whole.context, before), true, `${name}: a context that grew`);
     }
     if (deltas.length > 0) {
-        const apart = module.open(kind);
-        module.merge(apart, module.join(deltas));
+        const apart = open(kind);
+        merge(apart, joinDeltas(deltas));
         equal(toHex(encode(apart)), joined, `${name}: deltas joined first`);
-        module.free(apart);
     }
-    for (const handle of [...Object.values(handles), whole, decoded, again]) module.free(handle);
-    assert.throws(() => encode(whole), ListError);
 }
 
 const [replica, spare, listID] = ["1111222233334444", "2222333344445555", "00".repeat(16)];
 const nothing = new Uint8Array();
 
-function add(handle, counter, name, now = Date.now()) {
+function add(copy, counter, name, now = Date.now()) {
     const [key, dot] = [{ collection: 1, id: replica + counter.toString(16).padStart(16, "0") }, { replica, counter }];
     const intent = encodeIntent([{ field: fields.name, set: name }]);
-    return { sequence: counter, ...dot, ...key, intent, ...module.perform(handle, key, dot, intent, { latest: 0n, now }), at: now };
+    return { sequence: counter, ...dot, ...key, intent, ...operate(copy, key, dot, intent, BigInt(now) << 16n), at: now };
 }
 
 /** Syncs one list through a machine of its own, and returns what the answer changes. */
 function exchange(standing, operations, { status = 0, context, delta, known = 0 }, entries = []) {
     const stored = { standing: { id: listID, kind: 0, acknowledged: nothing, counter: 2, replay: 0, trouble: null, ...standing }, waiting: operations.length, operations, entries };
-    const machine = new SyncMachine(module);
+    const machine = new SyncMachine();
     machine.want([listID]);
     equal(machine.next()[0], steps.exchange, "a request is due");
     equal(machine.begin(replica).id, listID, "its rows are needed");
@@ -152,12 +139,12 @@ function exchange(standing, operations, { status = 0, context, delta, known = 0 
  * lost or done twice.
  */
 function checkReplay() {
-    const [device, server, twin] = [0, 0, 0].map((kind) => module.open(kind));
-    const empty = module.context(server);
+    const [device, server, twin] = [0, 0, 0].map((kind) => open(kind));
+    const empty = server.context;
     const pending = [add(device, 1, "Milk"), add(device, 2, "Bread", Date.now() + 3_600_000)];
     const replay = (reason, from, status = 0) =>
-        exchange({ context: module.context(device), replay: reason }, pending, { status, context: module.context(from), delta: deltaSince(from, empty), known: 1 });
-    module.merge(server, pending[0].delta);
+        exchange({ context: device.context, replay: reason }, pending, { status, context: from.context, delta: deltaSince(from, empty), known: 1 });
+    merge(server, pending[0].delta);
 
     const found = replay(1, server);
     equal([found.removed, found.replica, found.redone], [[1], replica, null], "what the server has is delivered, the rest stands");
@@ -168,14 +155,13 @@ function checkReplay() {
     equal(restamped.redone.operations[0].time < pending[1].time, true, "not in the future");
 
     // A copy of this replica has used its second dot for another item.
-    module.merge(twin, pending[0].delta);
+    merge(twin, pending[0].delta);
     add(twin, 2, "Rice");
     const told = replay(0, twin, 6);
     equal([told.removed, told.standing.replay], [[], 1], "what was told is not all of this life");
     const split = replay(1, twin);
     equal(split.replica, spare, "a replica with two lives takes a new id");
     equal([split.redone.entries.length, split.redone.operations.map((operation) => operation.replica)], [3, [spare]], "both lives' items are there");
-    for (const handle of [device, server, twin]) module.free(handle);
 }
 
 /**
@@ -183,11 +169,11 @@ function checkReplay() {
  * nothing is replaced.
  */
 function checkRestoredServer() {
-    const device = module.open(0);
-    const empty = module.context(device);
-    const [older, all] = [1, 2].map((counter) => add(device, counter, "Milk") && module.context(device));
+    const device = open(0);
+    const empty = device.context;
+    const [older, all] = [1, 2].map((counter) => add(device, counter, "Milk") && device.context);
     const read = (status, context, before) => {
-        const { standing, redone } = exchange({ context: all, acknowledged: all, ...before }, [], { status, context }, module.entries(device));
+        const { standing, redone } = exchange({ context: all, acknowledged: all, ...before }, [], { status, context }, device.entries);
         equal([toHex(standing.acknowledged), redone], [toHex(all), null], "nothing is taken away");
         return [standing.trouble, standing.held && toHex(standing.held)];
     };
@@ -199,31 +185,12 @@ function checkRestoredServer() {
     equal(read(0, older, { trouble: 4, held: older }), [4, null], "one that took nothing");
     equal(read(0, all, { trouble: 4, held: older }), [null, null], "one that took everything");
     equal(read(5, older, { trouble: 4 }), [4, null], "one that takes nothing back");
-    module.free(device);
 
-    const founder = module.open(0);
+    const founder = open(0);
     const pending = [add(founder, 1, "Milk")];
-    const refused = (wasRefused) => exchange({ context: module.context(founder), replay: 3, trouble: 2, wasRefused }, pending, { status: 2, context: empty });
+    const refused = (wasRefused) => exchange({ context: founder.context, replay: 3, trouble: 2, wasRefused }, pending, { status: 2, context: empty });
     equal([refused(false).setAside, refused(false).standing.wasRefused], [[], true], "a list that it never had");
     equal(refused(true).setAside, [1], "the same, refused again");
-    module.free(founder);
-}
-
-/**
- * Opens more documents than there are handles for one slot. Each can still be read, and is gone
- * once it was freed.
- */
-async function checkHandles() {
-    const fresh = await ListModule.load(binary);
-    for (let count = 0; count < 1 << 20; count += 1) {
-        const handle = fresh.open(0);
-        if (handle <= 0) assert.fail(`document ${count} has the handle ${handle}`);
-        fresh.free(handle);
-    }
-    const last = fresh.open(0);
-    equal(fresh.entries(last), [], "a document whose slot was used often");
-    fresh.free(last);
-    assert.throws(() => fresh.entries(last), ListError);
 }
 
 function checkRefusal({ bytes, code }) {
@@ -231,7 +198,7 @@ function checkRefusal({ bytes, code }) {
 }
 
 function checkPosition({ left, right, replica, counter, key }) {
-    const made = module.positionBetween(fromHex(left), fromHex(right), { replica, counter });
+    const made = positionBetween(fromHex(left), fromHex(right), { replica, counter });
     equal(toHex(made), key, "position");
 }
 
@@ -240,5 +207,4 @@ test("damaged bytes are refused with the golden codes", () => vectors.refusals.f
 test("positions are the golden ones", () => vectors.positions.forEach(checkPosition));
 test("edits are replayed", checkReplay);
 test("a restored server gets back what it lost", checkRestoredServer);
-test("handles never run out, and a freed one is refused", checkHandles);
 test("the modules compile without warnings", async () => assert.doesNotMatch(await readFile(`${built}/compiler.log`, "utf8"), /warning:/));

@@ -24,27 +24,8 @@ package struct DocumentEdit {
 
     package var document: Document { reading.document }
 
-    /// Makes one operation. The changes may depend on the operation's dot.
-    package mutating func change(_ key: EntryKey, _ changes: (Dot) -> [FieldChange]) {
-        operate(key) { document, dot, stamp in
-            document.edit(key, changes(dot), dot: dot, stamp: stamp)
-        }
-    }
-
     package mutating func change(_ key: EntryKey, _ changes: [FieldChange]) {
-        change(key) { _ in changes }
-    }
-
-    /// Adds an entry, whose id is derived from the operation's dot, and returns its key.
-    package mutating func add(to collection: DocumentCollection, _ changes: (Dot) -> [FieldChange])
-        -> EntryKey
-    {
-        var key = EntryKey(collection, .zero)
-        operate(nil) { document, dot, stamp in
-            key = EntryKey(collection, EntryID(dot: dot))
-            return document.edit(key, changes(dot), dot: dot, stamp: stamp)
-        }
-        return key
+        operate(key) { document, dot, stamp in document.edit(key, changes, dot: dot, stamp: stamp) }
     }
 
     /// Makes the following stamps later than this one.
@@ -54,7 +35,8 @@ package struct DocumentEdit {
         operate(key) { document, dot, _ in document.remove(key, dot: dot) }
     }
 
-    private mutating func operate(_ key: EntryKey?, _ body: (inout Document, Dot, Stamp) -> Delta) {
+    /// Makes one operation. `key` is nil if it depends on the dot.
+    package mutating func operate(_ key: EntryKey?, _ body: (inout Document, Dot, Stamp) -> Delta) {
         let seen = key.flatMap { reading.document.entries[$0]?.shown.latestStamp }
         let known = reading.context.highest(of: life.replica)
         let (dot, stamp) = life.mint(

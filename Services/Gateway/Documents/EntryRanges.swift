@@ -1,13 +1,6 @@
 package import ListCRDT
 
-/// The entries of one collection lie side by side, so the others need not be looked at.
 extension EntryTable {
-    package func count(in collection: DocumentCollection) -> Int { range(of: collection).count }
-
-    func range(of collection: DocumentCollection) -> Range<Int> {
-        boundary { $0 >= collection }..<boundary { $0 > collection }
-    }
-
     /// An entry that has changed is both gone and come. Entries that two copies of a document share
     /// are not read.
     package func changes(to new: EntryTable, in collection: DocumentCollection)
@@ -33,12 +26,4 @@ extension EntryTable {
         return (gone + oldKeys[old..<olds.upperBound].map { $0.id }, come)
     }
 
-    private func boundary(isReached: (DocumentCollection) -> Bool) -> Int {
-        var (low, high) = (0, keys.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if isReached(keys[middle].collection) { high = middle } else { low = middle + 1 }
-        }
-        return low
-    }
 }

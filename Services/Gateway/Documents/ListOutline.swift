@@ -1,6 +1,6 @@
+package import PlainText
 package import ItemRules
 package import ListCRDT
-internal import PlainText
 
 /// What adding by `text` has to know of all items of a list. Working that out for an item costs far
 /// more than seeing that the item has not changed, so it is kept with the list, and brought up to
@@ -10,6 +10,16 @@ package struct ListOutline: Sendable {
         let id: EntryID
         /// Both are among `numbers`.
         let thing, category: Int
+    }
+
+    private struct Place: Comparable {
+        let position: [UInt8]
+        let id: EntryID
+
+        static func < (left: Place, right: Place) -> Bool {
+            left.position == right.position
+                ? left.id < right.id : left.position.lexicographicallyPrecedes(right.position)
+        }
     }
 
     /// About the memory that it takes for an item.
@@ -48,14 +58,19 @@ package struct ListOutline: Sendable {
 
     /// The wishes for the same things as the drafts, in the order of the list.
     package func wishes(like drafts: [ItemDraft]) -> [Wish] {
-        let isWanted = marks(for: drafts)
+        let isWanted = marks(for: drafts.map(\.thing))
         return wishes(lines.filter { isWanted[$0.thing] })
+    }
+
+    package func ids(for things: [Text]) -> [EntryID] {
+        let isWanted = marks(for: things)
+        return lines.filter { isWanted[$0.thing] }.map(\.id)
     }
 
     /// As `Aisles.sorting` beside all wishes. That depends only on those for the same things, on the
     /// first of each category, and on the latest.
     package func sorting(_ drafts: [ItemDraft]) -> [ItemDraft] {
-        let isWanted = marks(for: drafts)
+        let isWanted = marks(for: drafts.map(\.thing))
         var isMet = [Bool](repeating: false, count: numbers.count)
         var telling: [Line] = []
         let latest = lines.count - Aisles.latestMax
@@ -68,10 +83,10 @@ package struct ListOutline: Sendable {
         return Aisles.sorting(drafts, beside: wishes(telling), knowing: products)
     }
 
-    private func marks(for drafts: [ItemDraft]) -> [Bool] {
+    private func marks(for things: [Text]) -> [Bool] {
         var marks = [Bool](repeating: false, count: numbers.count)
-        for draft in drafts {
-            if let number = numbers[Sameness.thing(draft.said.name)] { marks[number] = true }
+        for thing in things {
+            if let number = numbers[thing] { marks[number] = true }
         }
         return marks
     }
@@ -80,8 +95,9 @@ package struct ListOutline: Sendable {
         lines.compactMap { document.item($0.id).map(Wish.init) }
     }
 
-    private func place(of id: EntryID) -> ItemOrder.Place {
-        ItemOrder.Place(id, document.entries[EntryKey(.items, id)] ?? Entry())
+    private func place(of id: EntryID) -> Place {
+        Place(
+            position: document.entries[EntryKey(.items, id)]?.shown[.position]?.data ?? [], id: id)
     }
 
     private mutating func insert(_ ids: [EntryID]) {

@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import Accounts
 internal import Bus
 internal import GatewayDocuments
@@ -48,7 +49,9 @@ package struct ItemRoutes: Sendable {
         ) { edit in
             try Require.editor(caller, in: edit.reading)
             let outline = item.text.map { _ in handler.library.outline(of: edit.document, list) }
-            return try edit.add(item, to: outline, by: caller.user)
+            return try edit.run(by: caller.user, today: item.today) {
+                EntryKey(.items, try $0.add(item, to: $1, outline: outline))
+            }
         }
         guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
         // A repeated request has read only its first entry.
@@ -87,7 +90,9 @@ package struct ItemRoutes: Sendable {
                 ([key] + keys).first { list.entries[$0] != nil } ?? key
             }
             try require(first(in: edit.document), edit.reading)
-            try edit.change(ids, changes, by: caller.user)
+            try edit.run(by: caller.user, today: changes.today) {
+                try $0.change(ids, changes, in: $1)
+            }
             return first(in: edit.document)
         }
         var result = try answer(edited.key, edited.reading, caller)
@@ -111,7 +116,7 @@ package struct ItemRoutes: Sendable {
         _ = try await handler.edit(list, at: key, reading: what, by: caller) { edit in
             try Require.editor(caller, in: edit.reading)
             try require(key, edit.reading)
-            edit.remove(item: item, by: caller.user)
+            try edit.run(by: caller.user) { $0.perform(.remove, on: [[item]], in: $1) }
         }
     }
 

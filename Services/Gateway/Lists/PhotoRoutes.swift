@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import Accounts
 package import GatewayDocuments
 package import GatewayHTTP
@@ -115,9 +116,9 @@ package struct PhotoRoutes: Sendable {
             try Require.editor(caller, in: edit.reading)
             let row = try row(item, edit.document)
             guard photo != nil || row.details.photo != nil else { return }
-            edit.perform(
-                .change(details: [.set(.photo, photo.map { .string($0.hex) } ?? .null)]), on: row,
-                by: Hand(caller.user, on: CivilDate(milliseconds: edit.now)))
+            try edit.run(by: caller.user) {
+                $0.perform(.change(details: [.text(.photo, photo?.hex)]), on: [row.ids], in: $1)
+            }
         }
         guard let view = reading.document.item(item) else { throw APIError.noSuchItem }
         return ItemAnswer(view, lastEditor: caller.username)

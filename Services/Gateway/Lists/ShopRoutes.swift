@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import Accounts
 internal import GatewayDocuments
 package import GatewayHTTP
@@ -34,8 +35,10 @@ package struct ShopRoutes: Sendable {
                         throw APIError(
                             .limitExceeded, "A list has at most \(GatewayLimits.shopsMax) shops.")
                     }
-                    (id, isNew) = (shops.id(forNew: Text(name.text ?? "")), true)
-                    edit.change(EntryKey(.shops, id), shops.adding(name))
+                    id = try edit.run(by: caller.user) {
+                        try $0.addShop(named: name.text ?? "", to: $1)
+                    }
+                    isNew = true
                 }
                 return .json(try Self.answer(id, in: list), status: isNew ? .created : .ok)
             },
@@ -44,10 +47,9 @@ package struct ShopRoutes: Sendable {
                 let name = try Require.name(await call.json(Named.self).name, of: "a shop")
                 let list = try await edit(call, by: caller) { edit, shops in
                     _ = try Self.answer(id, in: shops)
-                    guard shops.isFree(name.text ?? "", for: id) else {
-                        throw APIError(.invalidField, "Another shop of this list has this `name`.")
+                    try edit.run(by: caller.user) {
+                        try $0.renameShop(id, to: name.text ?? "", in: $1)
                     }
-                    edit.change(EntryKey(.shops, id), [.set(.name, name)])
                 }
                 return .json(try Self.answer(id, in: list))
             },

@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import Accounts
 package import GatewayDocuments
 package import GatewayHTTP
@@ -34,40 +35,43 @@ package struct TransferRoutes: Sendable {
         ]
     }
 
+    /// Transfers from one list wait for one another.
+    private static func lock(_ source: DocumentID) -> EntryKey { EntryKey(.moved, source) }
+
     private func transfer(
         _ body: TransferBody, from source: DocumentID, once request: KeyedRequest?,
         by caller: Caller
     ) async throws -> Transferred {
         let (target, library) = (try body.target(from: source), handler.library)
         try caller.requireScope(covering: target)
-        let hand = Hand(caller.user, on: try ItemPlan.day(body.today, now: library.now()))
-        let parcel = Parcel(
-            ids: try body.entries(), source: source, target: target, isCopy: body.copy, hand: hand)
+        _ = try ItemPlan.day(body.today, now: library.now())
+        let ids = try body.entries()
         let before = try await library.whole(source, trace: caller.trace)
         _ =
             try body.copy
             ? Require.role(of: caller, in: before) : Require.editor(caller, in: before)
-        let carried = parcel.ids.compactMap { before.document.item($0)?.photo }
+        let carried = ids.compactMap { before.document.item($0)?.photo }
         if !carried.isEmpty {
             let access = try await library.read(target, .list, .access, trace: caller.trace)
             try Require.editor(caller, in: access)
             try await photos.copy(carried, from: source, to: target, by: caller)
         }
         let edited = try await handler.edit(
-            once: request, target, at: parcel.lock, reading: .whole, by: caller
+            once: request, target, at: Self.lock(source), reading: .whole, by: caller
         ) { edit in
             try Require.editor(caller, in: edit.reading)
-            return try edit.receive(parcel, from: before.document)
+            return try edit.receive(body, from: source, before.document, by: caller)
         }
         // A repeated request has read only its first entry.
         let there =
             request == nil ? edited.reading : try await library.whole(target, trace: caller.trace)
-        let moved = Set(parcel.ids.map(parcel.transfer(before.document, there.document).id))
+        let moved = Set(ids.map { $0.moved(from: source, to: target) })
         let items = there.document.list.items.filter {
             body.copy ? $0.id.high == edited.key.id.high : moved.contains($0.id)
         }
         let stayed =
-            body.copy ? [] : try await remove(parcel, from: source, there.document, by: caller)
+            body.copy
+            ? [] : try await remove(ids, from: source, to: target, there.document, by: caller)
         return Transferred(
             items: items.map { ItemAnswer($0, lastEditor: caller.username) },
             stayed: stayed.map(\.hex))
@@ -76,19 +80,46 @@ package struct TransferRoutes: Sendable {
     /// Returns the entries that are still on the list, because they were changed after they were
     /// copied, or because their copies are gone.
     private func remove(
-        _ parcel: Parcel, from source: DocumentID, _ target: Document, by caller: Caller
+        _ ids: [EntryID], from source: DocumentID, to target: DocumentID, _ copies: Document,
+        by caller: Caller
     ) async throws -> [EntryID] {
         do {
-            let after = try await handler.edit(source, at: parcel.lock, reading: .whole, by: caller)
-            { edit in
+            let after = try await handler.edit(
+                source, at: Self.lock(source), reading: .whole, by: caller
+            ) { edit in
                 try Require.editor(caller, in: edit.reading)
-                if target.trashed == nil { edit.release(parcel, to: target) }
+                guard copies.trashed == nil else { return }
+                try edit.run(by: caller.user) {
+                    $0.store.other = copies
+                    $0.finishCommittedMove(of: ids, from: $1, to: target)
+                }
             }
-            return parcel.ids.filter { after.document.item($0) != nil }
+            return ids.filter { after.document.item($0) != nil }
         } catch let error as APIError {
             throw APIError(
                 error.code,
                 "The items are on the other list, and may still be on this one. \(error.message)")
+        }
+    }
+}
+
+extension DocumentEdit {
+    /// Returns the first entry. The ids of copies share their first half, by which a repeated
+    /// request finds them.
+    fileprivate mutating func receive(
+        _ body: TransferBody, from source: DocumentID, _ items: Document, by caller: Caller
+    ) throws -> EntryKey {
+        guard document.trashed == nil else {
+            throw APIError(.invalidField, "The field `to` names a list that is in the trash.")
+        }
+        let named = Set(try body.entries())
+        let ids = items.list.items.map(\.id).filter(named.contains)
+        guard ids.count == named.count else { throw APIError.noSuchItem }
+        return try run(by: caller.user, today: body.today) {
+            $0.store.other = items
+            $0.store.lastID = EntryID(high: .random(in: ReplicaID.ofServers), low: 0)
+            return EntryKey(
+                .items, try $0.transfer(ids, from: source, to: $1, isCopy: body.copy)[0])
         }
     }
 }

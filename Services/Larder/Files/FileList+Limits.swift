@@ -1,3 +1,4 @@
+internal import ItemRules
 import ListCRDT
 import ListFiles
 import ReplicaStore
@@ -18,7 +19,7 @@ extension FileList {
                 let next = Position.between(position, nil, dot: dot)
                 position = next
                 weight += try Self.weight(
-                    of: ReplicaWriter.changes(adding: item, at: next),
+                    of: ReplicaWriter.checked(item).changes + [.set(.position, .bytes(next))],
                     at: EntryKey(.items, EntryID(dot: dot)))
                 guard weight > ListLimits.weight else { continue }
                 throw DeviceError.refused(

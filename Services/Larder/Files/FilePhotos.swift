@@ -1,3 +1,4 @@
+internal import ListCommands
 import Foundation
 import ItemRules
 import ListCRDT
@@ -54,8 +55,10 @@ extension ReplicaStore {
         for summary in try await lists()
         where summary.role?.canManage == true && names.contains(summary.name) {
             let entries = try await document(summary.id)?.entries.values ?? []
-            let wanted = Set(entries.compactMap { Identifier(hex: $0.shown[.photo]?.text ?? "") })
-            for photo in wanted.sorted() {
+            let referenced = entries.compactMap { Identifier(hex: $0.shown[.photo]?.text ?? "") }
+            for photo in PhotoPlan(referenced: referenced, local: Array(carried.keys), remote: [])
+                .uploads
+            {
                 guard let text = carried[photo] else { continue }
                 let bytes = Data(base64Encoded: text.string) ?? Data()
                 do { try await upload(photo: Array(bytes), as: photo, to: summary.id) } catch let

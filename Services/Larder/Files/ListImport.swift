@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import Crypto
 internal import ItemRules
 internal import ListCRDT
@@ -68,14 +69,16 @@ package struct ListImport: Sendable {
 
     private func make(_ list: FileList, _ writer: inout ReplicaWriter) throws {
         let id = try writer.newList(named: name(of: list), username: username)
-        for item in list.drafts { _ = try writer.add(item, to: id) }
+        try writer.run(editing: [id]) {
+            try $0.insert(list.drafts.map(ReplicaWriter.checked), into: id)
+            $0.importProducts(list.products, into: id)
+        }
         for shop in list.shops {
             let name = shop.name.map { FieldChange.set(.name, .string($0)) }
             let aisles = FieldChange.set(
                 .aisles, .string(shop.aisles.joined(separator: "\n")))
             try writer.edit(id, EntryKey(.shops, shop.id), [aisles] + (name.map { [$0] } ?? []))
         }
-        if !list.products.isEmpty { try writer.apply(list.productEdits, to: id) }
         let shelved = [
             (Field.template, list.template), (.archived, list.archived), (.pinned, list.pinned),
         ]

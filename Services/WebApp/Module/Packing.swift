@@ -1,3 +1,4 @@
+import PlainText
 import ListCRDT
 import ReplicaCore
 
@@ -10,14 +11,37 @@ import ReplicaCore
 //     counter    field · target: signed · acquired: signed · stamp's time
 //     operation  sequence · dot · key · intent: bytes · delta: bytes · stamp's time
 //                · time of the edit in milliseconds
+//     document   kind: byte · context: bytes · n × (key · entry: bytes)
+//     view       key · entry: bytes · number of versions · if any: replica that changed it last · fields
+//                · if several: (dot · fields) of each
 //     n × thing  how many, then each
-
-/// Decodes a context. No bytes stand for an empty one.
-func context(_ bytes: [UInt8]) throws(DecodingFailure) -> Context {
-    bytes.isEmpty ? Context() : try Context(decoding: bytes)
-}
+//
+// Numbers without a size are LEB128. No bytes stand for an empty context, and for no entry.
 
 extension ByteReader {
+    mutating func flag() throws(DecodingFailure) -> Bool { try byte() == 1 }
+    mutating func rest() throws(DecodingFailure) -> [UInt8] { Array(try raw(remaining)) }
+    mutating func delta() throws(DecodingFailure) -> Delta { try Delta(decoding: bytes()) }
+
+    mutating func json() throws(DecodingFailure) -> JSON {
+        let text = Text(bytes: Bytes(try bytes()))
+        do { return try JSON(parsing: text) } catch { throw .malformed(.text) }
+    }
+
+    mutating func context() throws(DecodingFailure) -> Context {
+        let bytes = try bytes()
+        return bytes.isEmpty ? Context() : try Context(decoding: bytes)
+    }
+
+    mutating func entry() throws(DecodingFailure) -> Entry? {
+        let bytes = try bytes()
+        return bytes.isEmpty ? nil : try Entry(decoding: bytes)
+    }
+
+    mutating func document() throws(DecodingFailure) -> Document {
+        Document(kind: try kind(), context: try context(), entries: try entries())
+    }
+
     mutating func kind() throws(DecodingFailure) -> DocumentKind {
         let number = try byte()
         guard let kind = DocumentKind(rawValue: number) else { throw .unknownKind(number) }
@@ -53,6 +77,14 @@ extension ByteReader {
 }
 
 extension ByteWriter {
+    mutating func flag(_ truth: Bool) { byte(truth ? 1 : 0) }
+
+    /// Nil stands for a request that was not understood.
+    mutating func json(_ answer: JSON?) throws(DecodingFailure) {
+        guard let answer else { throw .malformed(.shape) }
+        bytes(answer.written().bytes.withBuffer { Array($0) })
+    }
+
     mutating func key(_ key: EntryKey) {
         byte(key.collection.rawValue)
         raw(key.id.bytes)
@@ -79,12 +111,22 @@ extension ByteWriter {
         }
     }
 
-    mutating func entries(of document: Document) {
+    /// `context: bytes · n × view`
+    mutating func views(of document: Document) {
+        bytes(document.context.encoded())
         varint(UInt64(document.entries.count + document.hidden.count))
         for each in [document.entries, document.hidden] {
             for (key, entry) in each {
                 self.key(key)
                 bytes(entry.encoded())
+                varint(UInt64(entry.versions.count))
+                guard entry.isVisible else { continue }
+                fixed64(entry.latest?.dot.replica.rawValue ?? 0)
+                fields(entry.shown)
+                for version in entry.versions where entry.versions.count > 1 {
+                    dot(version.dot)
+                    fields(version.fields)
+                }
             }
         }
     }

@@ -13,7 +13,7 @@ import SyncProtocol
 //     writes    device · changes returned · time of the oldest · n × document
 //     document  standing · 1 if it ends moves, else 0 · refusal: byte · n × sequence set aside
 //               · joined: bytes · n × sequence removed
-//               · 0, or 1 · n × (key · entry: bytes) · n × operation
+//               · 0, or 1 · context: bytes · n × view · n × operation
 
 extension StoredDocument {
     mutating func take(replay: UInt8, _ trouble: UInt8, _ flags: UInt8) {
@@ -41,10 +41,10 @@ extension ByteReader {
         var all: [StoredDocument] = []
         for _ in 0..<(try count()) {
             var stored = StoredDocument(Standing(id: try identifier(), kind: try kind()))
-            stored.standing.context = try context(bytes())
-            stored.standing.acknowledged = try context(bytes())
+            stored.standing.context = try context()
+            stored.standing.acknowledged = try context()
             let held = try bytes()
-            if !held.isEmpty { stored.standing.held = try context(held) }
+            if !held.isEmpty { stored.standing.held = try Context(decoding: held) }
             stored.standing.counter = try varint()
             let (replay, trouble, flags) = (try byte(), try byte(), try byte())
             stored.take(replay: replay, trouble, flags)
@@ -84,7 +84,7 @@ extension ByteWriter {
             sequences(of: write.removed)
             byte(write.redone == nil ? 0 : 1)
             guard let redone = write.redone else { continue }
-            entries(of: redone.document)
+            views(of: redone.document)
             varint(UInt64(redone.operations.count))
             for each in redone.operations { operation(each) }
         }

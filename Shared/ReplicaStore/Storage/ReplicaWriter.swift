@@ -1,3 +1,4 @@
+package import ListCommands
 internal import Foundation
 internal import GRDB
 package import ListCRDT
@@ -16,6 +17,8 @@ package struct ReplicaWriter {
     var clock: HybridClock
     /// Whether what is looked up by name needs all of its name.
     package var takesExactNames = false
+    /// What undoes the last `run`.
+    package internal(set) var undoStep = UndoStep()
     private var rows: [DocumentID: DocumentRow] = [:]
     private var opened: [DocumentID] = []
 
@@ -61,24 +64,24 @@ package struct ReplicaWriter {
         try operate(id, key, .change(changes))
     }
 
-    mutating func remove(_ id: DocumentID, _ key: EntryKey, asOf earlier: Entry? = nil) throws {
-        try operate(id, key, earlier.map(Intent.removeAsOf) ?? .remove)
-    }
-
-    /// Applies an edit under a new dot. Nothing happens if the item to be removed no longer exists.
-    private mutating func operate(_ id: DocumentID, _ key: EntryKey, _ intent: Intent) throws {
+    /// Applies an edit under a new dot. Returns false if the document does not take it.
+    @discardableResult
+    mutating func operate(_ id: DocumentID, _ key: EntryKey, _ intent: Intent) throws -> Bool {
         var row = try require(id)
         let entry = try EntryRow.load(db, id, key)
         var view = Document(
             kind: row.kind, context: row.context, entries: entry.map { [key: $0] } ?? [:])
         let dot = row.standing.nextDot(of: device.replica)
-        guard let done = view.perform(intent, on: key, dot: dot, &clock, now: now) else { return }
+        var clock = clock
+        guard let done = view.perform(intent, on: key, dot: dot, &clock, now: now) else {
+            return false
+        }
         // Check with the server's own rules. The server would refuse the whole push because of one
         // invalid operation.
         do throws(PushRefusal) { try done.delta.checkPush(from: device.replica) } catch {
             throw DeviceError(error)
         }
-        row.counter = dot.counter
+        (row.counter, self.clock) = (dot.counter, clock)
         row.context = view.context
         let operation = PendingOperation(
             sequence: 0, dot: dot, key: key, intent: intent, delta: done.delta,
@@ -87,6 +90,7 @@ package struct ReplicaWriter {
         try record(operation, of: id)
         try put(view[key], at: key, in: &row)
         keep(row)
+        return true
     }
 
     /// Adds an operation at the end of the outbox.
@@ -160,7 +164,7 @@ package struct ReplicaWriter {
 
     // MARK: The device
 
-    mutating func takeNewReplica(_ replica: ReplicaID) throws {
+    package mutating func takeNewReplica(_ replica: ReplicaID) throws {
         for id in opened { try rows[id]?.save(db) }
         opened = []
         rows = [:]

@@ -1,7 +1,8 @@
+package import ReplicaCore
+package import ListCRDT
+internal import ListCommands
 internal import Foundation
 internal import GRDB
-internal import ListCRDT
-internal import ReplicaCore
 internal import SyncProtocol
 
 extension PendingOperation {
@@ -20,7 +21,7 @@ extension PendingOperation {
 
 /// Reads the rows that `SyncMachine` needs, and stores what it writes.
 extension ReplicaWriter {
-    func pending(of id: DocumentID, limit: Int = .max) throws -> [PendingOperation] {
+    package func pending(of id: DocumentID, limit: Int = .max) throws -> [PendingOperation] {
         try db.rows(
             "SELECT * FROM operation WHERE document = ? ORDER BY sequence LIMIT ?",
             [id.blob, limit]
@@ -61,9 +62,27 @@ extension ReplicaWriter {
             guard let redone = write.redone else { continue }
             try replace(id, by: redone.document)
             for operation in redone.operations { try record(operation, of: id) }
-            try redirectDepartures(to: id, from: write.removed, to: redone.operations)
+            try run(editing: []) { $0.store.redirectMoves(after: write) }
         }
         try db.run("UPDATE device SET acknowledged = acknowledged + ?", [writes.deliveredCount])
+    }
+
+    /// Finishes the moves to these lists, and merges late edits.
+    mutating func finishSync(of targets: [DocumentID]) throws -> SyncFollowUp {
+        try run(editing: []) { [db] editor in
+            let candidates = try db.repairCandidates()
+            for target in targets {
+                let unsent = try db.rows(
+                    """
+                    SELECT replica, counter FROM operation
+                    WHERE document = (SELECT target FROM departure WHERE target = ?)
+                    """, [target.blob]
+                ).map { Dot(try $0.replica("replica"), try $0.number("counter")) }
+                editor.finishMoves(to: target, unsent: Context(unsent))
+            }
+            editor.repair(candidates)
+            return editor.report
+        }
     }
 
     private func setAside(_ operation: PendingOperation, _ status: SyncStatus) throws {

@@ -1,3 +1,4 @@
+internal import ListCommands
 internal import ListCRDT
 package import ReplicaCore
 internal import SyncProtocol
@@ -56,7 +57,7 @@ package struct SyncEngine: Sendable {
     }
 
     private enum Event: Sendable {
-        case stored(Exchange, SyncWrites, ReplicaWriter.Settled)
+        case stored(Exchange, SyncWrites, SyncFollowUp)
         case failed(Exchange, SyncFailure)
         case woken
     }
@@ -78,14 +79,14 @@ package struct SyncEngine: Sendable {
                 case .wait(let until):
                     if until != .max { group.addTask { try await sleep(until: until) } }
                     switch try await group.next() {
-                    case .stored(let exchange, let writes, let settled):
+                    case .stored(let exchange, let writes, let followUp):
                         report.acknowledged += writes.deliveredCount
                         report.refused += writes.documents.flatMap(\.setAside).count
                         report.returned.add(writes.returned)
-                        report.stayed += settled.stayed
+                        report.stayed += followUp.refusedMoves.map(\.name)
                         machine.stored(
-                            exchange, edited: settled.changed.sorted(),
-                            missing: settled.sought.sorted(), now: now)
+                            exchange, edited: followUp.editedLists,
+                            missing: followUp.missingLists, now: now)
                         progress(try await store.pendingCount() + report.refused)
                     case .failed(let exchange, let failure):
                         why = failure.why
@@ -101,8 +102,8 @@ package struct SyncEngine: Sendable {
         do {
             let response = try await transport.exchange(
                 sent.request, timeout: .milliseconds(sent.timeoutMilliseconds))
-            let (exchange, writes, settled) = try await store.store(response, to: sent)
-            return .stored(exchange, writes, settled)
+            let (exchange, writes, followUp) = try await store.store(response, to: sent)
+            return .stored(exchange, writes, followUp)
         } catch {
             return .failed(
                 sent, error as? SyncFailure ?? .refused("The answer could not be stored: \(error)"))

@@ -1,7 +1,8 @@
+package import SyncProtocol
+package import ReplicaCore
+package import ListCommands
 internal import GRDB
 package import ListCRDT
-internal import ReplicaCore
-internal import SyncProtocol
 
 /// Which documents a sync exchanges.
 package enum SyncScope: Sendable, Equatable {
@@ -29,7 +30,7 @@ extension ReplicaStore {
         }
     }
 
-    func pack(_ planned: Exchange) async throws -> Exchange {
+    package func pack(_ planned: Exchange) async throws -> Exchange {
         try await read { [wallClock] db in
             let writer = try ReplicaWriter(db, wallClock: 0)
             var exchange = planned
@@ -40,8 +41,8 @@ extension ReplicaStore {
     }
 
     /// Stores an answer, ends moves and mends lists, in one transaction.
-    func store(_ response: SyncResponse, to sent: Exchange) async throws
-        -> (Exchange, SyncWrites, ReplicaWriter.Settled)
+    package func store(_ response: SyncResponse, to sent: Exchange) async throws
+        -> (Exchange, SyncWrites, SyncFollowUp)
     {
         let now = wallClock()
         return try await edit { writer in
@@ -50,16 +51,19 @@ extension ReplicaStore {
             let writes = exchange.writes(
                 to: writer.device.stored, rows, wallClock: now, spare: .random(of: writer.user))
             try writer.store(writes, wallClock: now)
-            var settled = try writer.settleDepartures(
-                to: Set(writes.documents.filter(\.endsMoves).map(\.standing.id)))
-            try writer.mend(&settled)
-            return (exchange, writes, settled)
+            let targets = writes.documents.filter(\.endsMoves).map(\.standing.id)
+            return (exchange, writes, try writer.finishSync(of: targets))
         }
     }
 
-    /// Applies a change that arrived over the live connection.
-    package func join(_ delta: Delta, into list: DocumentID) async throws {
-        try await edit { writer in try writer.join(delta, into: list) }
+    /// Applies a change that arrived over the live connection. Returns the lists that have to be synced,
+    /// because it was a late edit.
+    @discardableResult
+    package func join(_ delta: Delta, into list: DocumentID) async throws -> [DocumentID] {
+        try await edit { writer in
+            try writer.join(delta, into: list)
+            return try writer.finishSync(of: []).editedLists
+        }
     }
 
     /// Adds a list that the person has just joined. Its content arrives with the next sync.

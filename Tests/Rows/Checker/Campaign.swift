@@ -31,12 +31,15 @@ package struct Campaign: Sendable {
 
     package private(set) var count = 0
     package private(set) var findings: [(violation: Violation, story: Story, count: Int)] = []
+    /// In how many long histories each was needed.
+    package private(set) var exemptions: [Exemption: Int] = [:]
     private let fault: Fault?
 
     package init(fault: Fault? = nil) { self.fault = fault }
 
     package var report: String {
         (findings.map { "\($0.violation) (\($0.count) times)\n\($0.story.steps)" }
+            + Exemption.allCases.map { "exemption \($0): \(exemptions[$0] ?? 0) long histories" }
             + ["\(count) histories, \(findings.reduce(0) { $0 + $1.count }) with a violation"])
             .joined(separator: "\n")
     }
@@ -140,6 +143,7 @@ package struct Campaign: Sendable {
                 story.moves.append(move)
                 try household.play(move)
             }
+            for needed in household.history.exemptions { exemptions[needed, default: 0] += 1 }
         } catch {
             note(error, in: story)
         }

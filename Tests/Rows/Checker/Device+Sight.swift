@@ -1,3 +1,4 @@
+import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
@@ -13,8 +14,9 @@ extension Device {
     typealias Rows = [(list: Int, row: ItemRow)]
 
     var rows: Rows {
-        lists.indices.flatMap { list in
-            let rows = ItemRow.all(wishes(list), today: hand.today)
+        let editor = editor()
+        return (0..<2).flatMap { list in
+            let rows = ItemRow.all(editor.wishes(in: id(list)), today: today)
             return (fault?.joining(rows) ?? rows).map { (list, $0) }
         }
     }
@@ -31,7 +33,7 @@ extension Device {
             }
             if whole.amount.isMixed || whole.amount.isPlain { whole.taken = 0 }
             func key(_ id: EntryID) -> UInt64 {
-                (id.high ^ transfer(from: ids[list], to: 0).id(of: id).low) << 1
+                (id.high ^ id.moved(from: self.id(list), to: self.id(0)).low) << 1
             }
             let wishes = row.wishes.map {
                 SeenWish(

@@ -17,8 +17,6 @@ package enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    func drops(_ edit: EntryEdit) -> Bool { self == .forgetsMoves && edit.key.collection == .moved }
-
     func joining(_ rows: [ItemRow]) -> [ItemRow] {
         guard rows.count == 2, rows.allSatisfy({ $0.state == .open }),
             self == .hidesPlainWishes && rows[0].name == rows[1].name

@@ -1,3 +1,5 @@
+import MemoryStorage
+import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
@@ -13,7 +15,7 @@ package enum Move: Equatable, Sendable {
 /// People with a device each, their server, and the history by which they are judged.
 package struct Household {
     struct Person {
-        typealias Step = (bit: History.Knowledge, writes: [Device.Write], moves: [Device.Departure])
+        typealias Step = (bit: History.Knowledge, undo: UndoStep)
 
         var device: Device
         var rows: Device.Rows = []
@@ -44,7 +46,7 @@ package struct Household {
     private(set) var people: [Person]
     private(set) var stored: History.Knowledge = 0
     private var server = [Document(kind: .list), Document(kind: .list)]
-    private var history = History()
+    private(set) var history = History()
 
     /// - Parameter clocks: what each device's clock says at first. An action takes 10 ms of it.
     package init(clocks: [UInt64], fault: Fault? = nil) {
@@ -92,12 +94,20 @@ package struct Household {
         let turned =
             action == .undo
             ? person.undos.popLast() : action == .redo ? person.redos.popLast() : nil
-        (person.device.writes, person.device.moves) = ([], [])
-        person.device.milliseconds += 10
+        person.device.store.wallClock += 10
+        let editor = person.device.editor()
+        var undo = UndoStep()
         if let turned {
-            person.device.takeBack(turned.writes, turned.moves, isRedo: action == .redo)
+            // The laws judge an undo apart from the repairs that follow it.
+            editor.store.undone = turned.undo
+            editor.revert(turned.undo, isRedo: action == .redo)
+            person.device.commit(editor)
+            (undo, editor.store.undone) = (editor.undoStep, UndoStep())
         } else {
-            person.device.perform(action, on: action.needsRow ? person.rows[row] : nil)
+            let row = action.needsRow ? person.rows[row] : nil
+            do { undo = try person.device.perform(action, on: row) } catch {
+                try Law.nothingDisappears.require(false, "a command is refused: \(error)")
+            }
         }
         person.look()
         let step = History.Step(
@@ -105,13 +115,14 @@ package struct Household {
             day: person.device.day, saw: person.known, turned: turned?.bit ?? 0)
         let made = (
             bit: try history.record(step, before: before, after: person.sight),
-            writes: person.device.writes, moves: person.device.moves
+            undo: undo
         )
         person.known |= made.bit
-        guard !made.writes.isEmpty || !made.moves.isEmpty else { return }
+        guard !undo.isEmpty else { return }
         if action == .undo { person.redos.append(made) } else { person.undos.append(made) }
         guard turned != nil else { return person.redos = [] }
-        person.device.mend()
+        editor.repair([])
+        person.device.commit(editor)
         person.look()
     }
 
@@ -126,9 +137,8 @@ package struct Household {
                 }
             }
             for who in online
-            where changed & 1 << who != 0 || !people[who].device.departures.isEmpty {
-                people[who].device.settle()
-                people[who].device.mend()
+            where changed & 1 << who != 0 || !people[who].device.store.pendingMoves.isEmpty {
+                people[who].device.finishSync()
                 changed |= 1 << who
             }
         } while online.contains(where: { who in

@@ -8,7 +8,11 @@ package enum Action: Int, CaseIterable, Sendable {
     package static let template = Measure(5)
 
     /// Without those about products and photos. Seeds that were noted with these draw the same steps.
-    package static let basic = allCases.filter { ![.forget, .merge, .photo].contains($0) }
+    package static let basic = [
+        Action.addPlain, .addSix, .paste, .useTemplate, .clear, .undo, .redo, .nextDay, .plus,
+        .minus, .typeFour, .typeTwenty, .take, .putBack, .tick, .untick, .rename, .note,
+        .repeatDaily, .remove, .move, .copy,
+    ]
 
     package var needsRow: Bool { rawValue >= Action.plus.rawValue }
     package var typed: Int? { self == .typeFour ? 4 : self == .typeTwenty ? 20 : nil }

@@ -17,7 +17,7 @@ extension History {
         for (wish, line) in lines.enumerated() {
             let life = Life(
                 deeds: deeds.filter { $0.wish == wish && $0.bit & known != 0 }, merges: merges)
-            try life.check(line)
+            exemptions.formUnion(try life.neededExemptions(for: line))
         }
         try checkRows(sight)
         try checkTypings(sight, known)
@@ -52,7 +52,22 @@ private struct Life {
     let deeds: [Deed]
     let merges: [History.Knowledge]
 
-    func check(_ line: Line?) throws(Violation) {
+    var exempt: [Exemption] = []
+
+    /// Throws if even all exemptions do not explain what is shown.
+    func neededExemptions(for line: Line?) throws(Violation) -> [Exemption] {
+        func holds(_ exempt: [Exemption]) -> Bool {
+            (try? Life(deeds: deeds, merges: merges, exempt: exempt).check(line)) != nil
+        }
+        if holds([]) { return [] }
+        try Life(deeds: deeds, merges: merges, exempt: Exemption.allCases).check(line)
+        return Exemption.allCases.reduce(Exemption.allCases) { needed, one in
+            let fewer = needed.filter { $0 != one }
+            return holds(fewer) ? fewer : needed
+        }
+    }
+
+    private func check(_ line: Line?) throws(Violation) {
         let keeping = deeds.filter { edit in
             edit.after != nil && !deeds.contains { $0.after == nil && $0.follows(edit) }
         }
@@ -70,8 +85,33 @@ private struct Life {
         try Law.nothingIsInvented.require(
             deeds.contains { $0.after?.amount == line.amount },
             "a wish has an amount that nobody gave it")
-        // An edit that races a removal keeps the wish as its author saw it.
-        guard !deeds.contains(where: { $0.removes && !isUndone($0) }) else { return }
+        let removals = deeds.filter { $0.removes && !isUndone($0) }
+        guard exempt.contains(.editRacesRemoval), !removals.isEmpty else {
+            return try checkFields(line)
+        }
+        // An edit that races a removal keeps the wish as its author saw it, and only that is checked.
+        let seen = keeping.reduce(0) { $0 | $1.bit | $1.saw }
+        func check(knowing known: History.Knowledge) throws(Violation) {
+            try Life(deeds: deeds.filter { $0.bit & known != 0 }, merges: merges, exempt: exempt)
+                .checkFields(line)
+        }
+        if exempt.contains(.removalRacesRepair) {
+            // A repair is an edit too, by a device that has seen what a sync has merged.
+            let states = Set(merges + [0])
+            for one in states {
+                for other in states
+                where other <= one && (try? check(knowing: seen | one | other)) != nil { return }
+            }
+        }
+        // Here, having seen a step does not tell whether a removal had already taken it away.
+        let isAmbiguous = deeds.contains {
+            $0.after == nil && $0.bit & seen != 0 || $0.retires || $0.action == .move
+                || $0.before == $0.after
+        }
+        if !isAmbiguous || !exempt.contains(.removalIsAmbiguous) { try check(knowing: seen) }
+    }
+
+    private func checkFields(_ line: Line) throws(Violation) {
         try Law.nothingDisappears.require(
             stands(line) { $0.thing } && stands(line) { $0.note } && stands(line) { $0.repeats },
             "a name, note or repetition is lost")
@@ -90,7 +130,7 @@ private struct Life {
         let last = latest { $0.amount }
         var amounts = last.compactMap { $0.after?.amount }
         // An undo may uncover an amount that had lost against the step.
-        for undo in last where undo.action.turnsBack {
+        for undo in last where undo.action.turnsBack && exempt.contains(.undoUncoversAmount) {
             let all = changing { $0.amount }
             let undone = all.filter { step in
                 all.contains { $0.turned == step.bit && $0.person == undo.person }
@@ -108,10 +148,11 @@ private struct Life {
         guard last.count == 2, let undo = last.first(where: { $0.action == .undo }),
             let other = last.first(where: { !$0.action.turnsBack }),
             // An amount that has lost a conflict need not come back.
-            !merges.contains(where: {
-                $0 & (other.bit | undo.turned | undo.bit) == other.bit | undo.turned
-                    && other.saw & undo.turned == 0
-            }),
+            !exempt.contains(.lostConflict)
+                || !merges.contains(where: {
+                    $0 & (other.bit | undo.turned | undo.bit) == other.bit | undo.turned
+                        && other.saw & undo.turned == 0
+                }),
             changing({ $0.amount }).allSatisfy({
                 $0.bit & (other.saw & undo.saw | other.bit | undo.bit | undo.turned) != 0
             })
@@ -128,6 +169,9 @@ private struct Life {
             + deeds.filter { undo in spent.contains { $0.bit == undo.turned } }
         func saw(_ tick: Deed) -> Measure { (tick.after ?? tick.before)?.amount ?? Measure() }
         func isOutgrown(_ tick: Deed) -> Bool {
+            guard exempt.contains(.undoUncoversAmount) else {
+                return amended.contains { !tick.follows($0) && !saw(tick).covers(saw($0)) }
+            }
             // An undo may uncover a greater amount than it writes, see `checkAmount`.
             let uncovering = latest { $0.amount }.filter { $0.action.turnsBack }.map { $0.bit }
             return amended.contains {
@@ -160,11 +204,12 @@ private struct Life {
         guard standing.count == last.count else { return }
         // A tick may have lost against a concurrent untick, though its author has ticked less since.
         func mayHaveLost(_ tick: Deed) -> Bool {
-            changes.contains { untick in
-                untick.before != nil && untick.after?.state == .open && !tick.follows(untick)
-                    && !untick.follows(tick)
-                    && standing.contains { $0.follows(untick) && isOutgrown($0) }
-            }
+            exempt.contains(.tickLosesToUntick)
+                && changes.contains { untick in
+                    untick.before != nil && untick.after?.state == .open && !tick.follows(untick)
+                        && !untick.follows(tick)
+                        && standing.contains { $0.follows(untick) && isOutgrown($0) }
+                }
         }
         try law.require(standing.allSatisfy { isOutgrown($0) || mayHaveLost($0) }, "a tick is lost")
         if isCounted, changes.count == ticks.count + 1, !counts.contains(where: { $0 < 0 }) {

@@ -44,6 +44,8 @@ package struct History: Sendable {
     /// What devices have known after their syncs.
     var merges: [Knowledge] = []
     var typings: [Typed] = []
+    /// Those without which a law would have been broken.
+    package internal(set) var exemptions: Set<Exemption> = []
     private var numbers: [(key: UInt64, wish: Int)] = []
     private var next: Knowledge = 1
 

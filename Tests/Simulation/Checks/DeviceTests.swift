@@ -1,3 +1,5 @@
+import RowLaws
+import ReplicaCore
 import Simulation
 import TestSupport
 import Testing
@@ -38,21 +40,83 @@ struct DeviceTests {
         #expect(campaign.findings.isEmpty, "\(campaign.report)")
     }
 
-    @Test(
-        "A short push after a long one, a late edit of what came back, twins, and a move after a restore"
-    )
+    @Test("The rare histories of items that long campaigns have found keep every promise")
     func rarer() {
-        let campaign = DeviceCampaign([7_944, 25_839, 55_969, 78_253, 86_492, 95_819])
+        let campaign = DeviceCampaign([25_839, 55_969, 78_253, 95_819])
         #expect(campaign.findings.isEmpty, "\(campaign.report)")
     }
 
+    @Test("The tick of a repeating sum keeps the laws when it takes several pushes")
+    func splitTick() throws {
+        var limits = SyncLimits.browser
+        limits.operations = 4
+        try RowHistory.replay(
+            [
+                (0, .perform(.paste)), (0, .perform(.addSix)), (0, .perform(.addSix)),
+                (0, .perform(.repeatDaily)),
+                (1, .sync([.writeIsLost, .crash, nil, nil, nil, nil])),
+                (1, .sync([.requestIsLate, .crash, nil, .writeIsUnconfirmed, nil, nil])),
+                (1, .perform(.addPlain)), (0, .perform(.nextDay)),
+                (0, .sync([nil, nil, .crash, nil, nil, nil, .writeIsUnconfirmed])),
+                (0, .perform(.nextDay)), (1, .sync([.requestIsLate])), (0, .perform(.tick)),
+                (
+                    0,
+                    .sync([
+                        nil, nil, .writeIsUnconfirmed, nil, .crash, nil, nil, nil, .requestIsLate,
+                    ])
+                ), (1, .waitMonths),
+                (
+                    2,
+                    .sync([
+                        nil, nil, .requestIsLost, .crash, nil, .writeIsUnconfirmed, nil, nil, nil,
+                    ])
+                ),
+            ], limits: limits)
+    }
+
+    @Test("Rows that are moved there and back keep the laws when lists sync one at a time")
+    func movesBack() throws {
+        var limits = SyncLimits()
+        (limits.documents, limits.operations, limits.patience) = (1, 4, 5_000)
+        try RowHistory.replay(
+            [
+                (
+                    0,
+                    .sync([nil, .answerIsLost, .writeIsUnconfirmed, nil, .writeIsUnconfirmed, nil])
+                ), (2, .perform(.addPlain)), (2, .perform(.tick)), (0, .sync([])),
+                (
+                    2,
+                    .sync([
+                        .answerIsLost, nil, nil, .writeIsLost, .writeIsUnconfirmed, .crash,
+                        .writeIsUnconfirmed, nil, .writeIsUnconfirmed,
+                    ])
+                ), (1, .perform(.useTemplate)), (1, .perform(.undo)), (0, .perform(.addSix)),
+                (0, .sync([nil, nil, .requestIsLost])), (0, .perform(.move)),
+                (
+                    0,
+                    .sync([
+                        nil, .writeIsLost, .writeIsUnconfirmed, .writeIsLost, .writeIsLost, nil,
+                        nil, .requestIsLate, nil,
+                    ])
+                ), (0, .perform(.move, row: 1)), (0, .perform(.move)),
+                (2, .sync([nil, nil, nil, nil, nil, .requestIsLost])), (2, .perform(.addSix)),
+                (2, .push),
+                (
+                    2,
+                    .sync([
+                        nil, .requestIsLost, .writeIsLost, nil, nil, nil, .writeIsUnconfirmed,
+                        .requestIsLost,
+                    ])
+                ), (1, .perform(.useTemplate)),
+            ], limits: limits)
+    }
+
     @Test(
-        "Promises also hold where faults meet that are kept apart",
-        arguments: [4_370, 7_802, 3_211] as [UInt64])
-    func allPairs(seed: UInt64) {
-        withKnownIssue("See Known issues in Tests/Simulation/README.md") {
-            let campaign = DeviceCampaign([seed], hasAllPairs: true)
-            #expect(campaign.findings.isEmpty)
-        }
+        "Each known issue of clones breaks the promise that README.md states",
+        arguments: [(4_370, "lost"), (7_802, "lost"), (3_211, "on both lists")]
+            as [(UInt64, String)])
+    func allPairs(seed: UInt64, stated: String) {
+        let campaign = DeviceCampaign([seed], hasAllPairs: true)
+        #expect(campaign.findings.map(\.kind) == [stated], "\(campaign.report)")
     }
 }

@@ -60,13 +60,12 @@ struct SimulationTests {
         }
     }
 
-    @Test("Promises also hold after the faults that are left out", arguments: Hole.allCases)
-    func holes(hole: Hole) {
-        let conditions = Conditions(with: [hole])
-        withKnownIssue("The ring does not survive \(hole.rawValue) yet") {
-            let campaign = Campaign(1...2_000, on: ring, conditions)
-            if let report = campaign.report(conditions) { Issue.record("\(report)") }
-        }
+    @Test("The known issue of an unnoticed rollback makes a read go back")
+    func unnoticedRollback() {
+        let found = Conditions(with: [.unnoticed]).firstViolation(among: 1...2_000, on: ring)
+        #expect(
+            found?.violation.hasPrefix("read went back") == true, "\(found?.violation ?? "none")")
+        #expect(Hole.allCases == [.unnoticed])
     }
 
     @Test("A seed gives the same history in every process")

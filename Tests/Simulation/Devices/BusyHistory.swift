@@ -1,8 +1,8 @@
-internal import Chaos
+internal import ListCommands
+internal import MemoryStorage
 internal import ItemRules
 internal import ListCRDT
 internal import ReplicaCore
-internal import RowChecker
 internal import TestSupport
 
 /// A history in which people never stop editing, while the gateway's clock goes ahead and is put
@@ -23,7 +23,7 @@ package final class BusyHistory {
             world.server.shard.gatewayAhead = UInt64(hours) * 3_600_000
             for _ in 0..<steps {
                 let phone = random.below(world.phones.count)
-                add(on: phone)
+                try add(on: phone)
                 added += 1
                 for sequence in try step(phone) { waits[phone][sequence, default: 0] += 1 }
             }
@@ -35,12 +35,12 @@ package final class BusyHistory {
         guard items == added else { throw Broken("lost or doubled", "\(items) of \(added)") }
     }
 
-    private func add(on phone: Int) {
+    private func add(on phone: Int) throws {
         world.server.shard.now += 20
         let list = random.below(world.lists.count)
-        var hands = world.phones[phone].hands(now: world.now)
-        hands.create(ItemDraft(name: "item \(world.now)"), on: list)
-        world.phones[phone].keep(hands, now: world.now)
+        let editor = world.phones[phone].editor(now: world.now)
+        try editor.insert([ItemDraft(name: "item \(world.now)")], into: world.lists[list])
+        world.phones[phone].commit(editor)
         world.want(list, on: phone)
     }
 

@@ -1,8 +1,8 @@
-internal import Chaos
+internal import ListCommands
+internal import MemoryStorage
 internal import ItemRules
 internal import ListCRDT
 internal import ReplicaCore
-internal import RowChecker
 internal import SyncProtocol
 internal import TestSupport
 
@@ -93,7 +93,7 @@ final class ItemHistory {
 
     private func play(_ deed: Deed, on phone: Int) throws {
         switch deed {
-        case .add, .take, .remove, .move, .trash: return edit(deed, on: phone)
+        case .add, .take, .remove, .move, .trash: return try edit(deed, on: phone)
         case .sync: try world.sync(phone)
         case .pull: try world.pull(phone)
         case .steps(let count, let mishap):
@@ -144,16 +144,18 @@ final class ItemHistory {
     }
 
     /// Does nothing that a screen would not offer.
-    private func edit(_ deed: Deed, on phone: Int) {
-        var hands = world.phones[phone].hands(now: world.now)
+    private func edit(_ deed: Deed, on phone: Int) throws {
+        let editor = world.phones[phone].editor(now: world.now)
         let rows = [0, 1].map(world.phones[phone].store.stored)
         let open = [0, 1].filter { rows[$0].mayEdit && !rows[$0].isTrashed }
-        let items = open.flatMap { list in hands.wishes(list).map { (list: list, wish: $0) } }
+        let items = open.flatMap { list in
+            editor.wishes(in: world.lists[list]).map { (list: list, wish: $0) }
+        }
         var words = "\(deed)"
         switch deed {
         case .add(let list) where open.contains(list):
             let name = ledger.add()
-            hands.create(ItemDraft(name: name, target: 1_000), on: list)
+            try editor.insert([ItemDraft(name: name, target: 1_000)], into: world.lists[list])
             words = "adds \(name) to list \(list + 1)"
         case .take(let item) where !items.isEmpty, .remove(let item) where !items.isEmpty,
             .move(let item) where !items.isEmpty && open.count == 2:
@@ -163,17 +165,20 @@ final class ItemHistory {
                 isOnBothLists: items.count { $0.wish.draft.name == wish.draft.name } > 1)
             words = "\(deed) \(wish.draft.name) on list \(list + 1)"
             switch deed {
-            case .take: hands.write(list, EntryKey(.items, wish.id), [.add(.quantity, 1)])
-            case .remove: hands.write(list, EntryKey(.items, wish.id), nil)
-            default: hands.send(wish, from: list)
+            case .take: editor.perform(.take(1), on: [[wish.id]], in: world.lists[list])
+            case .remove: editor.perform(.remove, on: [[wish.id]], in: world.lists[list])
+            default:
+                try editor.transfer(
+                    [wish.id], from: world.lists[list], to: world.lists[1 - list], isCopy: false)
             }
         case .trash(let list, let isTrashed)
         where rows[list].mayEdit && rows[list].isTrashed != isTrashed:
             ledger.hasRefusals = true
-            hands.write(list, .head, [.set(.trashed, .bool(isTrashed))])
+            editor.write(
+                .change([.set(.trashed, .bool(isTrashed))]), to: .head, in: world.lists[list])
         default: return
         }
         world.tell("\(world.name(phone)) \(words)")
-        world.phones[phone].keep(hands, now: world.now)
+        world.phones[phone].commit(editor)
     }
 }

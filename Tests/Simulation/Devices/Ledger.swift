@@ -1,8 +1,8 @@
-internal import Chaos
+internal import ListCommands
+internal import MemoryStorage
 internal import ItemRules
 internal import ListCRDT
 internal import ReplicaCore
-internal import RowChecker
 internal import SyncProtocol
 
 /// What people did to each item of an `ItemHistory`, and what they were told of it. From that alone
@@ -64,7 +64,9 @@ struct Ledger {
     mutating func lose(_ phone: Phone) {
         hasLostPhone = true
         excuse(phone.store.lists.flatMap(\.outbox))
-        for departure in phone.departures { items[departure.wish.draft.name]?.mayStay = true }
+        for move in phone.store.pendingMoves {
+            items[move.snapshot.shown[.name]?.text ?? ""]?.mayStay = true
+        }
     }
 
     /// The phone has a second life: as a clone, or as a backup that is in use again.
@@ -109,7 +111,7 @@ struct Ledger {
                         "differs", "list \(copy.standing.id.high) on \(world.name(number))")
                 }
             }
-            guard phone.departures.isEmpty else {
+            guard phone.store.pendingMoves.isEmpty else {
                 throw Broken("a move never ends", world.name(number))
             }
         }

@@ -1,16 +1,17 @@
-internal import Chaos
+package import ReplicaCore
+package import RowLaws
+internal import MemoryStorage
 internal import ListCRDT
-internal import ReplicaCore
 internal import RowChecker
-internal import RowLaws
 internal import TestSupport
 
 /// A history of the checker of rows whose syncs are real, and judged by its laws. They need to know
 /// what each person has seen. So a sync is repeated, through all mishaps, before anybody acts again.
-final class RowHistory {
-    enum Deed {
+package final class RowHistory {
+    package enum Deed: Sendable {
         /// The seed of the action.
         case act(UInt64)
+        case perform(Action, row: Int = 0)
         case sync([World.Mishap?])
         /// The server takes all edits, and the answer is lost.
         case push
@@ -45,9 +46,16 @@ final class RowHistory {
         backup = world.server.shard.backup
     }
 
+    /// Plays steps that were written down. Throws what they break.
+    package static func replay(_ deeds: [(phone: Int, deed: Deed)], limits: SyncLimits) throws {
+        try RowHistory(in: World(limits, isTold: false)).play(deeds)
+    }
+
     func play(_ deeds: [(phone: Int, deed: Deed)]) throws {
         do {
-            for (phone, deed) in deeds { try play(deed, on: phone) }
+            for (phone, deed) in deeds {
+                try play(deed, on: phone)
+            }
             try meet()
         } catch let violation as RowLaws.Violation { throw Broken("\(violation)") }
     }
@@ -56,12 +64,19 @@ final class RowHistory {
         switch deed {
         case .act(let seed):
             var random = SeededRandom(seed: seed)
-            household[phone] = world.phones[phone].hands(now: world.now)
-            let move = household.randomAct(of: phone) { random.below($0) }
-            world.tell("\(move)")
-            try household.play(move)
+            household[phone].store = world.phones[phone].store
+            guard
+                case .act(_, let action, let row) = household.randomAct(
+                    of: phone, { random.below($0) })
+            else { return }
+            try play(.perform(action, row: row), on: phone)
+        case .perform(let action, let row):
+            world.tell("\(world.name(phone)): \(action), row \(row)")
+            world.phones[phone].store.wallClock = world.now
+            household[phone].store = world.phones[phone].store
+            try household.play(.act(phone, action, row: row))
             world.server.shard.now += 10  // as its clock
-            world.phones[phone].keep(household[phone], now: world.now)
+            world.phones[phone].store = household[phone].store
         case .sync(let mishaps):
             for mishap in mishaps { try world.step(phone, mishap) }
             try world.deliverLate()
@@ -88,7 +103,7 @@ final class RowHistory {
             world.server.shard.document(id).context.dots(of: store.device.replica).isSubset(
                 of: copy.standing.acknowledged)
         }
-        guard isKnown, world.phones[phone].departures.isEmpty else { return }
+        guard isKnown, store.pendingMoves.isEmpty else { return }
         var machine = SyncMachine(SyncLimits(), seed: 1)
         machine.want(world.lists, now: 0)
         guard case .exchange(let planned) = machine.next(now: 0) else {
@@ -108,7 +123,7 @@ final class RowHistory {
 
     private func look(_ online: Range<Int>) throws {
         for phone in online {
-            household[phone] = world.phones[phone].hands(now: world.now)
+            household[phone].store = world.phones[phone].store
             guard household[phone].lists == world.lists.map(world.server.shard.document) else {
                 throw Broken("differs", world.name(phone))
             }

@@ -1,4 +1,5 @@
-internal import Chaos
+internal import ListCommands
+internal import MemoryStorage
 internal import ListCRDT
 internal import ReplicaCore
 internal import SyncProtocol
@@ -14,9 +15,9 @@ struct Broken: Error {
 
 /// Phones, their running syncs, and a server. A sync goes on one transaction or message at a time,
 /// so anything can happen between any two.
-final class World {
+package final class World {
     /// What goes wrong with the next message of a sync.
-    enum Mishap: CaseIterable {
+    package enum Mishap: CaseIterable, Sendable {
         case requestIsLost, answerIsLost, requestIsLate, writeIsLost, writeIsUnconfirmed, crash
     }
 
@@ -158,7 +159,9 @@ final class World {
         }
         let before = phones[phone].store
         let stored = phones[phone].take(response, to: &exchange, now: now)
-        processes[phone].machine.stored(exchange, edited: stored.edited, now: now)
+        processes[phone].machine.stored(
+            exchange, edited: stored.followUp.editedLists, missing: stored.followUp.missingLists,
+            now: now)
         if lines != nil { tell(stored, on: phone, after: before) }
         onStored(stored)
         for (old, new) in zip(before.lists, phones[phone].store.lists)

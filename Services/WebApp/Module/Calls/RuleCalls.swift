@@ -1,3 +1,4 @@
+import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
@@ -25,6 +26,17 @@ func ruleAnswer(to request: JSON) -> JSON? {
     case "next": return JSON(number: amount.next(up: isUp))
     case "things": return .array(request["names"].all.map(thing))
     case "agenda": return agenda(request)
+    case "products":
+        return .array(
+            Products(request["products"].all.compactMap { $0.product }).all.map {
+                .array([JSON($0.product, aliases: $0.aliases), JSON(ids: $0.entries)])
+            })
+    case "photos":
+        let plan = PhotoPlan(
+            referenced: request["referenced"].ids, local: request["local"].ids,
+            remote: request["remote"].ids,
+            unconfirmed: request["unconfirmed"].ids, mayEdit: request["mayEdit"].isTrue)
+        return .array([plan.uploads, plan.downloads, plan.missing].map { JSON(ids: $0) })
     default: return request["today"].date.flatMap { answer(to: request, today: $0) }
     }
 }
@@ -41,8 +53,7 @@ private func answer(to request: JSON, today: CivilDate) -> JSON? {
             ? Transfer.afresh(wishes, today: today)
             : ItemRow.all(wishes, today: today).flatMap { $0.summed }
         return .array(summed.map { JSON(draft: $0.draft) })
-    default:
-        return editAnswer(to: request, by: Hand(request["person"].identifier ?? .zero, on: today))
+    default: return nil
     }
 }
 
@@ -53,7 +64,7 @@ private func agenda(_ request: JSON) -> JSON {
             template: request["template"].isTrue)
     else { return .array([]) }
     let (reader, members) = (
-        request["person"].identifier, request["members"].all.compactMap { $0.identifier }
+        request["person"].identifier, request["members"].ids
     )
     return .array(
         request["wishes"].wishes.map {
@@ -77,6 +88,19 @@ private func said(_ amount: Amount) -> [JSON.Member] {
 }
 
 extension JSON {
+    var wishes: [Wish] { all.map { Wish(id: $0["id"].id, $0.draft) } }
+
+    init(words: Text) { self = words.isEmpty ? .null : .string(words) }
+
+    /// An entry's id, and its values by the numbers of their fields.
+    fileprivate var product: Product? {
+        Product(self["id"].identifier ?? .zero) { field in
+            let value = self[Text(number: Int64(field.rawValue))]
+            return value.text.map { .string($0.string) } ?? value.integer.map { .int($0) }
+                ?? .bool(value.isTrue)
+        }
+    }
+
     fileprivate var counted: Counted {
         Counted(
             self["target"].integer ?? 0, self["unit"].string,
@@ -99,7 +123,7 @@ extension JSON {
         self.init(
             draft: draft,
             and: [
-                ("id", JSON(row.id.hex)), ("wishes", .array(row.wishes.map { JSON($0.id.hex) })),
+                ("id", JSON(row.id.hex)), ("wishes", JSON(ids: row.ids)),
                 ("amounts", .array(row.amounts.map { JSON(members: said($0)) })),
                 ("resting", JSON(flag: row.state == .resting)),
             ])

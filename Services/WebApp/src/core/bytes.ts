@@ -4,7 +4,11 @@
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-export const fromHex = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+export function fromHex(hex: string): Uint8Array {
+    const bytes = new Uint8Array(hex.length >> 1);
+    for (let index = 0; index < bytes.length; index++) bytes[index] = parseInt(hex.slice(2 * index, 2 * index + 2), 16);
+    return bytes;
+}
 
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 export const toHex = (bytes: Uint8Array): string => {
@@ -41,6 +45,7 @@ export class Writer {
     }
 
     varint(number: number | bigint): this {
+        if (number < 0x80) return this.byte(Number(number));
         let rest = BigInt(number);
         while (rest >= 0x80n) {
             this.byte(Number(rest & 0x7fn) | 0x80);
@@ -85,6 +90,10 @@ export class Reader {
 
     byte(): number {
         return this.bytes[this.position++] ?? 0;
+    }
+
+    flag(): boolean {
+        return this.byte() === 1;
     }
 
     big(): bigint {
@@ -146,6 +155,8 @@ export class Reader {
     }
 
     list<Thing>(read: () => Thing): Thing[] {
-        return Array.from({ length: this.number() }, read);
+        const things: Thing[] = [];
+        for (let left = this.number(); left > 0; left--) things.push(read());
+        return things;
     }
 }

@@ -13,7 +13,7 @@ export const fields = {
 } as const;
 
 /** Fields that only the rules read; see Field.swift. */
-export const bookkeeping = { within: 15, author: 22, amendedBy: 23, scale: 27, reconciled: 28, adopted: 29, arrived: 30, movedTo: 31, amountUndone: 39 } as const;
+export const bookkeeping = { within: 15, author: 22, amendedBy: 23, scale: 27, reconciled: 28, amountUndone: 39 } as const;
 /** Whether a collection holds traces of items that have left. */
 export const isBookkeeping = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
 
@@ -38,24 +38,20 @@ export type Setting = { field: number; set: Value };
 /** As `FieldChange`. An entry is adopted as it is stored, but for the values `translated`. */
 export type Change = Setting | { field: number; target: number; keepsCount?: boolean } | { field: number; amount: number }
     | { field: number; adopt: Uint8Array; translated: readonly Setting[] };
-/** What an operation is meant to do to an entry. Null removes the entry. */
-export type Intent = readonly Change[] | null;
-/** As `Intent.removeAsOf`. */
-export interface Removal {
-    asOf: Uint8Array;
-}
-
 /** The fields of an entry by number, each with the time of the stamp that it was set with. */
 export interface Fields {
     registers: Map<number, { value: Value; time: bigint }>;
     counters: Map<number, { target: number; acquired: number; time: bigint }>;
 }
 
-export interface ShownEntry extends Key {
-    versions: number;
-    /** Id of the replica that changed the entry last. */
-    by: string;
-    fields: Fields;
+export interface ShownEntry extends EntryState {
+    /** Missing if it has no current version. `by` is the replica that changed it last. `versions` are given if there are several. */
+    shown?: { by: string; fields: Fields; versions: { dot: Dot; fields: Fields }[] };
+}
+
+export interface DocumentPart {
+    context: Uint8Array;
+    entries: ShownEntry[];
 }
 
 export interface EntryState extends Key {
@@ -73,12 +69,21 @@ export interface Operation extends Key, Dot {
 export const writeKey = (writer: Writer, key: Key): Writer => writer.byte(key.collection).hex(key.id);
 export const readKey = (reader: Reader): Key => ({ collection: reader.byte(), id: reader.hex(16) });
 export const readDot = (reader: Reader): Dot => ({ replica: reader.hex(8), counter: reader.number() });
-export const readEntries = (reader: Reader): EntryState[] => reader.list(() => ({ ...readKey(reader), state: reader.counted() }));
-
+export const writeIds = (ids: readonly string[], writer = new Writer()): Writer => ids.reduce((each, id) => each.hex(id), writer.varint(ids.length));
 export const writeEntries = (writer: Writer, entries: readonly EntryState[]): Writer =>
     entries.reduce((each, entry) => writeKey(each, entry).counted(entry.state), writer.varint(entries.length));
 
-export function readFields(reader: Reader): Fields {
+export function readViews(reader: Reader): DocumentPart {
+    const readVersion = () => ({ dot: readDot(reader), fields: readFields(reader) });
+    const readEntry = (): ShownEntry => {
+        const [entry, count]: [ShownEntry, number] = [{ ...readKey(reader), state: reader.counted() }, reader.number()];
+        if (count > 0) entry.shown = { by: reader.hex(8), fields: readFields(reader), versions: count > 1 ? Array.from({ length: count }, readVersion) : [] };
+        return entry;
+    };
+    return { context: reader.counted(), entries: reader.list(readEntry) };
+}
+
+function readFields(reader: Reader): Fields {
     const registers = reader.list(() => [reader.number(), { value: readValue(reader), time: reader.big() }] as const);
     const counters = reader.list(() =>
         [reader.number(), { target: reader.signed(), acquired: reader.signed(), time: reader.big() }] as const);
@@ -106,31 +111,6 @@ export function readOperation(reader: Reader): Operation {
         sequence: reader.number(), ...readDot(reader), ...readKey(reader), intent: reader.counted(), delta: reader.counted(),
         time: reader.big(), at: reader.number(),
     };
-}
-
-/** Encodes an intent for the module. Removing an entry is encoded as no bytes. */
-export function encodeIntent(intent: Intent | Removal): Uint8Array {
-    if (!intent) return new Uint8Array();
-    if ("asOf" in intent) return new Writer().varint(0).raw(intent.asOf).done();
-    const writer = new Writer().varint(intent.length);
-    for (const change of intent) {
-        if ("set" in change) writeValue(writer.byte(0).varint(change.field), change.set);
-        else if ("target" in change) writer.byte(change.keepsCount ? 3 : 1).varint(change.field).signed(change.target);
-        else if ("amount" in change) writer.byte(2).varint(change.field).signed(change.amount);
-        else {
-            writer.byte(4).varint(change.field).counted(change.adopt).varint(change.translated.length);
-            for (const { field, set } of change.translated) writeValue(writer.byte(field), set);
-        }
-    }
-    return writer.done();
-}
-
-function writeValue(writer: Writer, value: Value): void {
-    if (value === null) writer.byte(0);
-    else if (typeof value === "boolean") writer.byte(value ? 2 : 1);
-    else if (typeof value === "number" || typeof value === "bigint") writer.byte(3).signed(value);
-    else if (typeof value === "string") writer.byte(4).string(value);
-    else writer.byte(5).counted(value);
 }
 
 export const isRemoval = (intent: Uint8Array): boolean => !intent[0] && intent.length !== 1;

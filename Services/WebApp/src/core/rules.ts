@@ -1,6 +1,6 @@
 // The rules for items (Shared/ItemRules), which the command line and the gateway follow too: how a
-// line is read, and which wishes make a row. edits.ts has what changes them.
-import { JSONModule } from "./jsonModule";
+// line is read, and which wishes make a row. commands.ts has what changes them.
+import { wasm } from "./listModule";
 
 /** An item as it is stored, without its id. Answers leave out what is empty, false or 0. */
 export interface Draft {
@@ -30,10 +30,6 @@ export interface Wish extends Draft {
     id: string;
     /** A replica of the person who added it, if the id does not begin with one. */
     author?: string;
-    /** Only the rules read these three. */
-    amendedBy?: string;
-    arrived?: string;
-    isReconciled?: boolean;
 }
 
 /** An amount as people say it: "1.5" and "l" for 1500 ml, or "1½", or "2–3". */
@@ -60,17 +56,7 @@ export interface Counted {
     unit?: string | null;
 }
 
-let module: JSONModule | null = null;
-
-/** Has to have ended before any of `rules` is called. */
-export async function loadRules(source: BufferSource | Response): Promise<void> {
-    module = await JSONModule.load(source);
-}
-
-export function call<Answer>(name: string, request: object): Answer {
-    if (!module) throw new Error("the rules are not loaded");
-    return module.call(name, request);
-}
+export const call = <Answer>(name: string, request: object): Answer => wasm.json(name, request);
 
 export const rules = {
     /** Reads a typed line. */
@@ -100,6 +86,9 @@ export const rules = {
     rows: (wishes: readonly Wish[], today: string): Row[] => call("rows", { wishes, today }),
     /** The fewest drafts that say what the rows of these wishes say. With `afresh` all is wanted again. */
     summed: (wishes: readonly Wish[], today: string, afresh: boolean): Draft[] => call("summed", { wishes, today, afresh }),
+    /** As `PhotoPlan`. */
+    photos: (photos: Record<"referenced" | "local" | "remote" | "unconfirmed", string[]>, mayEdit: boolean):
+        [uploads: string[], downloads: string[], missing: string[]] => call("photos", { ...photos, mayEdit }),
     /** What of a list counts for a person's agenda. `wishes` are its rows that have a date; one that is done gets none. */
     agenda: (list: { trashed: boolean; archived: boolean; template: boolean; members: readonly string[] }, wishes: readonly Wish[], person: string):
         { id: string; date?: string; isForMe: boolean }[] => call("agenda", { ...list, wishes, person }),

@@ -1,8 +1,8 @@
-// Calls `SyncMachine` of Shared/ReplicaCore. The other side is in Module/SyncExports.swift, and
+// Calls `SyncMachine` of Shared/ReplicaCore. The other side is in Module/SyncSession.swift, and
 // Module/SyncPacking.swift describes the bytes.
 import { Reader, Writer } from "./bytes";
-import { readEntries, readOperation, writeEntries, writeOperation, type Dot, type EntryState, type Kind, type Operation } from "./forms";
-import type { ListModule } from "./listModule";
+import { readOperation, readViews, writeEntries, writeIds, writeOperation, type DocumentPart, type EntryState, type Kind, type Operation } from "./forms";
+import { calls as moduleCalls, wasm } from "./listModule";
 
 /** As in Shared/ReplicaCore. Empty contexts have no bytes. */
 export interface Standing {
@@ -51,7 +51,7 @@ export interface DocumentWrites {
     setAside: number[];
     joined: Uint8Array;
     removed: number[];
-    redone: { entries: EntryState[]; operations: Operation[] } | null;
+    redone: DocumentPart & { operations: Operation[] } | null;
 }
 
 export interface SyncWrites {
@@ -64,8 +64,7 @@ export interface SyncWrites {
 export const steps = { exchange: 0, wait: 1, complete: 2, unconfirmed: 3, stalled: 4, failed: 5 } as const;
 export const occasions = { start: 0, interval: 1, edit: 2, look: 3 } as const;
 export const policies = { manual: 0, periodic: 1, live: 2 } as const;
-export const moveEndings = { underWay: 0, arrived: 1, targetRefuses: 2, targetIsTrashed: 3, sourceRefuses: 4 } as const;
-export const traits = { isDue: 1, mayEdit: 2, isMendable: 4 } as const;
+
 const calls = {
     open: 0, close: 1, want: 2, hurry: 3, pause: 4, next: 5, begin: 6, pack: 7, packed: 8, hear: 9, writes: 10, stored: 11, failed: 12,
 } as const;
@@ -77,7 +76,7 @@ export class SyncMachine {
     private readonly handle = ++lastHandle;
 
     /** Close it after use. */
-    constructor(private readonly module: ListModule, patienceMilliseconds = 0) {
+    constructor(patienceMilliseconds = 0) {
         this.call(calls.open, new Writer().varint(patienceMilliseconds));
     }
 
@@ -131,13 +130,13 @@ export class SyncMachine {
             documents: reader.list(() => ({
                 standing: readStanding(reader), endsMoves: reader.byte() === 1, refusal: reader.byte(), setAside: sequences(),
                 joined: reader.counted(), removed: sequences(),
-                redone: reader.byte() ? { entries: readEntries(reader), operations: reader.list(() => readOperation(reader)) } : null,
+                redone: reader.byte() ? { ...readViews(reader), operations: reader.list(() => readOperation(reader)) } : null,
             })),
         };
     }
 
-    stored(edited: readonly string[]): void {
-        this.call(calls.stored, writeIds(edited));
+    stored(edited: readonly string[], missing: readonly string[]): void {
+        this.call(calls.stored, writeIds(missing, writeIds(edited)));
     }
 
     /** With the HTTP status, or 0 if there is none. Without it, the answer is outdated or not needed. */
@@ -146,27 +145,22 @@ export class SyncMachine {
     }
 
     private call(call: number, input = new Writer()): Reader {
-        return new Reader(this.module.bytes("larder_sync", [this.handle, call, BigInt(Math.ceil(performance.now()))], input.done()));
+        return wasm.call(moduleCalls.sync, new Writer().varint(this.handle).byte(call).varint(Math.ceil(performance.now())).raw(input.done()));
     }
 }
 
-/** Whether a document has one of `traits`. */
-export const hasTrait = (module: ListModule, trait: number, stored: StoredDocument): boolean =>
-    (module.number("larder_standing", [stored.standing.replay, stored.standing.trouble ?? 0, flagsOf(stored), stored.waiting]) & trait) > 0;
+const ask = (call: number, ...bytes: (number | boolean | null)[]): boolean => wasm.call(call, new Writer().raw(Uint8Array.from(bytes, Number))).flag();
 
-/** One of `moveEndings`. */
-export function moveEnding(module: ListModule, copies: readonly Dot[], areWaiting: boolean, source: StoredDocument, target: StoredDocument): number {
-    const input = writeStored(new Writer(), [source, target]).byte(Number(areWaiting)).varint(copies.length);
-    for (const { replica, counter } of copies) input.hex(replica).varint(counter);
-    return module.number("larder_move_ending", [], input.done());
-}
+/** Whether a sync has something to do about a document, other than asking for news. */
+export const isDue = ({ replay, trouble }: Standing, hasUnsent: boolean): boolean => ask(moduleCalls.isDue, replay, trouble, hasUnsent);
+
+export const beginsSync = (occasion: number, policy: number, isConnected: boolean, isSetBack: boolean): boolean =>
+    ask(moduleCalls.beginsSync, occasion, policy, isConnected, isSetBack);
 
 const flagsOf = ({ standing, isEditor, isTrashed, entries }: StoredDocument): number =>
     (standing.wasRefused ? 1 : 0) + (isEditor ? 2 : 0) + (isTrashed ? 4 : 0) + (entries ? 8 : 0);
 
-const writeIds = (ids: readonly string[]): Writer => ids.reduce((writer, id) => writer.hex(id), new Writer().varint(ids.length));
-
-function writeStored(writer: Writer, rows: readonly StoredDocument[]): Writer {
+export function writeStored(writer: Writer, rows: readonly StoredDocument[]): Writer {
     writer.varint(rows.length);
     for (const stored of rows) {
         const { standing: { id, kind, context, acknowledged, held, counter, replay, trouble }, waiting, operations = [], entries } = stored;

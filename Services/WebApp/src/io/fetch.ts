@@ -1,6 +1,6 @@
 // Fetches the module for files when it is first needed. The service worker has kept it by then.
 import { assetAddress } from "../base";
-import { JSONModule } from "../core/jsonModule";
+import { WasmModule } from "../core/wasmModule";
 import { Files } from "./files";
 import wasmFile from "./files.wasm";
 
@@ -17,7 +17,7 @@ async function code(): Promise<ArrayBuffer | null> {
 /** A new instance each time, because one never gives back the memory that a large file took. */
 export async function openFiles(): Promise<Files | null> {
     const bytes = await code();
-    return bytes && new Files(await JSONModule.load(bytes));
+    return bytes && new Files(await WasmModule.load(bytes, "files"));
 }
 
 /** Without a service worker, as on plain HTTP, only this lets people export once the network is gone. */

@@ -1,5 +1,5 @@
 // Reads and writes files with the code of the command line (Shared/ListFiles), as WebAssembly.
-import type { JSONModule } from "../core/jsonModule";
+import type { WasmModule } from "../core/wasmModule";
 import type { Product } from "../core/products";
 import type { Draft } from "../core/rules";
 
@@ -105,24 +105,24 @@ interface Packed {
 }
 
 export class Files {
-    constructor(private readonly module: JSONModule) {}
+    constructor(private readonly module: WasmModule) {}
 
     /** The most bytes that a file may have. */
     get bytesMax(): number {
-        return this.module.call("bytesMax", {});
+        return this.module.json("bytesMax", {});
     }
 
     write(lists: readonly FileList[], format: Format, today: string): string {
-        return this.module.call("write", { lists, format, today });
+        return this.module.json("write", { lists, format, today });
     }
 
     /** `name` is empty for pasted text. */
     async read(bytes: Uint8Array, name: string, today: string, options: Options = {}): Promise<Reading> {
         const parts: Uint8Array[] = [];
-        for (const part of this.module.call<Packed[]>("packed", {}, bytes)) parts.push(await inflated(bytes, part));
+        for (const part of this.module.json<Packed[]>("packed", {}, bytes)) parts.push(await inflated(bytes, part));
         const all = new Uint8Array(await new Blob([bytes, ...parts]).arrayBuffer());
         const clocksAheadSeconds = -60 * new Date().getTimezoneOffset();
-        return this.module.call("read", { ...options, name, today, clocksAheadSeconds, inflated: parts.map(({ length }) => length) }, all);
+        return this.module.json("read", { ...options, name, today, clocksAheadSeconds, inflated: parts.map(({ length }) => length) }, all);
     }
 }
 

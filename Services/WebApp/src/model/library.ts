@@ -90,8 +90,9 @@ export class Library {
         return this.rows(list)?.all.wishes ?? [];
     }
 
-    wishesFor(list: string, thing: string): readonly Wish[] {
-        return this.rows(list)?.for(thing) ?? [];
+    /** Those for these things, or all. */
+    wishesFor(list: string, things: readonly string[] | null): readonly Wish[] {
+        return things ? this.rows(list)?.for([...new Set(things)]) ?? [] : this.wishes(list);
     }
 
     products(list: string): ListProducts {
@@ -113,14 +114,8 @@ export class Library {
         return this.documents.get(list)?.rows.update(this.day, this.username);
     }
 
-    /** The ids of a collection, by their last change. */
-    oldestFirst(list: string, collection: number): string[] {
-        return [...this.documents.get(list)?.in(collection) ?? []].sort(([, left], [, right]) => left.updated - right.updated).map(([id]) => id);
-    }
-
-    /** Without invitations and those who were removed. */
-    members(list: string): string[] {
-        return this.oldestFirst(list, collections.members).filter((user) => integer(this.view(list, collections.members, user), fields.role));
+    count(list: string, collection: number): number {
+        return this.documents.get(list)?.in(collection).size ?? 0;
     }
 
     position(list: string, item: string): Uint8Array {

@@ -43,9 +43,9 @@ export class ListRows {
         return this.items.get(wish);
     }
 
-    /** The wishes for a thing, in their order. */
-    for(thing: string): Wish[] {
-        return [...this.groups.get(thing)?.wishes.values() ?? []].sort((left, right) => this.compare(left.id, right.id));
+    /** The wishes for these things, in their order. */
+    for(things: readonly string[]): Wish[] {
+        return things.flatMap((thing) => [...this.groups.get(thing)?.wishes.values() ?? []]).sort((left, right) => this.compare(left.id, right.id));
     }
 
     /** Saves sorting where the order does not matter. */
@@ -94,7 +94,7 @@ export class ListRows {
         this.inOrder = null;
         const asked: Wish[][] = [];
         for (const thing of things) {
-            const wishes = this.for(thing);
+            const wishes = this.for([thing]);
             const [first] = wishes;
             if (!first) this.groups.delete(thing);
             else if (wishes.length > 1 || first.series || hasAmount(first.name)) asked.push(wishes);

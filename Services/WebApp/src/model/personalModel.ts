@@ -1,22 +1,22 @@
 // The data and the commands of one person, as the screens use them. When a command's promise
 // resolves, its changes are on disk.
 import { track } from "../activity";
-import { AddCommands } from "./commands/addCommands";
 import type { Gateway } from "./account/gateway";
 import { today } from "../core/dates";
-import { ItemCommands } from "./commands/itemCommands";
-import { ListCommands } from "./commands/listCommands";
+import { itemCommands, type ItemCommands } from "./commands/itemCommands";
+import { listCommands, type ListCommands } from "./commands/listCommands";
 import { MemberCommands } from "./commands/memberCommands";
-import { ProductCommands } from "./commands/productCommands";
+import { productCommands, type ProductCommands } from "./commands/productCommands";
 import * as suggestions from "./products/suggestions";
-import { ShopCommands } from "./commands/shopCommands";
+import { shopCommands, type ShopCommands } from "./commands/shopCommands";
 import type { Replica } from "./storage/replica";
 import { Steps } from "./commands/steps";
 import type { Syncer } from "./sync/syncer";
-import { transferItems } from "./commands/transferCommands";
 import type {
     Account, ID, ListContent, ListSummary, Model, RemoteChange, StorageStatus, Store, SyncPolicy, SyncStatus, UndoStep,
 } from "./types";
+
+export interface PersonalModel extends ItemCommands, ListCommands, ProductCommands, ShopCommands {}
 
 export class PersonalModel implements Model {
     readonly lists: Store<readonly ListSummary[]>;
@@ -27,22 +27,13 @@ export class PersonalModel implements Model {
     readonly nameQuestion: Model["nameQuestion"];
     readonly photoArrivals: Store<number>;
     private readonly steps: Steps;
-    private readonly listCommands: ListCommands;
-    private readonly addCommands: AddCommands;
-    private readonly itemCommands: ItemCommands;
     private readonly memberCommands: MemberCommands;
-    private readonly shopCommands: ShopCommands;
-    private readonly productCommands: ProductCommands;
     private hasAsked = false;
 
     constructor(private readonly replica: Replica, private readonly syncer: Syncer, private readonly gateway: Gateway) {
         this.steps = new Steps(replica, () => this.askToPersist());
-        this.listCommands = new ListCommands(this.steps);
-        this.addCommands = new AddCommands(this.steps);
-        this.itemCommands = new ItemCommands(this.steps);
+        Object.assign(this, ...[itemCommands, listCommands, productCommands, shopCommands].map((commands) => commands(this.steps)));
         this.memberCommands = new MemberCommands(this.steps, syncer, gateway);
-        this.shopCommands = new ShopCommands(this.steps);
-        this.productCommands = new ProductCommands(this.steps);
         this.lists = replica.library.lists;
         this.sync = syncer.status;
         this.storage = replica.storage;
@@ -72,37 +63,6 @@ export class PersonalModel implements Model {
 
     // Commands
 
-    readonly createList: Model["createList"] = (...given) => this.listCommands.createList(...given);
-    readonly createLists: Model["createLists"] = (...given) => this.listCommands.createLists(...given);
-    readonly renameList: Model["renameList"] = (...given) => this.listCommands.renameList(...given);
-    readonly setPinned: Model["setPinned"] = (...given) => this.listCommands.setPinned(...given);
-    readonly setArchived: Model["setArchived"] = (...given) => this.listCommands.setArchived(...given);
-    readonly setTemplate: Model["setTemplate"] = (...given) => this.listCommands.setTemplate(...given);
-    readonly setTrashed: Model["setTrashed"] = (...given) => this.listCommands.setTrashed(...given);
-    readonly duplicateList: Model["duplicateList"] = (...given) => this.listCommands.duplicateList(...given);
-
-    readonly addItems: Model["addItems"] = (...given) => this.addCommands.addItems(...given);
-    readonly addItemsOf: Model["addItemsOf"] = (...given) => this.addCommands.addItemsOf(...given);
-    readonly editItem: Model["editItem"] = (...given) => this.itemCommands.editItem(...given);
-    readonly editItems: Model["editItems"] = (...given) => this.itemCommands.editItems(...given);
-    readonly editWish: Model["editWish"] = (...given) => this.itemCommands.editWish(...given);
-    readonly setChecked: Model["setChecked"] = (...given) => this.itemCommands.setChecked(...given);
-    readonly step: Model["step"] = (...given) => this.itemCommands.step(...given);
-    readonly take: Model["take"] = (...given) => this.itemCommands.take(...given);
-    readonly removeItems: Model["removeItems"] = (...given) => this.itemCommands.removeItems(...given);
-    readonly removeWish: Model["removeWish"] = (...given) => this.itemCommands.removeWish(...given);
-    readonly clearCompleted: Model["clearCompleted"] = (...given) => this.itemCommands.clearCompleted(...given);
-    readonly transferItems: Model["transferItems"] = (...given) => transferItems(this.steps, ...given);
-    readonly moveItems: Model["moveItems"] = (...given) => this.itemCommands.moveItems(...given);
-    readonly resolveConflict: Model["resolveConflict"] = (...given) => this.itemCommands.resolveConflict(...given);
-
-    readonly arrangeAisles: Model["arrangeAisles"] = (...given) => this.shopCommands.arrangeAisles(...given);
-    readonly endTrip: Model["endTrip"] = (...given) => this.shopCommands.endTrip(...given);
-    readonly addShop: Model["addShop"] = (...given) => this.shopCommands.addShop(...given);
-    readonly renameShop: Model["renameShop"] = (...given) => this.shopCommands.renameShop(...given);
-    readonly removeShop: Model["removeShop"] = (...given) => this.shopCommands.removeShop(...given);
-    readonly chooseShop: Model["chooseShop"] = (...given) => this.shopCommands.chooseShop(...given);
-
     readonly link: Model["link"] = (...given) => this.memberCommands.link(...given);
     readonly noteSent: Model["noteSent"] = (...given) => this.memberCommands.noteSent(...given);
     readonly shareAlike: Model["shareAlike"] = (...given) => this.memberCommands.shareAlike(...given);
@@ -117,24 +77,21 @@ export class PersonalModel implements Model {
     readonly history: Model["history"] = (...given) => this.memberCommands.history(...given);
 
     undo(): Promise<boolean> {
-        return this.steps.undo();
+        return this.steps.undo(false);
     }
 
     redo(): Promise<boolean> {
-        return this.steps.redo();
+        return this.steps.undo(true);
     }
 
     // Products, suggestions and photos
 
     readonly products: Model["products"] = (list) => this.replica.library.products(list).all;
-    readonly editProduct: Model["editProduct"] = (...given) => this.productCommands.editProduct(...given);
-    readonly forgetProduct: Model["forgetProduct"] = (...given) => this.productCommands.forgetProduct(...given);
-    readonly setForgotten: Model["setForgotten"] = (...given) => this.productCommands.setForgotten(...given);
     readonly suggest: Model["suggest"] = (...given) => suggestions.suggest(this.replica.library, ...given);
     readonly usual: Model["usual"] = (list) => suggestions.usual(this.replica.library, list, today());
     readonly categoryOf: Model["categoryOf"] = (list, name) => suggestions.categoriser(this.replica.library, list)(name);
     readonly categories: Model["categories"] = (list) => suggestions.categories(this.replica.library, list);
-    readonly keepPhoto: Model["keepPhoto"] = (jpeg) => track("writing", this.steps.keepPhoto(jpeg));
+    readonly keepPhoto: Model["keepPhoto"] = (jpeg) => track("writing", this.replica.photos.put(jpeg));
     readonly photo: Model["photo"] = (id) => this.replica.photos.get(id);
 
     ask<Answer>(method: string, path: string, body?: object): Promise<Answer> {

@@ -131,8 +131,8 @@ export class Shown {
         return integer(view, fields.role) === null ? null : memberName(view);
     }
 
-    in(collection: number): Iterable<readonly [string, EntryView]> {
-        return this.collections.get(collection) ?? [];
+    in(collection: number): ReadonlyMap<string, EntryView> {
+        return this.collections.get(collection) ?? new Map();
     }
 }
 

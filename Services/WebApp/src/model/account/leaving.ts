@@ -1,7 +1,7 @@
 // Removes data from the browser at a log-out, except what the server does not have.
+import { highestCounter } from "../../core/listModule";
 import { photoDatabase } from "../photos/photoStore";
 import type { Replica } from "../storage/replica";
-import { ReplicaWriter } from "../storage/replicaWriter";
 import { statuses, type AsideRow, type DocumentRow, type OperationRow } from "../storage/rows";
 
 /**
@@ -20,7 +20,7 @@ export async function removeSent(replica: Replica): Promise<boolean> {
 function removeLists(replica: Replica): Promise<string[] | null> {
     return replica.run(async (transaction) => {
         const [writer, documents, operations, asides] = await Promise.all([
-            ReplicaWriter.open(replica.module, transaction), transaction.all<DocumentRow>("document"), transaction.all<OperationRow>("operation"),
+            replica.openWriter(transaction), transaction.all<DocumentRow>("document"), transaction.all<OperationRow>("operation"),
             transaction.all<AsideRow>("aside"),
         ]);
         const waiting = new Set([...operations.map(({ document }) => document), ...documents.flatMap(({ arrivals = [] }) => arrivals.map(({ source }) => source))]);
@@ -30,9 +30,9 @@ function removeLists(replica: Replica): Promise<string[] | null> {
         for (const row of sent) {
             // The document's row stays, with the dots that were minted and acknowledged, because no
             // dot may be minted twice. With an empty context the next sync fetches the whole list.
-            const { counter } = await writer.nextDot(row.id);
+            const counter = Math.max(row.counter, highestCounter(row.context, writer.device.replica));
             transaction.deleteAll("entry", row.id);
-            transaction.put("document", { ...row, context: new Uint8Array(), counter: counter - 1 });
+            transaction.put("document", { ...row, context: new Uint8Array(), counter });
         }
         transaction.deleteAll("habit");
         writer.endRound();

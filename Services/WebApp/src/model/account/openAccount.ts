@@ -2,10 +2,8 @@
 import Sha256 from "hash.js/lib/hash/sha/256";
 import { assetAddress, ownName } from "../../base";
 import { fromHex } from "../../core/bytes";
-import wasmFile from "../../core/listcrdt.wasm";
-import { ListModule } from "../../core/listModule";
-import { loadRules } from "../../core/rules";
-import rulesFile from "../../core/rules.wasm";
+import wasmFile from "../../core/larder.wasm";
+import { loadModule } from "../../core/listModule";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "../storage/database";
 import { Gateway, type Session, type SessionAnswer } from "./gateway";
 import { removeSent } from "./leaving";
@@ -14,7 +12,7 @@ import { photoDatabase } from "../photos/photoStore";
 import { PersonalModel } from "../personalModel";
 import { moveHabits } from "../products/habits";
 import { Replica } from "../storage/replica";
-import { randomReplica } from "../storage/replicaWriter";
+import { newDocument, randomReplica } from "../storage/replicaWriter";
 import type { DeviceRow } from "../storage/rows";
 import { Syncer } from "../sync/syncer";
 import { ModelError, type ID } from "../types";
@@ -32,12 +30,11 @@ interface Listeners {
 /** A timer for midnight would miss it after the device has slept or changed its time zone. */
 const dayCheckMilliseconds = 30_000;
 
-/** It is fetched with the rules while the person still types. If that fails, the next log-in tries again. */
-let fetched: Promise<ListModule> | null = null;
+/** It is fetched while the person still types. If that fails, the next log-in tries again. */
+let fetched: Promise<void> | null = null;
 
-export function fetchModule(): Promise<ListModule> {
-    fetched ??= Promise.all([fetch(assetAddress(wasmFile)).then(ListModule.load), fetch(assetAddress(rulesFile)).then(loadRules)])
-        .then(([module]) => module);
+export function fetchModule(): Promise<void> {
+    fetched ??= fetch(assetAddress(wasmFile)).then(loadModule);
     return fetched.catch((error: unknown) => {
         fetched = null;
         throw error instanceof TypeError ? new ModelError("offline", String(error)) : error;
@@ -72,8 +69,8 @@ export class OpenAccount {
 
     /** Opens the account's database. The first log-in creates it. */
     static async open(user: ID, session: SessionAnswer | null, listeners: Listeners): Promise<OpenAccount> {
-        const [module, database] = await Promise.all([fetchModule(), openStore(user, session, listeners.onOutdated)]);
-        const replica = await Replica.open(module, database);
+        const [, database] = await Promise.all([fetchModule(), openStore(user, session, listeners.onOutdated)]);
+        const replica = await Replica.open(database);
         await moveHabits(replica);
         return new OpenAccount(replica, listeners);
     }
@@ -177,9 +174,7 @@ async function openStore(user: ID, session: SessionAnswer | null, onOutdated: ()
             sequence: 0, accessToken: null, refreshToken: null, syncedAt: null, policy: "live",
         }, session);
         transaction.put("device", device);
-        const nothing = new Uint8Array();
-        const first = device.guest ? { id: device.guest.list, kind: 0 } : { id: shelf, kind: 1 };
-        const row = { ...first, context: nothing, acknowledged: nothing, counter: 0, replay: 0, trouble: null };
+        const row = device.guest ? newDocument(device.guest.list, 0) : newDocument(shelf, 1);
         if (!await transaction.get("document", row.id)) transaction.put("document", row);
     });
     return database;

@@ -1,77 +1,74 @@
 // The commands that create and change whole lists.
-import { collections, fields, type Change } from "../../core/forms";
-import { productRules } from "../../core/products";
-import { changesOfNew, checked, draftsOf, limits, newListId, tooManyItems } from "./deeds";
-import { headKey } from "../storage/replicaWriter";
-import { changesOfShop } from "./shopCommands";
-import type { Steps } from "./steps";
-import { isStored, type ID, type ListDraft, type UndoStep } from "../types";
+import type { ListCommand, Settings } from "../../core/commands";
+import { today } from "../../core/dates";
+import { collections, fields, replicasOf } from "../../core/forms";
+import { randomHex } from "../../core/random";
+import { rules } from "../../core/rules";
+import { runCommands } from "../storage/commandRows";
+import { headKey, type ReplicaWriter } from "../storage/replicaWriter";
+import { isStored, type ID, type ListDraft, type Model } from "../types";
+import { checked, checkedTexts } from "./input";
+import { writeShop } from "./shopCommands";
+import type { Label, Steps } from "./steps";
 
-export class ListCommands {
-    constructor(private readonly steps: Steps) {}
+export type ListCommands = Pick<Model, "createList" | "createLists" | "renameList" | "setPinned" | "setArchived" | "setTemplate" | "setTrashed" | "duplicateList">;
 
-    async createList(name: string, template = false): Promise<ID> {
-        const [id] = await this.createLists([{ name, template, items: [] }]);
-        return id!;
-    }
+/** Changes what the person's shelf says about a list. Null takes the list off the shelf. */
+export const writeShelf = (shelf: ID, id: ID, set: Settings | null): ListCommand => ({ call: "write", list: shelf, collection: collections.items, id, set });
 
-    async createLists(drafts: readonly ListDraft[]): Promise<readonly ID[]> {
-        if (drafts.some(({ items }) => items.length > limits.items)) throw tooManyItems();
-        const lists = drafts.map((draft) => ({ ...draft, id: newListId(this.steps.library.device.user), changes: draft.items.map(changesOfNew) }));
-        for (const jpeg of drafts.flatMap(({ photos = [] }) => photos)) await this.steps.keepPhoto(jpeg);
-        const ids = lists.map(({ id }) => id);
-        const step = { kind: "create", params: { name: drafts.map(({ name }) => name).join(", ") }, list: ids.at(-1) ?? "" } as const;
-        await this.steps.perform(step, async (writer) => {
-            for (const { id, changes, ...draft } of lists) {
-                await writer.newList(id, checked(draft.name, "name"), draft);
-                await writer.addAll(id, changes);
-                for (const shop of draft.shops ?? []) await writer.edit(id, { collection: collections.shops, id: shop.id }, changesOfShop(shop));
-                if (draft.products) await writer.apply(id, productRules.adopt([], draft.products));
-                if (draft.trashed) await writer.edit(id, headKey, [{ field: fields.trashed, set: true }]);
-            }
-            // A list cannot be deleted once it exists. Undoing its creation moves it to the trash.
-            writer.takeBack = ids.map((id) => ({ document: id, kind: 0, key: headKey, intent: [{ field: fields.trashed, set: true }] }));
+const trash = (list: ID, isTrashed = true): ListCommand => ({ call: "write", list, ...headKey, set: { [fields.trashed]: isTrashed } });
+
+function creation({ device: { user: owner, username, shelf }, now }: ReplicaWriter, list: ID, draft: ListDraft): ListCommand[] {
+    const places = (["template", "archived", "pinned"] as const).filter((place) => draft[place]);
+    return [
+        { call: "createList", list, name: checked(draft.name, "name"), owner, username, shelf, now },
+        ...places.map((place) => writeShelf(shelf, list, { [fields[place]]: true })),
+        { call: "insert", list, drafts: draft.items.map(checkedTexts) },
+        ...(draft.shops ?? []).map(({ id, aisles, name }) => writeShop(list, id, aisles, name ?? undefined)),
+        { call: "importProducts", list, products: draft.products ?? [] },
+        ...draft.trashed ? [trash(list)] : [],
+    ];
+}
+
+export function listCommands(steps: Steps): ListCommands {
+    const { library, replica, library: { device: { user, shelf } } } = steps;
+    const label = (kind: Label["kind"], list: ID, isOn: boolean): Label => ({ kind, list, params: { name: library.name(list), off: !isOn } });
+    const onShelf = (kind: Label["kind"], field: number) => (list: ID, isOn: boolean): Promise<void> =>
+        steps.perform(label(kind, list, isOn), writeShelf(shelf, list, { [field]: isOn }));
+
+    async function createLists(drafts: readonly ListDraft[]): Promise<readonly ID[]> {
+        steps.require(shelf);
+        // The id of a list names its founder; see ListID.swift.
+        const ids = drafts.map(() => `${randomHex(8)}${replicasOf(user)}6c697374`);
+        for (const jpeg of drafts.flatMap(({ photos = [] }) => photos)) await replica.photos.put(jpeg);
+        await replica.write(async (writer) => {
+            for (const [index, draft] of drafts.entries()) await runCommands(writer, creation(writer, ids[index], draft));
         });
+        // A list cannot be deleted once it exists. Undoing its creation moves it to the trash.
+        const params = { name: drafts.map(({ name }) => name).join(", ") };
+        steps.add({ kind: "create", params, list: ids.at(-1) ?? "" }, { undoLists: ids, commands: ids.map((id) => trash(id)) });
         return ids;
     }
 
-    async renameList(list: ID, name: string): Promise<void> {
-        this.steps.require(list, "edit");
-        const set: Change = { field: fields.name, set: checked(name, "name") };
-        await this.steps.perform({ kind: "rename", params: { name }, list }, async (writer) => {
-            await writer.edit(list, headKey, [set]);
-            if (this.steps.library.onShelf(list)) await writer.shelf(list, [set]);
-        });
-    }
-
-    setPinned(list: ID, pinned: boolean): Promise<void> {
-        return this.onShelf("pin", list, fields.pinned, pinned);
-    }
-
-    setArchived(list: ID, archived: boolean): Promise<void> {
-        return this.onShelf("archive", list, fields.archived, archived);
-    }
-
-    setTemplate(list: ID, template: boolean): Promise<void> {
-        return this.onShelf("template", list, fields.template, template);
-    }
-
-    private onShelf(kind: UndoStep["kind"], list: ID, field: number, set: boolean): Promise<void> {
-        const params = { name: this.steps.library.name(list), off: !set };
-        return this.steps.perform({ kind, params, list }, (writer) => writer.shelf(list, [{ field, set }]));
-    }
-
-    async setTrashed(list: ID, trashed: boolean): Promise<void> {
-        this.steps.require(list, "own");
-        const step = { kind: "trash", params: { name: this.steps.library.name(list), off: !trashed }, list } as const;
-        await this.steps.perform(step, (writer) => writer.edit(list, headKey, [{ field: fields.trashed, set: trashed }]));
-    }
-
-    async duplicateList(list: ID, name: string, options: { keepProgress?: boolean; template?: boolean } = {}): Promise<ID> {
-        const shops = this.steps.library.shops(list).filter(isStored);
-        const items = draftsOf(this.steps.library.wishes(list), options);
-        const products = options.template ? undefined : this.steps.library.products(list).all;
-        const [id] = await this.createLists([{ name, template: options.template, items, shops, products }]);
-        return id!;
-    }
+    return {
+        createLists,
+        createList: async (name, template) => (await createLists([{ name, template, items: [] }]))[0],
+        async renameList(list, name) {
+            steps.require(shelf);
+            await steps.perform({ kind: "rename", params: { name }, list }, { call: "renameList", list, name: checked(name, "name"), shelf });
+        },
+        setPinned: onShelf("pin", fields.pinned),
+        setArchived: onShelf("archive", fields.archived),
+        setTemplate: onShelf("template", fields.template),
+        async setTrashed(list, isTrashed) {
+            steps.require(list, "own");
+            await steps.perform(label("trash", list, isTrashed), trash(list, isTrashed));
+        },
+        async duplicateList(list, name, { keepProgress, template } = {}) {
+            // A template is for later, so it has no dates.
+            const items = rules.summed(library.wishes(list).map((wish) => template ? { ...wish, due: null } : wish), today(), !keepProgress);
+            const products = template ? undefined : library.products(list).all;
+            return (await createLists([{ name, template, items, shops: library.shops(list).filter(isStored), products }]))[0];
+        },
+    };
 }

@@ -2,6 +2,9 @@
 import { addressOf } from "../../base";
 import { GatewayError, type Gateway } from "../account/gateway";
 import { shownPerson } from "../guestNames";
+import { runCommands } from "../storage/commandRows";
+import type { ReplicaWriter } from "../storage/replicaWriter";
+import { writeShelf } from "./listCommands";
 import { statuses } from "../storage/rows";
 import type { Steps } from "./steps";
 import type { Syncer } from "../sync/syncer";
@@ -21,7 +24,7 @@ export class MemberCommands {
             if (known && !options && await this.isGood(known)) return known;
             const made = await this.invite(list, options ?? usualLink);
             // `known` may have been sent meanwhile, also by another tab. The transaction sees that.
-            const replaced = await this.steps.write(async (writer) => writer.keepLink(list, made));
+            const replaced = await this.steps.replica.write(async (writer) => keepLink(writer, list, made));
             if (replaced && !replaced.isSent) await this.revokeInvitation(list, replaced.id).catch(() => undefined); // it ends by itself
             else this.syncer.syncNow();
             return made;
@@ -49,7 +52,10 @@ export class MemberCommands {
     }
 
     noteSent(list: ID, invitation: ID): Promise<void> {
-        return this.steps.write(async (writer) => writer.noteSent(list, invitation));
+        return this.steps.replica.write(async (writer) => {
+            const link = writer.device.links?.[list];
+            if (link?.id === invitation) keepLink(writer, list, { ...link, isSent: true });
+        });
     }
 
     async shareAlike(list: ID, source: ID): Promise<void> {
@@ -76,9 +82,9 @@ export class MemberCommands {
         // Somebody who is no member any more can only discard their waiting changes, because the
         // server does not take them.
         if (this.steps.library.row(list)?.trouble === statuses.forbidden) {
-            await this.steps.write(async (writer) => {
-                await writer.discardWaiting(list);
-                if (this.steps.library.onShelf(list)) await writer.shelf(list, null);
+            await this.steps.replica.write(async (writer) => {
+                await discardWaiting(writer, list);
+                if (this.steps.library.onShelf(list)) await runCommands(writer, [writeShelf(writer.device.shelf, list, null)]);
             });
             return this.syncer.syncNow();
         }
@@ -99,11 +105,11 @@ export class MemberCommands {
 
     /** Remembers or forgets the address of a link, and fetches the list's links as they are now. */
     private async keepAddress(list: ID, link: ID, url?: string): Promise<void> {
-        await this.steps.write(async (writer) => {
-            const addresses = writer.replica.device.linkAddresses ??= {};
+        await this.steps.replica.write(async (writer) => {
+            const addresses = writer.device.linkAddresses ??= {};
             if (url) addresses[link] = url;
             else delete addresses[link];
-            await writer.here(list);
+            await writer.open(list);
         });
         await this.syncer.deliver(list);
     }
@@ -146,4 +152,20 @@ export class MemberCommands {
         await this.syncer.deliver(list);
         if (this.steps.library.hasPending(list)) throw new GatewayError(0, "offline", "The list has not reached the server yet.");
     }
+}
+
+/** Remembers the invitation link of a list, and forgets those that have run out. Returns the link that it replaces. */
+function keepLink({ device, now }: ReplicaWriter, list: ID, link: InvitationLink): InvitationLink | undefined {
+    const replaced = device.links?.[list];
+    device.links = Object.fromEntries(Object.entries({ ...device.links, [list]: link }).filter(([, { expiresMilliseconds }]) => expiresMilliseconds > now));
+    return replaced;
+}
+
+/** The copy goes with the changes that wait: it contains them, and no sync would take them out of it. */
+async function discardWaiting(writer: ReplicaWriter, list: ID): Promise<void> {
+    const waiting = await writer.pending(list);
+    if (waiting.length === 0) return;
+    writer.deleteOperations(waiting);
+    await writer.replace(list, { context: new Uint8Array(), entries: [] });
+    (await writer.open(list)).acknowledged = new Uint8Array();
 }

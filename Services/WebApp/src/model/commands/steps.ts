@@ -1,85 +1,96 @@
 // Performs the commands of this page. Each is one transaction, and one step that can be undone.
-import { edits, type Side, type Way } from "../../core/edits";
-import { collections } from "../../core/forms";
-import { DeedWriter } from "./deeds";
-import { GuestNaming } from "./guestNaming";
+import type { Command, ListCommand } from "../../core/commands";
 import type { Library } from "../library";
-import { mend } from "../sync/mending";
+import { runCommands } from "../storage/commandRows";
 import type { Replica } from "../storage/replica";
-import { ModelError, type ID, type Store, type UndoStep } from "../types";
-import { UndoHistory, type Deed } from "./undo";
+import type { ReplicaWriter } from "../storage/replicaWriter";
+import { Cell } from "../stores";
+import { ModelError, type ID, type UndoStep } from "../types";
+import { GuestNaming } from "./guestNaming";
+
+const stepsMax = 100;
+
+/** What the screen says of a step. */
+export type Label = Omit<UndoStep, "id">;
+
+/** What undoes a step: the module's record of it, or commands. */
+interface Inverse {
+    undoLists: readonly ID[];
+    undoStep?: Uint8Array;
+    commands?: readonly Command[];
+}
+
+type History = (Inverse & { step: UndoStep })[];
 
 export class Steps {
-    private readonly history = new UndoHistory();
-    readonly undoable: Store<UndoStep | null> = this.history.undoable;
-    readonly redoable: Store<UndoStep | null> = this.history.redoable;
+    readonly undoable = new Cell<UndoStep | null>(null);
+    readonly redoable = new Cell<UndoStep | null>(null);
     readonly naming: GuestNaming;
+    readonly library: Library;
+    private readonly undos: History = [];
+    private readonly redos: History = [];
+    private lastId = 0;
 
     /** `onPerformed` is called whenever the changes of a command are on disk. */
-    constructor(private readonly replica: Replica, private readonly onPerformed: () => void) {
+    constructor(readonly replica: Replica, private readonly onPerformed: () => void) {
         this.naming = new GuestNaming(replica);
+        this.library = replica.library;
     }
 
-    get library(): Library {
-        return this.replica.library;
-    }
-
-    /** Throws if this person may not edit the list, or does not own it. */
-    require(list: ID, what: "edit" | "own"): void {
+    /** Throws if this person may not edit the document, or does not own it. A guest has no shelf. */
+    require(id: ID, what: "edit" | "own" = "edit"): void {
         const { library } = this;
-        const isAllowed = library.mayEdit(list) && (what === "edit" || library.role(list) === "owner");
-        if (!isAllowed) throw new ModelError("forbidden", `“${library.name(list)}” may not be changed here.`);
+        const isAllowed = library.shelves.includes(id) || library.mayEdit(id) && (what === "edit" || library.role(id) === "owner");
+        if (!isAllowed) throw new ModelError("forbidden", `“${library.name(id)}” may not be changed here.`);
     }
 
-    async perform<Result>(step: Omit<UndoStep, "id">, body: (writer: DeedWriter) => Promise<Result>): Promise<Result> {
+    /** `then` runs in the same transaction, and may complete the label. */
+    async perform<Result = void>(label: Label, command: ListCommand, then?: (result: Result, writer: ReplicaWriter) => unknown): Promise<Result> {
+        if (command.call !== "transfer" || !command.isCopy) this.require(command.list);
+        if (command.call === "transfer") this.require(command.to);
         if (this.naming.isNeeded) await this.naming.ask();
-        const { result, deeds } = await this.write(async (writer) => {
-            const result = await body(writer);
-            return { result, deeds: writer.takeBack ?? writer.inverse };
+        const outcome = await this.replica.write(async (writer) => {
+            const outcome = await runCommands<Result>(writer, [command]);
+            await then?.(outcome.result, writer);
+            return outcome;
         });
+        this.add(label, outcome);
+        return outcome.result;
+    }
+
+    /** Adds a step that the person made. Steps that were undone before can then no longer be redone. */
+    add(label: Label, inverse: Inverse): void {
         this.onPerformed();
-        this.history.add(step, deeds);
-        return result;
+        if (inverse.undoLists.length > 0) this.redos.length = 0;
+        this.keep(this.undos, label, inverse);
     }
 
-    /** Writes without a step, so that it cannot be undone. */
-    write<Result>(body: (writer: DeedWriter) => Promise<Result>): Promise<Result> {
-        return this.replica.write((writer) => body(new DeedWriter(writer)));
+    async undo(isRedo: boolean): Promise<boolean> {
+        const [from, to] = isRedo ? [this.redos, this.undos] : [this.undos, this.redos];
+        const kept = from.pop();
+        if (!kept) return false;
+        try {
+            for (const id of kept.undoLists) this.require(id);
+            const inverse = await this.replica.write((writer) => runCommands(writer, kept.commands ?? [{ call: "undo", isRedo }], kept.undoStep));
+            this.keep(to, kept.step, inverse);
+            return inverse.undoLists.length > 0;
+        } catch (error) {
+            // Nothing was changed, so the step stays for another try. A step that is not allowed
+            // any more is dropped, so that it does not block the ones before it.
+            if (!(error instanceof ModelError && error.code === "forbidden")) from.push(kept);
+            this.show();
+            throw error;
+        }
     }
 
-    /** Returns its id. */
-    keepPhoto(jpeg: Uint8Array): Promise<ID> {
-        return this.replica.photos.put(jpeg);
+    private keep(history: History, label: Label, { undoLists, undoStep, commands }: Inverse): void {
+        if (undoLists.length > 0) history.push({ undoLists, undoStep, commands, step: { ...label, id: ++this.lastId } });
+        if (history.length > stepsMax) history.shift();
+        this.show();
     }
 
-    way(from: ID, to: ID): Way {
-        const side = (id: ID): Side => ({ id, shops: this.library.shops(id), members: this.library.members(id) });
-        return { from: side(from), to: side(to) };
-    }
-
-    /** Keeps what a list remembers of retired and moved items within its limit. */
-    forget(writer: DeedWriter, list: ID): Promise<void> {
-        return writer.apply(list, edits.forget(this.library.oldestFirst(list, collections.retired), this.library.oldestFirst(list, collections.moved)));
-    }
-
-    undo(): Promise<boolean> {
-        return this.history.undo((deeds) => this.carryOut(deeds, false));
-    }
-
-    redo(): Promise<boolean> {
-        return this.history.redo((deeds) => this.carryOut(deeds, true));
-    }
-
-    private async carryOut(deeds: readonly Deed[], isRedo: boolean): Promise<Deed[]> {
-        for (const deed of deeds) if ("kind" in deed && deed.kind === 0) this.require(deed.document, "edit");
-        return this.write(async (writer) => {
-            for (const deed of deeds) {
-                if ("items" in deed) await writer.undo(deed.document, deed.items, isRedo);
-                else if ("product" in deed) await writer.restore(deed.document, deed.product);
-                else await ("kind" in deed ? writer.do(deed.document, deed.kind, deed.key, deed.intent) : deed(writer));
-            }
-            await mend(writer.replica);
-            return writer.takeBack ?? writer.inverse;
-        });
+    private show(): void {
+        this.undoable.set(this.undos.at(-1)?.step ?? null);
+        this.redoable.set(this.redos.at(-1)?.step ?? null);
     }
 }

@@ -1,6 +1,7 @@
 // Sends the photos that the server lacks, also after it was restored, and fetches those that this
 // device lacks. It goes one photo at a time, beside the sync of edits.
 import { track } from "../../activity";
+import { rules } from "../../core/rules";
 import { GatewayError, type Gateway } from "../account/gateway";
 import type { Replica } from "../storage/replica";
 import { statuses } from "../storage/rows";
@@ -120,27 +121,29 @@ export class PhotoSync {
         const asked: Asked = { at: Date.now(), stored: new Set(), wanted, isLevel: false };
         this.lists.set(list, asked);
         asked.stored = new Set((await this.gateway.json<{ photos: ID[] }>("GET", `/v1/lists/${list}/photos`)).photos);
-        if (!this.replica.library.mayEdit(list)) return;
-        const unsent = this.replica.library.device.unsentPhotos ?? [];
-        for (const photo of wanted) {
-            // The server lists a photo before it has all of it.
-            const isSure = asked.stored.has(photo) && !(here.has(photo) && unsent.some((each) => each.list === list && each.photo === photo));
-            if (isSure) continue;
-            asked.stored.delete(photo);
-            // An item may have come from another list before its photo reached this device.
+        const [uploads, , missing] = this.plan(list, asked, here);
+        for (const photo of uploads) asked.stored.delete(photo);
+        for (const photo of [...uploads, ...missing]) {
             const source = here.has(photo) ? undefined : [...this.lists].find(([, { stored }]) => stored.has(photo));
             if (source) await this.download(source[0], photo, here);
             if (here.has(photo) && await this.upload(list, photo)) asked.stored.add(photo);
         }
     }
 
+    private plan(list: ID, { wanted, stored }: Asked, here: Map<ID, number>): ReturnType<typeof rules.photos> {
+        const { library } = this.replica;
+        const unconfirmed = library.device.unsentPhotos?.flatMap((each) => each.list === list ? each.photo : []) ?? [];
+        return rules.photos({ referenced: [...wanted], local: [...here.keys()], remote: [...stored], unconfirmed }, library.mayEdit(list));
+    }
+
     private async fetch(list: ID, here: Map<ID, number>): Promise<void> {
         const asked = this.lists.get(list);
         if (!asked) return;
-        for (const photo of asked.wanted) {
+        const [, downloads] = this.plan(list, asked, here);
+        for (const photo of downloads) {
             // A new round sends first, and then goes on here.
             if (this.isWaiting && this.replica.library.device.unsentPhotos?.some(({ at }) => at > asked.at)) return void this.lists.delete(list);
-            if (asked.stored.has(photo) && !here.has(photo)) await this.download(list, photo, here);
+            await this.download(list, photo, here);
         }
         asked.isLevel = [...asked.wanted].every((photo) => asked.stored.has(photo) && here.has(photo));
     }

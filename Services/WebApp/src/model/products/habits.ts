@@ -1,8 +1,8 @@
 // Releases up to 0.3.0 kept what a person adds in their browser. It becomes products of the lists
 // that it was added to, and of no others, whose members must not learn of it.
 import { today } from "../../core/dates";
-import { productRules, type Product } from "../../core/products";
-import { DeedWriter } from "../commands/deeds";
+import type { Product } from "../../core/products";
+import { runCommands } from "../storage/commandRows";
 import type { Replica } from "../storage/replica";
 import { ModelError } from "../types";
 
@@ -28,7 +28,7 @@ export async function moveHabits(replica: Replica): Promise<void> {
             for (const list of habit.lists) (lists.get(list) ?? lists.set(list, []).get(list)!).push(productOf(habit));
         }
         for (const [list, products] of lists) {
-            if (library.onShelf(list) && library.mayEdit(list)) await new DeedWriter(writer).apply(list, productRules.adopt(library.products(list).stored, products));
+            if (library.onShelf(list) && library.mayEdit(list)) await runCommands(writer, [{ call: "importProducts", list, products }]);
         }
         writer.transaction.deleteAll("habit");
     }).catch((error: unknown) => {

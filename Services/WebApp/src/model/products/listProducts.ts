@@ -1,17 +1,16 @@
 // The products of one list, as they are until one of them changes.
-import { productRules, type Product, type StoredProduct } from "../../core/products";
+import { productsOf, type Product } from "../../core/products";
 import { learnThings, thingOf } from "../../core/things";
 import type { EntryView } from "../storage/rows";
 import { storedProduct } from "../storage/wishes";
 
 export class ListProducts {
     readonly all: readonly Product[];
-    readonly stored: readonly StoredProduct[];
     private readonly things = new Map<string, { product: Product; entries: readonly string[] }>();
 
     constructor(views: Iterable<readonly [string, EntryView]>) {
-        this.stored = [...views].sort(([left], [right]) => left < right ? -1 : 1).map(([id, view]) => storedProduct(id, view));
-        const groups = (this.stored.length > 0 ? productRules.all(this.stored) : []).map(({ entries, ...product }) => ({ product, entries }));
+        const stored = [...views].sort(([left], [right]) => left < right ? -1 : 1).map(([id, view]) => storedProduct(id, view));
+        const groups = (stored.length > 0 ? productsOf(stored) : []).map(([product, entries]) => ({ product, entries }));
         this.all = groups.map(({ product }) => product);
         learnThings(this.all);
         for (const group of groups) for (const thing of thingsOf(group.product)) this.things.set(thing, group);
@@ -22,9 +21,8 @@ export class ListProducts {
     }
 
     /** The entries that the rules need for these things. */
-    storedFor(things: readonly string[]): StoredProduct[] {
-        const ids = new Set(things.flatMap((thing) => this.things.get(thing)?.entries ?? []));
-        return this.stored.filter(({ id }) => ids.has(id));
+    idsFor(things: readonly string[]): string[] {
+        return [...new Set(things.flatMap((thing) => this.things.get(thing)?.entries ?? []))].sort();
     }
 }
 

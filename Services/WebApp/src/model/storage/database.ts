@@ -17,7 +17,7 @@ export interface Transaction {
      * The rows whose key begins with `prefix`, or all rows without one, ordered by key,
      * at most `limit`.
      */
-    all<Row>(table: Table, prefix?: string, limit?: number): Promise<Row[]>;
+    all<Row>(table: Table, prefix?: RowKey, limit?: number): Promise<Row[]>;
     count(table: Table, prefix: string): Promise<number>;
     // Writes are certain only once the transaction has ended. If one fails, none of them happens.
     put(table: Table, row: unknown): void;
@@ -67,7 +67,7 @@ export async function openDatabase(name: string, onBlocked: () => void, tables =
     return new IndexedDatabase(connection, tables);
 }
 
-const within = (prefix: string): IDBKeyRange => IDBKeyRange.bound([prefix], [prefix, []]);
+const within = (prefix: RowKey): IDBKeyRange => IDBKeyRange.bound([prefix].flat(), [...[prefix].flat(), []]);
 
 class IndexedDatabase implements Database {
     readonly isKept = true;
@@ -135,7 +135,7 @@ class IndexedTransaction implements Transaction {
         return promised(this.table(table).get(key as IDBValidKey));
     }
 
-    all<Row>(table: Table, prefix?: string, limit?: number): Promise<Row[]> {
+    all<Row>(table: Table, prefix?: RowKey, limit?: number): Promise<Row[]> {
         return promised(this.table(table).getAll(prefix === undefined ? null : within(prefix), limit));
     }
 
@@ -188,12 +188,12 @@ export class MemoryDatabase implements Database {
             const path = schema[table];
             return (typeof path === "string" ? row[path] : path.map((part) => row[part])) as RowKey;
         };
-        const among = (table: Table, prefix?: string): [string, unknown][] => [...this.rows.get(table)!]
-            .filter(([key]) => prefix === undefined || key.startsWith(`[${JSON.stringify(prefix)},`))
+        const among = (table: Table, prefix?: RowKey): [string, unknown][] => [...this.rows.get(table)!]
+            .filter(([key]) => prefix === undefined || key.startsWith(`${JSON.stringify([prefix].flat()).slice(0, -1)},`))
             .sort(([left], [right]) => MemoryDatabase.compare(JSON.parse(left), JSON.parse(right)));
         return {
             get: async <Row>(table: Table, key: RowKey) => this.rows.get(table)!.get(text(key)) as Row | undefined,
-            all: async <Row>(table: Table, prefix?: string, limit?: number) => among(table, prefix).slice(0, limit).map(([, row]) => row as Row),
+            all: async <Row>(table: Table, prefix?: RowKey, limit?: number) => among(table, prefix).slice(0, limit).map(([, row]) => row as Row),
             count: async (table, prefix) => among(table, prefix).length,
             put: (table, row) => void this.rows.get(table)!.set(text(keyOf(table, row as Record<string, unknown>)), row),
             delete: (table, key) => void this.rows.get(table)!.delete(text(key)),

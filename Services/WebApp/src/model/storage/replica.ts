@@ -3,7 +3,6 @@
 import { track } from "../../activity";
 import { ownName } from "../../base";
 import { keyText, replicasOf } from "../../core/forms";
-import type { ListModule } from "../../core/listModule";
 import { StorageError, type Database, type Transaction } from "./database";
 import { isFrozen } from "../tabs/frozen";
 import { PhotoStore } from "../photos/photoStore";
@@ -52,7 +51,7 @@ export class Replica {
      */
     private showing: Promise<void> = Promise.resolve();
 
-    private constructor(readonly module: ListModule, readonly database: Database, device: DeviceRow) {
+    private constructor(readonly database: Database, device: DeviceRow) {
         this.library = new Library(device, () => this.onOpen());
         this.photos = new PhotoStore(database.isKept ? device.user : null);
         this.storage = new Cell<StorageStatus>({
@@ -65,10 +64,10 @@ export class Replica {
         if (this.channel) this.channel.onmessage = ({ data }: MessageEvent<TabMessage>) => void this.hear(data);
     }
 
-    static async open(module: ListModule, database: Database): Promise<Replica> {
+    static async open(database: Database): Promise<Replica> {
         const device = await database.run("readonly", (transaction) => transaction.get<DeviceRow>("device", 1));
         if (!device) throw new Error("this database holds no account");
-        const replica = new Replica(module, database, device);
+        const replica = new Replica(database, device);
         await (replica.showing = replica.load());
         // Older versions of the app made replica ids that did not contain the person's. The server
         // would refuse their operations.
@@ -106,7 +105,7 @@ export class Replica {
      */
     async write<Result>(body: (writer: ReplicaWriter) => Promise<Result>, remote: RemoteChange[] = []): Promise<Result> {
         const { result, message, news } = await this.run(async (transaction) => {
-            const writer = await ReplicaWriter.open(this.module, transaction);
+            const writer = await this.openWriter(transaction);
             const result = await body(writer);
             this.notePhotos(writer);
             writer.finish();
@@ -122,6 +121,14 @@ export class Replica {
         await this.show(message, news);
         this.onMessage(message);
         return result;
+    }
+
+    async openWriter(transaction: Transaction): Promise<ReplicaWriter> {
+        const { library } = this;
+        const device = await transaction.get<DeviceRow>("device", 1);
+        if (!device) throw new Error("this database holds no account");
+        const documents = device.revision === this.revision ? library.ids.map((id) => library.row(id)!) : await transaction.all<DocumentRow>("document");
+        return new ReplicaWriter(transaction, device, library, documents);
     }
 
     /** A photo that is new to a list counts as a change that waits. */

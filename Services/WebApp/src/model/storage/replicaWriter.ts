@@ -1,17 +1,18 @@
-// Changes documents within one transaction: gives operations their dots and stamps, updates
-// the entries, and fills the outbox. `ReplicaWriter` in Shared/ReplicaStore does the same for
-// the command line.
-import {
-    bookkeeping, collections, decodeIntent, encodeIntent, fields, isBookkeeping, keyText, replicasOf, type Dot, type EntryState, type Intent, type Key,
-    type Kind, type Operation, type Removal,
-} from "../../core/forms";
-import { ListError, type Handle, type ListModule } from "../../core/listModule";
+// Stores entries and the outbox within one transaction. `ReplicaWriter` in Shared/ReplicaStore does the
+// same for the command line.
 import { equalBytes } from "../../core/bytes";
+import type { ItemAddress, Outcome } from "../../core/commands";
+import {
+    bookkeeping, collections, decodeIntent, fields, idOfDot, isBookkeeping, keyText, kinds, replicasOf, type DocumentPart, type Key, type Kind, type Operation,
+} from "../../core/forms";
+import { mergeDelta, subjectsOf } from "../../core/listModule";
 import { randomHex } from "../../core/random";
+import type { Library } from "../library";
 import type { Transaction } from "./database";
-import { text, truth, type DeviceRow, type DocumentRow, type EntryRow, type EntryView, type OperationRow } from "./rows";
+import { MoveRows } from "./moveRows";
+import { text, truth, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
 import { viewOf } from "./views";
-import { photoIn, wishOf } from "./wishes";
+import { photoIn } from "./wishes";
 
 /** What a transaction changed, so that the screens can be updated. */
 export interface Changed {
@@ -25,11 +26,10 @@ export interface Changed {
     waiting: Map<string, Map<string, number>>;
 }
 
-/** An entry before an operation, and after it. */
-export interface Write {
-    before?: EntryRow;
-    after?: EntryRow;
-}
+type KnownEntries = ReadonlyMap<string, EntryRow | undefined>;
+
+export const newDocument = (id: string, kind: Kind): DocumentRow =>
+    ({ id, kind, context: new Uint8Array(), acknowledged: new Uint8Array(), counter: 0, replay: 0, trouble: null });
 
 export const randomReplica = (user: string): string => replicasOf(user) + randomHex(4);
 
@@ -43,8 +43,6 @@ export async function readEntries(transaction: Transaction, id: string, keys?: r
     return new Map(rows.flatMap((entry) => entry ? [[keyText(entry), entry]] : []));
 }
 
-const said = (view: EntryView): string => JSON.stringify(wishOf("", view));
-
 export class ReplicaWriter {
     readonly changed: Changed = { entries: new Map(), documents: new Set(), waiting: new Map() };
     /**
@@ -52,20 +50,16 @@ export class ReplicaWriter {
      * by the server's.
      */
     readonly now: number;
-    /** The lists and ids of the entries that may need mending now. */
-    readonly suspects: [list: string, id: string][] = [];
+    /** The items that changes from elsewhere may have left in need of a repair. */
+    readonly repairCandidates: ItemAddress[] = [];
+    readonly moves: MoveRows;
     /** The photos that its operations have given to entries. */
     readonly photos: [list: string, photo: string][] = [];
     private readonly rows = new Map<string, DocumentRow>();
 
-    private constructor(readonly module: ListModule, readonly transaction: Transaction, readonly device: DeviceRow) {
+    constructor(readonly transaction: Transaction, readonly device: DeviceRow, readonly library: Library, documents: readonly DocumentRow[]) {
         this.now = Date.now() + device.clockOffset;
-    }
-
-    static async open(module: ListModule, transaction: Transaction): Promise<ReplicaWriter> {
-        const device = await transaction.get<DeviceRow>("device", 1);
-        if (!device) throw new Error("this database holds no account");
-        return new ReplicaWriter(module, transaction, device);
+        this.moves = new MoveRows(this, documents);
     }
 
     /** Writes the changed rows of the documents and of the device. */
@@ -82,14 +76,17 @@ export class ReplicaWriter {
 
     // Documents
 
+    kindOf(id: string): Kind {
+        return id === this.device.shelf ? kinds.shelf : kinds.list;
+    }
+
     async row(id: string): Promise<DocumentRow | undefined> {
         return this.rows.get(id) ?? this.transaction.get<DocumentRow>("document", id);
     }
 
     /** Reads a document's row, or makes one if there is none. `finish` writes it. */
-    async open(id: string, kind: Kind): Promise<DocumentRow> {
-        const nothing = new Uint8Array();
-        const row = await this.row(id) ?? { id, kind, context: nothing, acknowledged: nothing, counter: 0, replay: 0, trouble: null };
+    async open(id: string): Promise<DocumentRow> {
+        const row = await this.row(id) ?? newDocument(id, this.kindOf(id));
         this.rows.set(id, row);
         this.changed.documents.add(id);
         return row;
@@ -136,47 +133,23 @@ export class ReplicaWriter {
 
     // Operations
 
-    /**
-     * The dot that the next operation on a document will get. A copy of this profile may have used the
-     * same replica id, so it comes after all that are in the document.
-     */
-    async nextDot(id: string): Promise<Dot> {
-        const [{ replica }, row] = [this.device, await this.row(id)];
-        return { replica, counter: row ? Math.max(row.counter, this.module.highest(row.context, replica)) + 1 : 1 };
-    }
-
-    /**
-     * Performs an operation under a new dot. Returns undefined
-     * if nothing was done because the item is gone. `isNew` says that there
-     * can be no such entry yet, and saves reading it.
-     */
-    async operate(id: string, kind: Kind, key: Key, intent: Intent | Removal, isNew = false): Promise<Write | undefined> {
-        const row = await this.open(id, kind);
-        const old = isNew ? undefined : await this.transaction.get<EntryRow>("entry", [id, key.collection, key.id]);
-        const handle = this.module.open(kind, row.context, old ? [old] : []);
-        try {
-            const encoded = encodeIntent(intent);
-            const dot = await this.nextDot(id);
-            const clock = { latest: this.device.stamp, now: Math.max(this.now, 0) };
-            const { time, delta } = this.module.perform(handle, key, dot, encoded, clock);
-            this.device.stamp = time;
-            row.counter = dot.counter;
-            row.context = this.module.context(handle);
-            this.record(id, { ...dot, ...key, intent: encoded, delta, time, at: this.now });
-            const [after] = await this.keep(id, kind, handle, [key], new Map(old ? [[keyText(key), old]] : []));
-            const photo = photoIn(after?.view);
-            if (photo && photo !== photoIn(old?.view) && !isBookkeeping(key.collection)) this.photos.push([id, photo]);
-            return { before: old, after };
-        } catch (error) {
-            if (error instanceof ListError && error.code === -9) return undefined;
-            throw error;
-        } finally {
-            this.module.free(handle);
+    /** Stores what commands have written. `read` has the entries as they found them. */
+    async store({ stamp, writes, moves }: Outcome, read: (document: string) => KnownEntries): Promise<void> {
+        const sequences = new Map<string, number>();
+        this.device.stamp = stamp;
+        for (const { id, operations, ...part } of writes) {
+            (await this.open(id)).counter = operations.at(-1)!.counter;
+            for (const operation of operations) sequences.set(id + idOfDot(operation), this.record(id, operation));
+            for (const row of await this.keep(id, part, operations, read(id))) {
+                const photo = photoIn(row.view);
+                if (photo && photo !== photoIn(read(id).get(keyText(row))?.view) && !isBookkeeping(row.collection)) this.photos.push([id, photo]);
+            }
         }
+        if (moves) await this.moves.replace(moves, sequences);
     }
 
-    /** Adds an operation to the end of the outbox. */
-    record(document: string, operation: Omit<Operation, "sequence">): void {
+    /** Adds an operation to the end of the outbox, and returns its place. */
+    record(document: string, operation: Omit<Operation, "sequence">): number {
         const { replica, counter, collection, intent, delta, at } = operation;
         this.device.sequence += 1;
         const row: OperationRow = {
@@ -184,89 +157,53 @@ export class ReplicaWriter {
         };
         this.transaction.put("operation", row);
         this.wait(document, operation, 1);
-    }
-
-    /** A position between `left` and `right`, for the next operation on the document. */
-    async position(id: string, left: Uint8Array, right: Uint8Array): Promise<Uint8Array> {
-        return this.module.positionBetween(left, right, await this.nextDot(id));
+        return row.sequence;
     }
 
     // Changes from elsewhere
 
     /** Joins a delta from the server or from another device. */
-    async join(id: string, kind: Kind, delta: Uint8Array): Promise<void> {
-        const row = await this.open(id, kind);
-        const subjects = this.module.subjects(delta, row.acknowledged, this.device.replica);
+    async join(id: string, delta: Uint8Array): Promise<void> {
+        const row = await this.open(id);
+        const subjects = subjectsOf(delta, this.device.replica, row.acknowledged);
         if (subjects.time > this.device.stamp) this.device.stamp = subjects.time;
-        // Loose dots end versions without naming their entry, so every entry may change.
-        const known = await readEntries(this.transaction, id, subjects.loose ? undefined : subjects.keys.map(keyText));
-        const handle = this.module.open(kind, row.context, [...known.values()]);
-        try {
-            this.module.merge(handle, delta);
-            row.context = this.module.context(handle);
-            row.acknowledged = subjects.acknowledged;
-            const keys = new Map([...known.values(), ...subjects.keys].map((key) => [keyText(key), key]));
-            await this.keep(id, kind, handle, [...keys.values()], known);
-        } finally {
-            this.module.free(handle);
-        }
-    }
-
-    /** Writes the entries whose state has changed. `earlier` also has those that were deleted to be replaced. */
-    private async keep(id: string, kind: Kind, handle: Handle, keys: readonly Key[], known: Map<string, EntryRow>, earlier = known): Promise<EntryRow[]> {
-        const states = new Map(this.module.entries(handle).map((entry) => [keyText(entry), entry.state]));
-        const shown = new Map(this.module.shown(handle).map((entry) => [keyText(entry), entry]));
-        const changed = keys.filter((key) => {
-            const [before, after] = [known.get(keyText(key))?.state, states.get(keyText(key))];
-            return before && after ? !equalBytes(before, after) : before !== after;
-        });
-        const ours = changed.some((key) => (shown.get(keyText(key))?.versions ?? 0) > 1) ? await this.pending(id) : [];
-        const [document, written] = [await this.open(id, kind), [] as EntryRow[]];
-        for (const key of changed) {
-            this.touch(id, key);
-            const name = keyText(key);
-            const [state, entry] = [states.get(name), shown.get(name)];
-            if (!state) {
-                this.transaction.delete("entry", [id, key.collection, key.id]);
-                continue;
-            }
-            const intents = ours.filter((operation) => operation.entry === key.id).map(({ intent }) => decodeIntent(intent));
-            const set = new Set(intents.flat().map(({ field }) => field));
-            const isOurs = (field: number, by: string): boolean => by === this.device.replica && set.has(field);
-            const view = entry ? viewOf(this.module, handle, entry, known.get(name)?.view ?? null, isOurs) : null;
-            const row: EntryRow = { document: id, collection: key.collection, id: key.id, state, view };
-            written.push(row);
-            // What reaches an item on its way to another list follows it later.
-            const old = earlier.get(name);
-            const away = view && old?.away && { ...old.away, view };
-            this.transaction.put("entry", away && said(away.view) === said(old.away!.view) ? { ...row, view: null, away } : row);
-            if (isBookkeeping(key.collection)) document.hasTraces = true;
-            if (document.hasTraces && (!old?.view || isBookkeeping(key.collection)) || truth(view, bookkeeping.reconciled)) this.suspects.push([id, key.id]);
-        }
-        if (kind === 1) await this.shelve(id, changed.map((key) => [key, shown.has(keyText(key))]));
-        return written;
-    }
-
-    /** Creates a document for each list that is on the shelf. */
-    private async shelve(shelf: string, keys: readonly (readonly [Key, boolean])[]): Promise<void> {
-        for (const [key, isThere] of keys) {
-            if (isThere && key.collection === collections.items && key.id !== shelf) await this.open(key.id, 0);
-        }
+        // Loose dots end versions without naming their entry, so every entry may change. A new document has none to read.
+        const known = await readEntries(this.transaction, id, row.context.length === 0 || subjects.loose ? undefined : subjects.keys.map(keyText));
+        row.acknowledged = subjects.acknowledged;
+        await this.keep(id, mergeDelta(row.kind, row.context, [...known.values()], delta), [...known.values()], known);
     }
 
     /** Replaces the whole document by the given one. */
-    async replace(id: string, kind: Kind, context: Uint8Array, entries: readonly EntryState[]): Promise<void> {
-        const row = await this.open(id, kind);
-        const before = await this.transaction.all<EntryRow>("entry", id);
-        for (const entry of before) this.touch(id, entry);
-        this.transaction.deleteAll("entry", id);
-        row.context = context;
-        const handle = this.module.open(kind, context, entries);
-        try {
-            await this.keep(id, kind, handle, entries, new Map(), new Map(before.map((entry) => [keyText(entry), entry])));
-        } finally {
-            this.module.free(handle);
+    async replace(id: string, whole: DocumentPart): Promise<void> {
+        const known = await readEntries(this.transaction, id);
+        await this.keep(id, whole, [...known.values()], known);
+    }
+
+    /** Writes the entries whose state has changed, and deletes those among `keys` that the part lacks. */
+    private async keep(id: string, { context, entries }: DocumentPart, keys: readonly Key[], known: KnownEntries): Promise<EntryRow[]> {
+        const [document, present] = [await this.open(id), new Set(entries.map(keyText))];
+        document.context = context;
+        for (const key of keys.filter((each) => !present.has(keyText(each)))) {
+            this.touch(id, key);
+            this.transaction.delete("entry", [id, key.collection, key.id]);
         }
+        const changed = entries.filter((entry) => !equalBytes(entry.state, known.get(keyText(entry))?.state ?? new Uint8Array()));
+        const ours = changed.some(({ shown }) => shown?.versions.length) ? await this.pending(id) : [];
+        const hadTraces = document.hasTraces;
+        if (changed.some(({ collection }) => isBookkeeping(collection))) document.hasTraces = true;
+        const written = changed.map((entry) => {
+            const old = known.get(keyText(entry));
+            const isOurs = (field: number, by: string): boolean => by === this.device.replica
+                && ours.some((operation) => operation.entry === entry.id && decodeIntent(operation.intent).some((change) => change.field === field));
+            const row: EntryRow = { document: id, collection: entry.collection, id: entry.id, state: entry.state, view: viewOf(entry, old?.view ?? null, isOurs) };
+            this.putEntry(this.moves.hiding(row, old));
+            const mayBeLate = isBookkeeping(entry.collection) || hadTraces && entry.collection === collections.items;
+            if (mayBeLate || truth(row.view, bookkeeping.reconciled)) this.repairCandidates.push([id, entry.id]);
+            return row;
+        });
+        // Each list on the shelf gets a document.
+        for (const row of document.kind === kinds.shelf ? written : []) if (row.view && row.collection === collections.items) await this.open(row.id);
+        return written;
     }
 
     /**
@@ -275,6 +212,6 @@ export class ReplicaWriter {
      */
     async takeNewReplica(replica: string): Promise<void> {
         this.device.replica = replica;
-        for (const { id, kind } of await this.transaction.all<DocumentRow>("document")) (await this.open(id, kind)).counter = 0;
+        for (const { id } of await this.transaction.all<DocumentRow>("document")) (await this.open(id)).counter = 0;
     }
 }

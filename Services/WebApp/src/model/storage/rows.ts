@@ -30,7 +30,7 @@ export interface DeviceRow extends StoredDevice {
     /** See `SyncStatus.returned`. */
     returned?: number;
     returnedSince?: number;
-    /** Items that have moved to a list where this device has not found them; see mending.ts. */
+    /** `SyncFollowUp.unresolved` of the last repair. */
     strays?: [list: string, id: string][];
     /** The latest invitation link of each list, by the list's id; see `Model.link`. */
     links?: Record<string, InvitationLink>;
@@ -84,7 +84,7 @@ export interface EntryRow {
      * that it remembers.
      */
     view: EntryView | null;
-    /** Takes the place of `view` while the item is on its way to another list; see departures.ts. */
+    /** Takes the place of `view` while the item is on its way to another list; see moveRows.ts. */
     away?: { view: EntryView; since: number };
 }
 

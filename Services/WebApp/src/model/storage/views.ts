@@ -1,7 +1,6 @@
 // What an entry shows, and on which fields concurrent versions of an item disagree.
 import { toHex } from "../../core/bytes";
 import { bookkeeping, collections, fields, type Dot, type Fields, type ShownEntry, type Value } from "../../core/forms";
-import type { Handle, ListModule } from "../../core/listModule";
 import type { Clash, ClashSide, EntryView } from "./rows";
 import type { Conflict } from "../types";
 
@@ -26,12 +25,12 @@ interface Version {
 type IsOurs = (field: number, by: string) => boolean;
 
 /**
- * What an entry of the document `handle` shows. `isOurs` tells whether a replica is this device's
+ * What an entry shows. `isOurs` tells whether a replica is this device's
  * and has set a field in an edit that still waits for the server.
  */
-export function viewOf(module: ListModule, handle: Handle, entry: ShownEntry, before: EntryView | null, isOurs: IsOurs): EntryView {
-    const isDisputed = entry.collection === collections.items && entry.versions > 1;
-    const found = isDisputed ? clashes(entry.fields, module.versions(handle, entry), before?.clashes ?? [], isOurs) : [];
+export function viewOf({ collection, shown: entry }: ShownEntry, before: EntryView | null, isOurs: IsOurs): EntryView | null {
+    if (!entry) return null;
+    const found = collection === collections.items && entry.versions.length > 1 ? clashes(entry.fields, entry.versions, before?.clashes ?? [], isOurs) : [];
     const open = before?.clashes.filter(({ field }) => !found.some((clash) => clash.field === field) && isOpen(field, before.fields, entry.fields));
     return { fields: entry.fields, updated: milliseconds(latest(entry.fields)), updatedBy: entry.by, clashes: [...open ?? [], ...found] };
 }

@@ -8,7 +8,8 @@ import type { Gateway } from "../account/gateway";
 import { shownPerson } from "../guestNames";
 import { liveAddress } from "./liveAddress";
 import { restAfter } from "./liveRest";
-import { mend } from "./mending";
+import { covers, joinDeltas, subjectsOf } from "../../core/listModule";
+import { finishSync } from "./finishSync";
 import type { Replica } from "../storage/replica";
 import { statuses } from "../storage/rows";
 import type { RemoteChange } from "../types";
@@ -75,7 +76,7 @@ export class Live {
     private isJoining = false;
 
     constructor(private readonly replica: Replica, private readonly gateway: Gateway) {
-        this.machine = new SyncMachine(replica.module);
+        this.machine = new SyncMachine();
     }
 
     start(): void {
@@ -245,9 +246,9 @@ export class Live {
     }
 
     private compare(list: string, context: string): void {
-        const { library, module } = this.replica;
+        const { library } = this.replica;
         const row = library.row(list);
-        if (row && !module.covers(row.context, fromBase64(context))) this.onBehind([list]);
+        if (row && !covers(row.context, fromBase64(context))) this.onBehind([list]);
     }
 
     private showPresent(list: string, users: { user: string; username: string }[]): void {
@@ -298,26 +299,23 @@ export class Live {
     }
 
     private async joinAll(changes: readonly LiveChange[]): Promise<void> {
-        const { library, module } = this.replica;
         const deltas = new Map<string, { delta: Uint8Array; by: string }[]>();
         for (const { list, by, delta } of changes) deltas.set(list, [...deltas.get(list) ?? [], { delta: fromBase64(delta), by }]);
         const remote: RemoteChange[] = [];
         for (const [list, parts] of deltas) for (const { delta, by } of parts) this.note(list, by, delta, remote);
         await this.replica.write(async (writer) => {
-            for (const [list, parts] of deltas) {
-                const kind = list === library.device.shelf ? 1 : 0;
-                await writer.join(list, kind, parts.length === 1 ? parts[0]!.delta : module.join(parts.map(({ delta }) => delta)));
-            }
-            await mend(writer);
+            for (const [list, parts] of deltas) await writer.join(list, joinDeltas(parts.map(({ delta }) => delta)));
+            await finishSync(writer);
         }, remote);
         this.follow();
     }
 
     /** Notes who changed which items, unless this device did it itself. */
     private note(list: string, by: string, delta: Uint8Array, remote: RemoteChange[]): void {
-        const { library, module } = this.replica;
-        if (by === "" || module.weight(delta, library.device.replica) > 0) return;
-        const items = module.subjects(delta).keys.filter(({ collection }) => collection === collections.items).map(({ id }) => id);
+        const { library } = this.replica;
+        const { own, keys } = subjectsOf(delta, library.device.replica);
+        if (by === "" || own > 0) return;
+        const items = keys.filter(({ collection }) => collection === collections.items).map(({ id }) => id);
         if (items.length > 0) remote.push({ list, by: shownPerson(by), items, removed: [] });
     }
 }

@@ -1,12 +1,11 @@
 // Does what the sync machine says: reads rows, sends requests, stores answers and sets timers.
 import { track } from "../../activity";
-import { ListError } from "../../core/listModule";
-import { hasTrait, occasions, policies, steps, SyncMachine, traits, type Need } from "../../core/syncMachine";
-import { settle } from "./departures";
+import { beginsSync, isDue, occasions, policies, steps, SyncMachine, type Need } from "../../core/syncMachine";
+import { ListError } from "../../core/wasmModule";
 import { GatewayError, notTheServer, type Gateway } from "../account/gateway";
-import { mend } from "./mending";
+import { finishSync, type FollowUp } from "./finishSync";
 import type { Replica } from "../storage/replica";
-import { randomReplica, ReplicaWriter } from "../storage/replicaWriter";
+import { randomReplica } from "../storage/replicaWriter";
 import { Unconfirmed, type SyncReport } from "./syncReport";
 import { readRows, storeWrites } from "./syncRows";
 
@@ -27,7 +26,7 @@ export class SyncQueue {
     private timer = 0;
 
     constructor(private readonly replica: Replica, private readonly gateway: Gateway, private readonly report: SyncReport) {
-        this.machine = new SyncMachine(replica.module);
+        this.machine = new SyncMachine();
     }
 
     close(): void {
@@ -52,7 +51,7 @@ export class SyncQueue {
         const isSetBack = ["offline", "unconfirmed", "refused"].includes(phase);
         // No live message says that the server takes back what it has lost.
         const isTold = live && !this.report.isAhead;
-        if (!this.replica.module.number("larder_begins_sync", [occasion, kind, Number(isTold), Number(isSetBack)])) return false;
+        if (!beginsSync(occasion, kind, isTold, isSetBack)) return false;
         const documents = occasion === occasions.edit ? this.waiting : "everything";
         if (documents.length > 0) this.want(documents);
         return true;
@@ -73,8 +72,8 @@ export class SyncQueue {
     }
 
     get waiting(): string[] {
-        const { library, module } = this.replica;
-        return library.ids.filter((id) => hasTrait(module, traits.isDue, { standing: library.row(id)!, waiting: Number(library.hasPending(id)) }));
+        const { library } = this.replica;
+        return library.ids.filter((id) => isDue(library.row(id)!, library.hasPending(id)));
     }
 
     /** Everything that this person has, the shelf first. */
@@ -133,7 +132,7 @@ export class SyncQueue {
      * patience it goes on while the server answers, but cannot confirm.
      */
     async exchange(ids: readonly string[], patienceMilliseconds = 0): Promise<void> {
-        const machine = new SyncMachine(this.replica.module, patienceMilliseconds);
+        const machine = new SyncMachine(patienceMilliseconds);
         machine.want(ids);
         const setback = await this.drive(machine, () => !this.isClosed).finally(() => machine.close());
         if (setback) throw setback.error;
@@ -153,12 +152,12 @@ export class SyncQueue {
 
     /** Returns the error, if there is one. Tabs take turns, so that answers come in the order of their requests. */
     private async exchangeOnce(machine: SyncMachine): Promise<unknown> {
-        let edited: string[] | undefined;
+        let followUp: FollowUp | undefined;
         try {
             const hasRequest = await this.replica.locks.exclusively("exchange", async () => {
                 const round = await this.pack(machine);
                 const request = machine.packed();
-                if (request.length > 0) edited = await this.store(machine, await this.gateway.sync(request), round);
+                if (request.length > 0) followUp = await this.store(machine, await this.gateway.sync(request), round);
                 return request.length > 0;
             });
             if (!hasRequest) return;
@@ -167,8 +166,8 @@ export class SyncQueue {
             machine.failed(refusal?.status ?? 0, refusal?.retryAfterSeconds ?? 0);
             return error;
         }
-        if (!edited) return machine.failed();
-        machine.stored(edited);
+        if (!followUp) return machine.failed();
+        machine.stored(...followUp);
         this.onExchanged();
         await this.report.showSetAside();
         if (!this.report.isLeader) this.replica.tell({ kind: "aside" });
@@ -177,17 +176,17 @@ export class SyncQueue {
 
     private pack(machine: SyncMachine): Promise<number | undefined> {
         return this.replica.read(async (transaction) => {
-            const writer = await ReplicaWriter.open(this.replica.module, transaction);
+            const writer = await this.replica.openWriter(transaction);
             for (let need = machine.begin(writer.device.replica); need;) need = machine.pack(await readRows(writer, need));
             return writer.device.round;
         });
     }
 
     /**
-     * Stores an answer, ends moves and mends lists. Returns the lists that it has edited, or nothing
+     * Stores an answer, finishes moves and merges late edits. Returns nothing
      * if this tab was stopped meanwhile and another has exchanged more.
      */
-    private store(machine: SyncMachine, answer: Uint8Array, round?: number): Promise<string[] | undefined> {
+    private store(machine: SyncMachine, answer: Uint8Array, round?: number): Promise<FollowUp | undefined> {
         const [serverMilliseconds, needs] = hear(machine, answer);
         this.replica.serverAhead = serverMilliseconds - Date.now();
         return this.replica.write(async (writer) => {
@@ -196,11 +195,7 @@ export class SyncQueue {
             const rows = (await Promise.all(needs.map((need) => readRows(writer, need)))).flat();
             const writes = machine.writes(writer.device, randomReplica(writer.device.user), rows);
             await storeWrites(writer, writes, rows);
-            const edited: string[] = [];
-            for (const { standing: { id, kind }, endsMoves } of writes.documents) {
-                if (endsMoves) edited.push(...await settle(writer, await writer.open(id, kind)));
-            }
-            return [...new Set([...edited, ...await mend(writer)])];
+            return finishSync(writer, writes.documents.flatMap(({ standing, endsMoves }) => endsMoves ? standing.id : []));
         });
     }
 }

@@ -37,22 +37,18 @@ export async function storeWrites(writer: ReplicaWriter, writes: SyncWrites, row
     if (writes.returnedSince) device.returnedSince = Math.min(device.returnedSince || Infinity, writes.returnedSince);
     const outbox = new Map(rows.flatMap(({ operations }) => operations as unknown as OperationRow[]).map((row) => [row.sequence, row]));
     for (const { standing, refusal, setAside, joined, removed, redone } of writes.documents) {
-        const row = Object.assign(await writer.open(standing.id, standing.kind), standing);
+        const row = Object.assign(await writer.open(standing.id), standing);
         for (const sequence of setAside) await showRefused(writer, outbox.get(sequence)!, refusal);
-        if (joined.length > 0) await writer.join(row.id, row.kind, joined);
+        if (joined.length > 0) await writer.join(row.id, joined);
         writer.deleteOperations(removed.map((sequence) => outbox.get(sequence)!));
         if (redone) await replace(writer, row, redone);
     }
 }
 
-async function replace(writer: ReplicaWriter, row: DocumentRow, { entries, operations }: NonNullable<DocumentWrites["redone"]>): Promise<void> {
-    const copies = new Map(row.arrivals?.flatMap(({ copies }) => copies).map((copy) => [copy.sequence, copy]));
-    for (const operation of operations) {
-        writer.record(row.id, operation);
-        // A moved item now waits for the operation that takes the place of its copy.
-        Object.assign(copies.get(operation.sequence) ?? {}, { sequence: writer.device.sequence, replica: operation.replica, counter: operation.counter });
-    }
-    await writer.replace(row.id, row.kind, row.context, entries);
+async function replace(writer: ReplicaWriter, { id, context }: DocumentRow, { entries, operations }: NonNullable<DocumentWrites["redone"]>): Promise<void> {
+    const redone = operations.map((each) => [each.sequence, { sequence: writer.record(id, each), replica: each.replica, counter: each.counter }] as const);
+    await writer.moves.redirect(id, new Map(redone));
+    await writer.replace(id, { context, entries });
 }
 
 async function showRefused(writer: ReplicaWriter, operation: OperationRow, refusal: number): Promise<void> {

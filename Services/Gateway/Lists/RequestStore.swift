@@ -1,0 +1,104 @@
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import ItemRules
+internal import ListCRDT
+internal import ListCommands
+internal import PlainText
+internal import ReplicaCore
+
+/// What a request has read, as `ListEditor` uses it. Only the list of `edit` is written.
+struct RequestStore: InMemoryListStore {
+    var edit: DocumentEdit
+    /// The id of a gateway's entry does not tell who has added it, so a field does.
+    let author: ReplicaID
+    var outline: ListOutline?
+    /// The other list of a transfer.
+    var other = Document(kind: .list)
+    /// If set, new items get the ids that follow it.
+    var lastID: EntryID?
+    var pendingMoves: [PendingMove] = []
+
+    func document(_ list: DocumentID) -> Document { list == edit.id ? edit.document : other }
+
+    func syncState(of list: DocumentID) -> StoredDocument? { nil }
+
+    /// What is written must be later than all that it depends on.
+    mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
+        let entry = document(list).entries[key]
+        if list != edit.id { edit.observe(entry?.shown.latestStamp) }
+        return entry
+    }
+
+    func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
+        things.flatMap { outline?.ids(for: $0) } ?? document(list).list.items.map(\.id)
+    }
+
+    func products(for things: [Text]?, in list: DocumentID) -> Products {
+        outline?.products ?? Products(of: document(list))
+    }
+
+    func lastPosition(in list: DocumentID) -> [UInt8] {
+        outline?.lastPosition ?? document(list).lastPosition
+    }
+
+    mutating func perform(_ given: EntryWrite) -> (key: EntryKey, dot: Dot)? {
+        var write = given
+        if let id = write.key?.id {
+            for collection in [DocumentCollection.items, .moved] {
+                edit.observe(edit.document.entries[EntryKey(collection, id)]?.shown.latestStamp)
+            }
+        } else if case .change(let changes) = write.intent {
+            lastID = lastID.map { EntryID(high: $0.high, low: $0.low + 1) }
+            write.key = lastID.map { EntryKey(.items, $0) }
+            write.intent = .change(changes + [.text(.author, author.hex)])
+        }
+        var made: (key: EntryKey, dot: Dot)?
+        edit.operate(write.key) { document, dot, stamp in
+            let (key, intent) = write.resolved(with: dot)
+            let delta = document.perform(intent, on: key, dot: dot, stamp: stamp)
+            made = delta.isEmpty ? nil : (key, dot)
+            return delta
+        }
+        return made
+    }
+
+    /// As much as one push has room for. On a full account a product may still let go of its photo, or
+    /// that would never be deleted.
+    func accepts(optional change: EntryEdit) -> Bool {
+        guard edit.hasProducts,
+            edit.delta.operationCount(of: edit.life.replica) < ListLimits.operationsInPush
+        else { return false }
+        let had = edit.document.entries[change.key]?.shown
+        return edit.hasRoom
+            || (change.changes ?? []).allSatisfy {
+                guard case .set(let field, let value) = $0, had?[field]?.text != nil else {
+                    return false
+                }
+                return value == .null || field == .photo
+            }
+    }
+}
+
+extension DocumentEdit {
+    /// Runs list commands on this list.
+    ///
+    /// - Parameter today: as the request gives it.
+    mutating func run<Found>(
+        by user: UserID, today: String? = nil,
+        _ commands: (ListEditor<RequestStore>, DocumentID) throws -> Found
+    ) throws -> Found {
+        let author = Author(user, on: try ItemPlan.day(today, now: now))
+        let editor = ListEditor(RequestStore(edit: self, author: author.person), by: author)
+        // Also after an error, because the dots that were taken have to be given back.
+        defer { self = editor.store.edit }
+        do {
+            let found = try commands(editor, id)
+            editor.commit()
+            return found
+        } catch CommandError.tooManyItems {
+            throw APIError(.limitExceeded, "A list holds at most \(ListLimits.items) items.")
+        } catch CommandError.shopExists {
+            throw APIError(.invalidField, "Another shop of this list has this `name`.")
+        }
+    }
+}

@@ -1,0 +1,94 @@
+// Reads the rows that list commands ask for, and stores what they write.
+import { type Reader, toHex, Writer } from "../../core/bytes";
+import { evaluate, writeMoves, type Command, type Outcome } from "../../core/commands";
+import { collections, keyText, readKey, writeIds } from "../../core/forms";
+import { writeStored, type StoredDocument } from "../../core/syncMachine";
+import { readDocument } from "../sync/syncRows";
+import { ModelError } from "../types";
+import { newDocument, readEntries, type ReplicaWriter } from "./replicaWriter";
+import type { EntryRow } from "./rows";
+
+/** In the order of `CommandError`. */
+const refusals = ["too_many", "invalid", "shop_exists", "internal"];
+/** In the order of `PageStore.Query`. */
+const queries = ["document", "entry", "ids", "count", "items", "products", "lastPosition", "nextPosition", "moves"] as const;
+
+/** Runs the commands again until all rows that they ask for are loaded. Most need one run. */
+export async function runCommands<Result>(writer: ReplicaWriter, commands: readonly Command[], undoStep = new Uint8Array()): Promise<Outcome<Result>> {
+    const lists = new Map<string, LoadedRows>();
+    const rowsOf = (id: string): LoadedRows => lists.get(id) ?? lists.set(id, new LoadedRows(writer, id)).get(id)!;
+    for (const command of commands) {
+        if ("list" in command) rowsOf(command.list);
+        if ("rows" in command) for (const id of command.rows.flat()) rowsOf(command.list).entry(collections.items + id);
+    }
+    const moves = writeMoves(await writer.moves.all());
+    const read = (query: Reader): Writer | undefined => {
+        const kind = queries[query.byte()];
+        return kind === "moves" ? moves : rowsOf(query.hex(16)).answer(kind, query);
+    };
+    let outcome: Outcome<Result>;
+    do {
+        await Promise.all([...lists.values()].map((rows) => rows.load()));
+        outcome = evaluate(commands, writer.device, read, undoStep);
+    } while ([...lists.values()].some((rows) => rows.isIncomplete));
+    if (outcome.refusal !== undefined) throw new ModelError(refusals[outcome.refusal], "The command was refused.");
+    await writer.store(outcome, (id) => rowsOf(id).entries);
+    return outcome;
+}
+
+/** What has been read of one document, and what is still wanted of it. */
+class LoadedRows {
+    /** By `keyText`; undefined if there is no such entry. */
+    readonly entries = new Map<string, EntryRow | undefined>();
+    private stored?: StoredDocument;
+    private readonly ids = new Map<number, string[]>();
+    private readonly wantedKeys = new Set<string>();
+    private readonly wantedCollections = new Set<number>();
+
+    constructor(private readonly writer: ReplicaWriter, private readonly id: string) {}
+
+    get isIncomplete(): boolean {
+        return !this.stored || this.wantedKeys.size + this.wantedCollections.size > 0;
+    }
+
+    async load(): Promise<void> {
+        const { writer, id } = this;
+        const [stored, found] = await Promise.all([
+            this.stored ?? readDocument(writer, id), readEntries(writer.transaction, id, [...this.wantedKeys]),
+            ...[...this.wantedCollections].map(async (collection) => {
+                const rows = await writer.transaction.all<EntryRow>("entry", [id, collection]);
+                this.ids.set(collection, rows.map((row) => row.id));
+                for (const row of rows) this.entries.set(keyText(row), row);
+            }),
+        ]);
+        this.stored = stored ?? { standing: newDocument(id, writer.kindOf(id)), waiting: 0 };
+        for (const key of this.wantedKeys) this.entries.set(key, found.get(key));
+        this.wantedKeys.clear();
+        this.wantedCollections.clear();
+    }
+
+    entry(key: string): Writer | undefined {
+        const isKnown = this.entries.has(key) || this.ids.has(Number(key.slice(0, -32))) || this.stored?.standing.context.length === 0;
+        return isKnown ? new Writer().counted(this.entries.get(key)?.state ?? new Uint8Array()) : void this.wantedKeys.add(key);
+    }
+
+    /** What the screen shows serves as the index. */
+    answer(kind: Exclude<typeof queries[number], "moves">, query: Reader): Writer | undefined {
+        const [key, { id, writer: { library } }] = [readKey(query), this];
+        switch (kind) {
+            case "document": return this.stored && writeStored(new Writer(), [this.stored]);
+            case "entry": return this.entry(keyText(key));
+            case "ids": return this.ids.has(key.collection) ? writeIds(this.ids.get(key.collection)!) : void this.wantedCollections.add(key.collection);
+            case "count": return new Writer().varint(library.count(id, key.collection));
+            case "lastPosition": return new Writer().raw(library.position(id, library.wishes(id).at(-1)?.id ?? ""));
+            case "nextPosition": {
+                const left = toHex(query.counted());
+                return new Writer().raw(library.position(id, library.wishes(id).find((wish) => toHex(library.position(id, wish.id)) > left)?.id ?? ""));
+            }
+            default: {
+                const wanted: string[] | null = JSON.parse(query.string());
+                return writeIds(kind === "products" ? library.products(id).idsFor(wanted!) : library.wishesFor(id, wanted).map((wish) => wish.id));
+            }
+        }
+    }
+}

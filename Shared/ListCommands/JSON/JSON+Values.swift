@@ -1,0 +1,42 @@
+package import ItemRules
+package import ListCRDT
+package import PlainText
+
+extension JSON {
+    package var all: [JSON] { elements ?? [] }
+    package var date: CivilDate? { string.flatMap { CivilDate($0) } }
+    package var identifier: Identifier? { string.flatMap { Identifier(hex: $0) } }
+    package var id: Identifier { identifier ?? .zero }
+    package var ids: [Identifier] { all.map { $0.id } }
+
+    package init(ids: [Identifier]) { self = .array(ids.map { JSON($0.hex) }) }
+
+    package var draft: ItemDraft {
+        var draft = ItemDraft(
+            name: self["name"].string ?? "", target: self["target"].integer,
+            unit: self["unit"].string, note: self["note"].string, category: self["category"].string)
+        (draft.acquired, draft.checked) = (self["acquired"].integer ?? 0, self["checked"].isTrue)
+        (draft.assignee, draft.due) = (self["assignee"].identifier, self["due"].date)
+        draft.repetition = self["repeat"].string.flatMap { Repetition(rule: $0) }
+        draft.photo = self["photo"].identifier
+        (draft.series, draft.origin) = (self["series"].string, self["origin"].identifier)
+        (draft.within, draft.amendedBy) = (self["within"].identifier, self["amendedBy"].string)
+        draft.author = self["author"].string.flatMap { ReplicaID(hex: $0) }
+        draft.shops = self["shops"].string.flatMap { ShopSet($0) }
+        return draft
+    }
+
+    package init(draft: ItemDraft, and more: [Member] = []) {
+        let members: [Member] = [
+            ("name", JSON(draft.name)), ("target", JSON(number: draft.target)),
+            ("unit", JSON(draft.unit)), ("checked", JSON(flag: draft.checked)),
+            ("acquired", JSON(number: draft.acquired == 0 ? nil : draft.acquired)),
+            ("note", JSON(draft.note)), ("category", JSON(draft.category)),
+            ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
+            ("repeat", JSON(draft.repetition?.rule)), ("series", JSON(draft.series)),
+            ("origin", JSON(draft.origin?.hex)), ("within", JSON(draft.within?.hex)),
+            ("shops", JSON(draft.shops?.text)), ("photo", JSON(draft.photo?.hex)),
+        ]
+        self.init(members: members + more)
+    }
+}

@@ -1,0 +1,77 @@
+internal import ItemRules
+package import ListCRDT
+package import ReplicaCore
+
+/// What a host has to do after `finishMoves` and `repair`.
+package struct SyncFollowUp: Sendable {
+    /// To be pushed.
+    package var editedLists: [DocumentID] = []
+    /// To be fetched, because an item has moved there that this device has not seen arrive.
+    package var missingLists: [DocumentID] = []
+    /// To be passed to the next `repair`, because news of another list or a new role may change them.
+    package var unresolved: [ItemAddress] = []
+    /// To be told to the person: these items stay on their lists.
+    package var refusedMoves: [(move: PendingMove, name: String, reason: MoveEnding)] = []
+}
+
+extension ListEditor {
+    /// Merges late edits into the items that were moved or put away meanwhile, until nothing changes.
+    /// Call it in each transaction that merges changes from elsewhere.
+    ///
+    /// - Parameter candidates: in ascending order. At least the ids that are in two collections of
+    ///   their list, and the items whose amounts are reconciled.
+    package func repair(_ candidates: [ItemAddress]) {
+        repairCandidates += candidates
+        var (next, postponed): (Int, [ItemAddress]) = (0, [])
+        while next < repairCandidates.count {
+            let address = repairCandidates[next]
+            if !repair(address, isLastPass: false) { postponed.append(address) }
+            next += 1
+        }
+        for address in postponed where !repair(address, isLastPass: true) {
+            report.unresolved.append(address)
+        }
+        repairCandidates = []
+    }
+
+    /// Returns whether nothing is left to do. Amounts are rewritten last; see `Mending.rewrite`.
+    @discardableResult
+    func repair(_ address: ItemAddress, isLastPass: Bool) -> Bool {
+        let list = address.list
+        var trail = [trace(address)]
+        while let step = Mending(trail) {
+            guard isRepairable(list) else { return false }
+            switch step {
+            case .look(let other, let id):
+                trail.append(
+                    isRepairable(other) ? trace(ItemAddress(other, id)) : Mending.Trace(on: other))
+                continue
+            case .edit(let edits):
+                guard apply(edits, to: list, isUndoable: false) else { return false }
+            case .rewrite(let edit):
+                guard isLastPass, apply([edit], to: list, isUndoable: false) else { return false }
+            case .follow(let target):
+                guard let copy = trail[0].wish.map(transfer(from: list, to: target).following),
+                    beginMove(copy, from: list, to: target, isLateEdit: true)
+                else { return false }
+            }
+            trail = [trace(address)]
+        }
+        guard let last = trail.last?.list, last != list else { return true }
+        if isLastPass, isRepairable(last), !report.missingLists.contains(last) {
+            report.missingLists.append(last)
+        }
+        return false
+    }
+
+    private func isRepairable(_ list: DocumentID) -> Bool {
+        store.syncState(of: list)?.isMendable == true
+    }
+
+    private func trace(_ address: ItemAddress) -> Mending.Trace {
+        if let entry = store.entry(address.key, in: address.list), moves.hide(entry, at: address) {
+            return Mending.Trace(on: address.list)
+        }
+        return Mending.Trace(of: address.id, on: address.list) { store.entry($0, in: address.list) }
+    }
+}

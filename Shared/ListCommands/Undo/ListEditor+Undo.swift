@@ -1,0 +1,85 @@
+internal import ItemRules
+internal import ListCRDT
+internal import ReplicaCore
+
+extension ListEditor {
+    /// Takes a step back, and leaves what others have done since. `undoStep` then redoes it, or is
+    /// empty if nothing was left to take back.
+    ///
+    /// - Parameter isRedo: whether the step was an undo.
+    package func undo(_ step: UndoStep, isRedo: Bool) {
+        revert(step, isRedo: isRedo)
+        repair([])
+    }
+
+    /// The first half of `undo`, after which a restored item may have to follow a move.
+    package func revert(_ step: UndoStep, isRedo: Bool) {
+        // Undoing a move is a move too, because the list that the item came from may refuse it.
+        for move in step.moves {
+            let (home, id) = (move.source.list, move.source.id)
+            guard let wish = wishes([id.moved(from: home, to: move.target)], in: move.target).first
+            else { continue }
+            var copy = transfer(from: move.target, to: home).moving(
+                wish, backTo: move.snapshot.wish(id))
+            copy.changes?.append(.set(.position, .bytes(move.snapshot.position ?? [])))
+            beginMove(copy, from: move.target, to: home)
+        }
+        for list in step.lists {
+            let isShelf = store.syncState(of: list)?.standing.kind == .shelf
+            let changes = step.changes.filter { $0.list == list }
+            if !isShelf {
+                revertItems(
+                    changes.filter { $0.key.collection == .items }, of: step, in: list, isRedo)
+            }
+            for change in changes where isShelf || change.key.collection != .items {
+                revert(change)
+            }
+        }
+    }
+
+    private func revertItems(
+        _ changes: [UndoStep.Change], of step: UndoStep, in list: DocumentID, _ isRedo: Bool
+    ) {
+        let items = changes.map { change in
+            let id = change.key.id
+            return Undo.Item(
+                before: change.before?.wish(id), after: change.after?.wish(id),
+                now: item(id, in: list)?.wish(id))
+        }
+        for edit in Undo.edits(items, isRedo: isRedo) {
+            let before = step.index(of: edit.key, in: list).flatMap { step.changes[$0].before }
+            write(edit.intent(adopting: before), to: edit.key, in: list)
+            repairCandidates.append(ItemAddress(list, edit.id))
+            // At once, so that no push has the item both on the list and put away.
+            if edit.source != nil, store.entry(EntryKey(.retired, edit.id), in: list) != nil {
+                apply(Mending.restoring(edit.id), to: list, isUndoable: false)
+            }
+        }
+        for change in changes {
+            guard let old = change.before?.position, let new = change.after?.position, old != new
+            else { continue }
+            update(change.key.id, [.set(.position, .bytes(old))], in: list)
+        }
+    }
+
+    private func revert(_ change: UndoStep.Change) {
+        let (list, key) = (change.list, change.key)
+        if key.collection == .products {
+            let now = Product(key.id, store.entry(key, in: list))
+            apply(
+                Product.undoing(
+                    before: Product(key.id, change.before), after: Product(key.id, change.after),
+                    now: now), to: list)
+        } else if let before = change.before?.shown {
+            let written = change.after?.shown.registers.filter {
+                before.register($0.field) != $0.content
+            }
+            write(
+                .change(
+                    (written ?? before.registers).map { .set($0.field, before[$0.field] ?? .null) }),
+                to: key, in: list)
+        } else {
+            write(.remove, to: key, in: list)
+        }
+    }
+}

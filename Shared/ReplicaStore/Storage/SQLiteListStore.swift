@@ -1,0 +1,98 @@
+internal import ItemRules
+internal import GRDB
+package import ListCRDT
+package import ListCommands
+package import PlainText
+package import ReplicaCore
+
+/// A transaction as `ListEditor` uses it. It keeps its first error, and does nothing after that.
+package struct SQLiteListStore: ListStore {
+    fileprivate var writer: ReplicaWriter
+    fileprivate var failure: (any Error)?
+
+    package var pendingMoves: [PendingMove] {
+        mutating get { attempt { try $0.db.pendingMoves() } ?? [] }
+        set { attempt { try $0.db.replacePendingMoves(by: newValue) } }
+    }
+
+    package mutating func syncState(of list: DocumentID) -> StoredDocument? {
+        attempt { try $0.row(list)?.stored }
+    }
+
+    package mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
+        attempt { try EntryRow.load($0.db, list, key).flatMap { $0.isVisible ? $0 : nil } }
+    }
+
+    package mutating func ids(of collection: DocumentCollection, in list: DocumentID) -> [EntryID] {
+        select("id", collection, list, "ORDER BY id") { try $0.identifier("id") }
+    }
+
+    package mutating func count(of collection: DocumentCollection, in list: DocumentID) -> Int {
+        select("count(*)", collection, list, "") { try $0.decode(Int.self, atIndex: 0) }.first ?? 0
+    }
+
+    package mutating func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
+        let things = things.map(Set.init)
+        return select("id, name", .items, list, "AND name IS NOT NULL ORDER BY position, id") {
+            try things?.contains(ItemDraft(name: $0.decode(forColumn: "name")).thing) == false
+                ? nil : $0.identifier("id")
+        }
+    }
+
+    package mutating func lastPosition(in list: DocumentID) -> [UInt8] {
+        position(above: [], "DESC", list) ?? []
+    }
+
+    package mutating func position(after left: [UInt8], in list: DocumentID) -> [UInt8]? {
+        position(above: left, "ASC", list)
+    }
+
+    package mutating func perform(_ write: EntryWrite) -> (key: EntryKey, dot: Dot)? {
+        attempt { writer in
+            let dot = try writer.nextDot(of: write.list)
+            let (key, intent) = write.resolved(with: dot)
+            return try writer.operate(write.list, key, intent) ? (key, dot) : nil
+        }
+    }
+
+    private mutating func position(above: [UInt8], _ order: String, _ list: DocumentID) -> [UInt8]?
+    {
+        let rest = "AND position > ? ORDER BY position \(order) LIMIT 1"
+        return select("position", .items, list, rest, [above.blob]) { try $0.bytes("position") }
+            .first
+    }
+
+    private mutating func select<Found>(
+        _ columns: String, _ collection: DocumentCollection, _ list: DocumentID, _ rest: String,
+        _ arguments: StatementArguments = [], _ read: (Row) throws -> Found?
+    ) -> [Found] {
+        let sql = "SELECT \(columns) FROM entry WHERE document = ? AND collection = ? \(rest)"
+        return attempt {
+            try $0.db.rows(sql, [list.blob, collection.rawValue] + arguments).compactMap(read)
+        } ?? []
+    }
+
+    @discardableResult
+    private mutating func attempt<Found>(_ body: (inout ReplicaWriter) throws -> Found?) -> Found? {
+        do { return failure == nil ? try body(&writer) : nil } catch { failure = error }
+        return nil
+    }
+}
+
+extension ReplicaWriter {
+    /// Runs list commands, if the person may edit these lists.
+    @discardableResult
+    package mutating func run<Found>(
+        editing lists: [DocumentID], today: CivilDate = .today,
+        _ commands: (ListEditor<SQLiteListStore>) throws -> Found
+    ) throws -> Found {
+        for list in lists { try editable(list) }
+        let editor = ListEditor(SQLiteListStore(writer: self), by: Author(user, on: today))
+        let result = Result { try commands(editor) }
+        editor.commit()
+        if let failure = editor.store.failure { throw failure }
+        self = editor.store.writer
+        undoStep = editor.undoStep
+        do { return try result.get() } catch let error as CommandError { throw DeviceError(error) }
+    }
+}

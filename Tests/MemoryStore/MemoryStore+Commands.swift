@@ -1,0 +1,35 @@
+package import ListCRDT
+package import ListCommands
+package import ReplicaCore
+
+extension MemoryStore: InMemoryListStore {
+    package func index(of list: DocumentID) -> Int? { lists.firstIndex { $0.standing.id == list } }
+
+    package func document(_ list: DocumentID) -> Document {
+        index(of: list).map { lists[$0].document } ?? Document(kind: .list)
+    }
+
+    package func syncState(of list: DocumentID) -> StoredDocument? { index(of: list).map(stored) }
+
+    package mutating func perform(_ write: EntryWrite) -> (key: EntryKey, dot: Dot)? {
+        guard let list = index(of: write.list) else { return nil }
+        let (key, intent) = write.resolved(with: nextDot(list))
+        return perform(intent, on: key, in: list, wallClock: wallClock).map { (key, $0.dot) }
+    }
+
+    /// Has an editor of this store finish the moves to these lists, and merge late edits.
+    package func finishSync<Store>(of targets: [DocumentID], with editor: ListEditor<Store>) {
+        var candidates: [ItemAddress] = []
+        for list in lists {
+            let (id, entries) = (list.standing.id, list.document.entries)
+            if targets.contains(id) {
+                editor.finishMoves(to: id, unsent: Context(list.outbox.map(\.dot)))
+            }
+            candidates += entries.filter {
+                [.retired, .moved].contains($0.key.collection) || $0.value.versions.count > 1
+            }
+            .map(\.key.id).sorted().map { ItemAddress(id, $0) }
+        }
+        editor.repair(candidates)
+    }
+}

@@ -1,0 +1,49 @@
+import RowChecker
+import RowLaws
+import Testing
+
+@Suite("The known issues of rows")
+struct KnownViolationTests {
+    /// In the order of the table in README.md.
+    static let known: [(Story, String)] = [
+        (
+            Story(
+                [
+                    .act(0, .addPlain), .meet, .act(0, .typeTwenty), .act(2, .addSix),
+                    .act(0, .repeatDaily), .sync(0), .act(0, .undo), .act(2, .plus), .sync(2),
+                    .act(2, .undo), .sync(1), .sync(0), .act(1, .typeFour), .sync(2), .sync(1),
+                ], clocks: [1042, 1038, 1045]), "law 4: an undo has overruled another's amount"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .meet, .act(1, .tick), .act(2, .typeFour), .act(2, .addPlain),
+                    .act(2, .minus), .act(2, .move, row: 1), .sync(1), .act(2, .move),
+                    .act(2, .addPlain), .act(2, .tick, row: 2), .act(1, .untick), .sync(2),
+                    .act(1, .typeFour), .meet,
+                ], clocks: [1024, 1028, 1017]), "law 2: more is ticked than a ticker saw"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .meet, .act(2, .useTemplate), .act(2, .typeFour),
+                    .act(0, .plus), .sync(0), .sync(2), .act(0, .take), .act(2, .undo),
+                    .act(2, .tick), .sync(2), .sync(0), .act(0, .minus), .sync(0), .sync(1),
+                ], clocks: [1035, 1031, 1044]), "law 1: more counts as taken than was"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .meet, .act(1, .typeFour), .meet, .act(1, .undo),
+                    .act(1, .plus), .act(0, .minus), .sync(0), .act(0, .undo), .sync(1), .sync(0),
+                    .act(1, .tick), .meet,
+                ], clocks: [1048, 1016, 1042]), "law 1: a raised amount is lost"
+        ),
+    ]
+
+    @Test("Each breaks the law that is stated for it", arguments: known)
+    func violation(story: Story, stated: String) {
+        let violation = #expect(throws: Violation.self, "\(story.steps)") { try story.ending() }
+        #expect(violation?.description == stated, "\(story.steps)")
+    }
+}
