@@ -26,7 +26,7 @@ extension RouterCore {
     }
 
     /// The shards that a change does not wait for any more.
-    package func lost(at now: UInt64) -> Set<ShardID> {
+    func lost(at now: UInt64) -> Set<ShardID> {
         Set(lead.silentSince.filter { now - min(now, $1) >= lead.patienceMilliseconds }.keys)
     }
 

@@ -43,6 +43,8 @@ package enum Bug: String, CaseIterable, Sendable {
     case blindBackup = "blind-backup"
     /// A change waits for a dead server for ever.
     case endlessPatience = "endless-patience"
+    /// A change goes on without a shard that is only slow.
+    case noPatience = "no-patience"
     /// A shard that comes back keeps what has moved away meanwhile.
     case noLeftovers = "no-leftovers"
 
@@ -59,6 +61,10 @@ package enum Bug: String, CaseIterable, Sendable {
         case .blindBackup:
             schedule.has(.backUpRing)
                 && schedule.has(.change(target: RingLayout.targetCount - 1, groupSize: 256))
+        case .noPatience:
+            schedule.steps.contains {
+                if case .fault(.down, 1_000...) = $0.deed { true } else { false }
+            }
         case .noMajority: schedule.has(.rivals)
         case .noReadNew, .noFirstBarrier, .noSecondBarrier, .noThirdBarrier:
             schedule.has(.slowOrders)

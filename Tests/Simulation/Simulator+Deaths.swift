@@ -7,12 +7,43 @@ internal import ShardStore
 extension Simulator {
     /// After this time routers go on without a shard.
     static let silenceMilliseconds: UInt64 = 2_000
+    /// After a fault, a shard may need a new owner, and a router has to ask again.
+    private static let recoveryMilliseconds: UInt64 = 1_000
     private static let operatorMilliseconds: UInt64 = 1_000
 
     /// The servers that answer.
     var reached: Set<ServerID> {
         guard let death, death.until > now else { return ring.servers }
         return ring.servers.subtracting([death.server])
+    }
+
+    /// Whether the injected faults can have silenced a shard for so long that a change goes on without it.
+    /// The routers are not asked, or one that gives up too early would excuse itself.
+    func mayBeGivenUp(_ id: ShardID) -> Bool {
+        schedule.hasDeath
+            && disturbedMilliseconds[ring.number(of: id)] ?? 0 >= Self.silenceMilliseconds
+    }
+
+    func noteDisturbance(by fault: Step.Fault, for milliseconds: UInt64) {
+        for number in shards.indices {
+            let isHit =
+                switch fault {
+                case .death(let shard): ring.shards[shard].server == ring.shards[number].server
+                case .cut(.shard(let shard)), .down(let shard): shard == number
+                case .pause(let shard), .crash(let shard, _):
+                    shards[shard].owner?.worker === shards[number].owner?.worker
+                case .loss, .slowness, .cut(.router), .emptyRedis: true
+                default: false
+                }
+            let isLasting =
+                switch fault {
+                case .death, .crash: milliseconds == 0
+                default: false
+                }
+            guard isHit else { continue }
+            disturbedMilliseconds[number, default: 0] +=
+                (isLasting ? Self.silenceMilliseconds : milliseconds) + Self.recoveryMilliseconds
+        }
     }
 
     func die(_ server: ServerID, for milliseconds: UInt64) {

@@ -32,7 +32,6 @@ extension Simulator {
 
     /// Feeds a router's core, and carries out what it wants.
     func feed(_ event: RouterCore.Event, to number: Int) {
-        lost.formUnion(routers[number].core.lost(at: now))
         let router = routers[number]
         for effect in router.core.handle(event, now: now) { carryOut(effect, of: number) }
         if let next = router.core.nextAlarm, next < router.tickAt {

@@ -52,7 +52,7 @@ extension Simulator {
             changes.toldBeforeUse.indices.contains(list)
         else { return }
         let document = ring.lists[list]
-        for id in table.home(of: Partition(of: document)) where !lost.contains(id) {
+        for id in table.home(of: Partition(of: document)) where !mayBeGivenUp(id) {
             let lacking = changes.toldBeforeUse[list].subtracting(
                 shard(id).committed[document] ?? Context())
             if !lacking.isEmpty {
@@ -80,7 +80,7 @@ extension Simulator {
         if ring.table.change != nil { return report(.unsettled("the change does not end")) }
         for id in ring.table.shards.map(\.id) where !shard(id).wasReplaced {
             let tables = shard(id).schema.tables
-            if lost.contains(id), shard(id).takenOverIn < ring.table.epoch { continue }
+            if mayBeGivenUp(id), shard(id).takenOverIn < ring.table.epoch { continue }
             for (list, document) in ring.lists.enumerated()
             where !ring.homes[list].contains(ring.number(of: id))
                 && tables.documents[document] != nil

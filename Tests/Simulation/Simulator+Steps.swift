@@ -9,6 +9,7 @@ extension Simulator {
         case .read(let device, let list): read(device, list, step: step.number)
         case .fault(let fault, let milliseconds):
             tell("FAULT   \(fault.words(milliseconds))")
+            noteDisturbance(by: fault, for: milliseconds)
             suffer(fault, for: milliseconds)
         }
     }

@@ -101,8 +101,8 @@ final class Simulator {
     var haveLostData = false
     /// The server that has died, and when it answers again.
     var death: (server: ServerID, until: UInt64)?
-    /// The shards that a router has stopped waiting for: dead ones, and others that were silent as long.
-    var lost: Set<ShardID> = []
+    /// For how long injected faults may have kept each shard from answering, by its number.
+    var disturbedMilliseconds: [Int: UInt64] = [:]
     /// When the faults ended.
     var healedAt: UInt64 = 0
     /// What each push contains, by its id.
@@ -160,7 +160,8 @@ final class Simulator {
         let router = Router(
             RouterCore(
                 configuration: configuration, firstID: dice.next() >> 2,
-                patienceMilliseconds: bug == .endlessPatience ? .max : patience
+                patienceMilliseconds: bug == .endlessPatience
+                    ? .max : bug == .noPatience ? 1 : patience
             ) { [bug] in
                 bug?.successor(of: $0) ?? $0.advanced()
             })
