@@ -47,3 +47,15 @@ jobs:
             .build/tests/*.log
             .build/tests/browser
           include-hidden-files: true
+
+  # This job has not run yet.
+  apple:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with: {persist-credentials: false}
+      - name: Build LarderKit and its example for macOS 15
+        run: swift build
+      - name: Build LarderKit for iOS 18
+        run: swift build --target LarderKit --triple arm64-apple-ios18.0 --sdk "$(xcrun --sdk iphoneos --show-sdk-path)"
