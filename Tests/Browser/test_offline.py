@@ -51,10 +51,10 @@ def test_the_first_visit_keeps_the_catalogue_of_groceries(open_device, person):
         serviceWorker.register = (...given) => new Promise((resolve) => { globalThis.install = () => resolve(register(...given)); });
     """)
     page = device.page
-    eventually(lambda: page.evaluate("performance.getEntriesByType('resource').some(({ name }) => name.includes('assets/rules-'))"), "it has come")
+    eventually(lambda: page.evaluate("performance.getEntriesByType('resource').some(({ name }) => name.includes('assets/larder-'))"), "it has come")
     page.evaluate("install()")
     kept = "async () => (await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()))).flat().map(({ url }) => url)"
-    eventually(lambda: any("assets/rules-" in url for url in page.evaluate(kept)), "it is kept")
+    eventually(lambda: any("assets/larder-" in url for url in page.evaluate(kept)), "it is kept")
 
 
 def test_the_app_never_says_saved_while_an_edit_waits(device, person, groceries):

@@ -111,11 +111,11 @@ export class Replica {
             writer.finish();
             const { documents, entries, waiting } = writer.changed;
             const message: Written = {
-                kind: "changed", revision: writer.device.revision, documents: [...documents], entries: [...entries].map(([id, keys]) => [id, [...keys]]),
+                kind: "changed", revision: writer.device.revision, documents: [...documents], entries: [...entries].map(([id, views]) => [id, [...views.keys()]]),
                 waiting: [...waiting].map(([id, keys]) => [id, [...keys]]), remote,
             };
             // A transaction of its own would have to wait for the writes that are next in line.
-            return { result, message, news: await Replica.reread(transaction, message) };
+            return { result, message, news: await Replica.reread(transaction, message, writer) };
         });
         this.tell(message);
         await this.show(message, news);
@@ -227,18 +227,20 @@ export class Replica {
         if (device) this.library.take(device, readings);
     }
 
-    private static async reread(transaction: Transaction, { documents, entries, waiting }: Written): Promise<News> {
+    /** What the `writer` of the change has at hand is not read again. */
+    private static async reread(transaction: Transaction, { documents, entries, waiting }: Written, writer?: ReplicaWriter): Promise<News> {
         const [keys, more] = [new Map(entries), new Map(waiting)];
         const reading = async (id: string): Promise<Reading[]> => {
-            const named = keys.get(id) ?? [];
+            const named = writer ? [] : keys.get(id) ?? [];
             const [row, [oldest], known] = await Promise.all([
-                transaction.get<DocumentRow>("document", id), transaction.all<OperationRow>("operation", id, 1), readEntries(transaction, id, named),
+                writer?.row(id) ?? transaction.get<DocumentRow>("document", id), transaction.all<OperationRow>("operation", id, 1),
+                readEntries(transaction, id, named),
             ]);
-            const found = named.map((key) => [key, known.get(key)?.view ?? null] as const);
+            const found = [...writer?.changed.entries.get(id) ?? named.map((key) => [key, known.get(key)?.view ?? null] as const)];
             return row ? [{ row, entries: found, waiting: more.get(id) ?? [], pendingSince: oldest?.at ?? null }] : [];
         };
         const ids = [...new Set([...documents, ...keys.keys()])];
-        const [device, ...readings] = await Promise.all([transaction.get<DeviceRow>("device", 1), ...ids.map(reading)]);
+        const [device, ...readings] = await Promise.all([writer?.device ?? transaction.get<DeviceRow>("device", 1), ...ids.map(reading)]);
         return { device, readings: readings.flat() };
     }
 

@@ -16,8 +16,8 @@ import { photoIn } from "./wishes";
 
 /** What a transaction changed, so that the screens can be updated. */
 export interface Changed {
-    /** The changed entries of each document, named by `keyText`. */
-    entries: Map<string, Set<string>>;
+    /** What the changed entries of each document show now, by `keyText`. */
+    entries: Map<string, Map<string, EntryRow["view"]>>;
     documents: Set<string>;
     /**
      * By document and entry, how many more operations wait for the server now; negative if
@@ -55,7 +55,9 @@ export class ReplicaWriter {
     readonly moves: MoveRows;
     /** The photos that its operations have given to entries. */
     readonly photos: [list: string, photo: string][] = [];
+    /** The documents that were opened to be changed, and all that were read. */
     private readonly rows = new Map<string, DocumentRow>();
+    private readonly readRows = new Map<string, Promise<DocumentRow | undefined>>();
 
     constructor(readonly transaction: Transaction, readonly device: DeviceRow, readonly library: Library, documents: readonly DocumentRow[]) {
         this.now = Date.now() + device.clockOffset;
@@ -81,7 +83,8 @@ export class ReplicaWriter {
     }
 
     async row(id: string): Promise<DocumentRow | undefined> {
-        return this.rows.get(id) ?? this.transaction.get<DocumentRow>("document", id);
+        if (!this.readRows.has(id)) this.readRows.set(id, this.transaction.get("document", id));
+        return this.rows.get(id) ?? this.readRows.get(id);
     }
 
     /** Reads a document's row, or makes one if there is none. `finish` writes it. */
@@ -117,9 +120,9 @@ export class ReplicaWriter {
         return text((await this.transaction.get<EntryRow>("entry", [document, collection, id]))?.view, field);
     }
 
-    private touch(document: string, key: Key): void {
-        const keys = this.changed.entries.get(document) ?? new Set();
-        this.changed.entries.set(document, keys.add(keyText(key)));
+    private touch(document: string, key: Key, view: EntryRow["view"]): void {
+        const views = this.changed.entries.get(document) ?? new Map();
+        this.changed.entries.set(document, views.set(keyText(key), view));
     }
 
     entry(document: string, id: string, collection: number = collections.items): Promise<EntryRow | undefined> {
@@ -127,7 +130,7 @@ export class ReplicaWriter {
     }
 
     putEntry(row: EntryRow): void {
-        this.touch(row.document, row);
+        this.touch(row.document, row, row.view);
         this.transaction.put("entry", row);
     }
 
@@ -184,7 +187,7 @@ export class ReplicaWriter {
         const [document, present] = [await this.open(id), new Set(entries.map(keyText))];
         document.context = context;
         for (const key of keys.filter((each) => !present.has(keyText(each)))) {
-            this.touch(id, key);
+            this.touch(id, key, null);
             this.transaction.delete("entry", [id, key.collection, key.id]);
         }
         const changed = entries.filter((entry) => !equalBytes(entry.state, known.get(keyText(entry))?.state ?? new Uint8Array()));
