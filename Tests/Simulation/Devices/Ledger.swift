@@ -85,6 +85,10 @@ struct Ledger {
                 continue
             }
             items[name]?.lacksEdit = true
+            // An item whose move is refused has to stay where it was.
+            if case .change(let changes) = operation.intent, case .adopt = changes.first {
+                continue
+            }
             if operation.intent != .change([.add(.quantity, 1)]) { items[name]?.mayLack = true }
         }
     }
