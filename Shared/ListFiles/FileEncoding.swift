@@ -22,6 +22,8 @@ package enum FileEncoding: String, CaseIterable, Sendable {
         var (rest, isPartlyUTF8) = (text, isMarked || given != nil)
         var damage: Text?
         while !rest.isEmpty {
+            rest.bytes = rest.bytes.dropFirst(
+                rest.bytes.prefix { $0 < 0x80 }.count)
             let before = rest
             let scalar = rest.popFirst()
             let length = before.count - rest.count

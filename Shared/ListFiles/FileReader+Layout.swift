@@ -9,6 +9,7 @@ extension FileReader {
 
     /// - Parameter isTable: whether the file's name says so.
     mutating func read(plain whole: Text, named name: Text, isTable: Bool) throws(Unreadable) {
+        try Self.check(linesOf: whole, areItems: false)
         var rest = whole
         let first = (rest.popLine() ?? "").replacing("\"", with: "").folded
         let declared = first.after("sep=")?.bytes.first
@@ -53,7 +54,15 @@ extension FileReader {
         layout =
             options.layout ?? (options.columns != nil || options.headings != nil ? .table : found)
         switch layout {
-        case .table: try read(Grid(text, separator: separator))
+        case .table:
+            let top = Self.sample(text, separator ?? 0)
+            let columns =
+                options.columns
+                ?? Headings.find(in: top).map { Headings.columns(top.lines[$0.index].cells) }
+            let most = columns?.contains(.list) == true ? Int.max : Self.rowsMax + 1
+            let grid = try Grid(text, separator: separator, most: most)
+            guard grid.lines.count < most else { throw Self.tooMany }
+            try read(grid)
         case .lists: try read(listsInLines: Grid(text, separator: separator ?? 0x2C))
         default: try read(lines: text, named: name)
         }

@@ -27,6 +27,7 @@ private struct TextLists {
 /// Reads text and Markdown with an item on each line.
 extension FileReader {
     mutating func read(lines text: Text, named name: Text) throws(Unreadable) {
+        try Self.check(linesOf: text, areItems: true)
         var lines = text.replacing("\u{2028}", with: "\n").replacing("\u{B}", with: "\n").lines
         var (found, settings) = (TextLists(), TextSettings.take(from: &lines)[...])
         let body = lines[frontMatter(lines)...]

@@ -66,7 +66,7 @@ package struct FileReader: Sendable {
                 _ = try wish(ItemDraft(name: "", note: lists[index].settings.note), row: nil)
             }
             if lists.contains(where: { $0.wishes.count > ListLimits.items }) {
-                throw Remark(.tooMany, Text(number: Int64(ListLimits.items)))
+                throw Self.tooMany
             }
         } catch {
             (lists, problem) = ([], error)

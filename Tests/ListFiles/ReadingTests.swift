@@ -112,6 +112,16 @@ struct ReadingTests {
         ])
     func tables(text: String, wanted: String) { #expect(told(text, "file.csv") == wanted) }
 
+    @Test(
+        "Text far past the limits is refused before its lines are read",
+        arguments: ["a.txt", "a.csv"])
+    func farTooLarge(name: String) {
+        #expect(told("tea\n" + String(repeating: "x ", count: 1 << 20), name) == "too_long 2")
+        // The long name would be found first if the lines were read.
+        let start = "Item\n" + String(repeating: "x", count: 501)
+        #expect(told(start + String(repeating: "\ntea", count: 100_001), name) == "too_many 0")
+    }
+
     @Test("Options say what a file leaves open")
     func options() {
         #expect(told("Item;Qty\nrice;1.500", "a.csv") { $0.decimal = .comma } == "rice (0 of 1500)")
