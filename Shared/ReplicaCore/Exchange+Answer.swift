@@ -6,9 +6,11 @@ extension Exchange {
     package mutating func hear(_ response: SyncResponse) -> [Need] {
         answeredAt = response.serverTimeMilliseconds
         var (needs, mayHaveClone) = ([Need](), false)
+        let answered = response.documents.map { $0.id }
         for index in parts.indices {
             let (id, sent) = (parts[index].before.id, parts[index].sent)
-            guard let answer = response.documents.first(where: { $0.id == id }) else { continue }
+            guard let place = answered.firstIndex(of: id) else { continue }
+            let answer = response.documents[place]
             parts[index].answer = answer
             let replays = sent.standing.replay != nil || SyncConsequence.isUnknown(answer, to: sent)
             let isWhole = replays || sent.returned != nil

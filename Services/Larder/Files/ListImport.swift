@@ -95,7 +95,7 @@ package struct ListImport: Sendable {
             named: name(of: list), username: username, settings: list.settings)
         try writer.run(editing: [id]) {
             try $0.insert(list.drafts.map(ReplicaWriter.checked), into: id)
-            $0.importProducts(list.products, into: id)
+            if !list.products.isEmpty { $0.importProducts(list.products, into: id) }
         }
         for shop in list.shops {
             let name = shop.name.map { FieldChange.set(.name, .string($0)) }

@@ -55,9 +55,7 @@ extension ReplicaWriter {
     }
 
     private func checkHasAccount() throws {
-        guard
-            ReplicaStore.isGuest(try String.fetchOne(db, sql: "SELECT username FROM device") ?? "")
-        else { return }
+        guard ReplicaStore.isGuest(device.username) else { return }
         throw DeviceError.refused(
             "forbidden", "A guest can change only the items of their list. This needs an account.")
     }

@@ -81,7 +81,7 @@ extension ReplicaStore {
         -> EntryID
     {
         let rows = try await document(list)?.list.rows ?? []
-        return try NameChoice.row(name, of: rows, done: false, to: .use, exactly: exactly).id
+        return try RowIndex(rows, done: false).row(name, to: .use, exactly: exactly).id
     }
 }
 

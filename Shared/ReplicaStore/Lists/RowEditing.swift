@@ -118,65 +118,12 @@ extension ReplicaWriter {
         named names: [String], in list: DocumentID, done: Bool = false,
         to purpose: NameChoice.Purpose = .use
     ) throws -> [ItemRow] {
-        let rows = try rows(of: list)
-        return try names.map {
-            try NameChoice.row($0, of: rows, done: done, to: purpose, exactly: takesExactNames)
-        }
+        let index = RowIndex(try rows(of: list), done: done)
+        return try names.map { try index.row($0, to: purpose, exactly: takesExactNames) }
     }
 }
 
 extension ListView {
     /// As they are today on this device.
     package var rows: [ItemRow] { rows(on: .today) }
-}
-
-extension NameChoice {
-    /// The id of a row's first wish means the row, that of another one means that wish alone.
-    /// A name with its amount, as it is shown, means that row among those of the name. So does “socks #Child”.
-    static func row(
-        _ text: String, of shown: [ItemRow], done: Bool, to purpose: Purpose, exactly: Bool
-    )
-        throws -> ItemRow
-    {
-        if let id = EntryID(hex: text.lowercased()),
-            let row = shown.first(where: { $0.wishes.contains { $0.id == id } })
-        {
-            return row.id == id ? row : ItemRow(seen: row.wishes.filter { $0.id == id }) ?? row
-        }
-        let spelled = shown.filter {
-            ($0.state != .open) == done && $0.words != $0.name
-                && $0.words.caseless == Text(text).caseless
-        }
-        if spelled.count == 1, !shown.contains(where: { $0.name == Text(text) }) {
-            return spelled[0]
-        }
-        if let (name, section) = Text(text).cut(atLast: " #"),
-            !shown.contains(where: { $0.name == Text(text) }),
-            case let within = shown.filter({
-                Text($0.details.category ?? "").caseless == section.caseless
-            }), !within.isEmpty
-        {
-            return try row(name.string, of: within, done: done, to: purpose, exactly: exactly)
-        }
-        let rows = ItemRow.byName(shown)
-        let things = rows.map { Sameness.thing($0.name) }
-        let fitting = Set(zip(rows, things).filter { ($0.0.state != .open) == done }.map(\.1))
-        let meant = zip(rows, things).filter {
-            ($0.0.state != .open) == done || !fitting.contains($0.1)
-        }
-        let thing = Sameness.thing(ItemDraft(name: text).said.name)
-        let same = meant.filter { $0.1 == thing }
-        let candidates = meant.map { row, own in
-            let hasSection = own == thing && row.listKind.has(.sections)
-            return Candidate(
-                id: row.id,
-                name: row.name.string
-                    + (row.details.category.flatMap { hasSection ? " #\($0)" : nil } ?? ""))
-        }
-        let id =
-            same.count == 1
-            ? same[0].0.id
-            : try choose(text, "item", from: candidates, to: purpose, exactly: exactly)
-        return meant.first { $0.0.id == id }?.0 ?? meant[0].0
-    }
 }

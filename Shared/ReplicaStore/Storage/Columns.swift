@@ -51,6 +51,23 @@ extension Database {
         try Row.fetchOne(cachedStatement(sql: sql), arguments: arguments)
     }
 
+    /// Much faster than a row of one column.
+    func value<Value: DatabaseValueConvertible & StatementColumnConvertible>(
+        _ type: Value.Type, _ sql: String, _ arguments: StatementArguments = []
+    ) throws -> Value? {
+        try Value.fetchOne(cachedStatement(sql: sql), arguments: arguments)
+    }
+
+    /// Much faster than mapping the rows, which are copies.
+    func rows<Found>(_ sql: String, _ arguments: StatementArguments, as read: (Row) throws -> Found)
+        throws -> [Found]
+    {
+        let cursor = try Row.fetchCursor(cachedStatement(sql: sql), arguments: arguments)
+        var found: [Found] = []
+        while let row = try cursor.next() { found.append(try read(row)) }
+        return found
+    }
+
     func rows(_ sql: String, _ arguments: StatementArguments = []) throws -> [Row] {
         try Row.fetchAll(cachedStatement(sql: sql), arguments: arguments)
     }

@@ -57,7 +57,7 @@ struct DocumentRow {
     }
 
     static func load(_ db: Database, _ id: DocumentID) throws -> DocumentRow? {
-        try db.row("SELECT * FROM document WHERE id = ?", [id.blob]).map(DocumentRow.init)
+        try db.rows("SELECT * FROM document WHERE id = ?", [id.blob], as: DocumentRow.init).first
     }
 
     func save(_ db: Database) throws {

@@ -6,10 +6,11 @@ internal import ListCRDT
 /// their own so that they can be queried.
 enum EntryRow {
     static func load(_ db: Database, _ document: DocumentID, _ key: EntryKey) throws -> Entry? {
-        let row = try db.row(
+        let state = try db.value(
+            Data.self,
             "SELECT state FROM entry WHERE document = ? AND collection = ? AND id = ?",
             [document.blob, key.collection.rawValue, key.id.blob])
-        return try row.map { try Entry(decoding: try $0.bytes("state")) }
+        return try state.map { try Entry(decoding: [UInt8]($0)) }
     }
 
     static func loadAll(_ db: Database, _ document: DocumentID) throws -> [EntryKey: Entry] {

@@ -68,18 +68,16 @@ extension Database {
         return Set(hiding.map(\.source.id))
     }
 
-    /// For `ListEditor.repair`. The second byte of an encoded entry counts its versions twice.
+    /// For `ListEditor.repair`.
     func repairCandidates() throws -> [ItemAddress] {
-        let (items, retired, moved) = (
-            DocumentCollection.items.rawValue, DocumentCollection.retired.rawValue,
-            DocumentCollection.moved.rawValue
+        let (items, retired) = (
+            DocumentCollection.items.rawValue, DocumentCollection.retired.rawValue
         )
         return try rows(
             """
-            SELECT DISTINCT document, id FROM entry AS one
-            WHERE document IN (SELECT id FROM document WHERE shelved) AND (
-                collection = \(items) AND substr(state, 2, 1) > x'03'
-                OR collection IN (\(retired), \(moved)) AND EXISTS (
+            SELECT DISTINCT document, id FROM entry AS one INDEXED BY entryToRepair
+            WHERE \(Schema.mayNeedRepair) AND (SELECT shelved FROM document WHERE id = one.document) AND (
+                collection = \(items) OR EXISTS (
                     SELECT 1 FROM entry WHERE document = one.document AND id = one.id
                         AND collection IN (\(items), \(retired)) AND collection < one.collection))
             ORDER BY document, id

@@ -77,6 +77,8 @@ package struct ReplicaStore: Sendable {
         configuration.prepareDatabase { db in
             // What a command reports as saved has to survive a power cut.
             try db.execute(sql: "PRAGMA synchronous = FULL")
+            // In KiB. A large sync changes more pages than fit in the default of 2 MB.
+            try db.execute(sql: "PRAGMA cache_size = -32768")
         }
         return configuration
     }

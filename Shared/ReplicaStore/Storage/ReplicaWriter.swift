@@ -21,6 +21,8 @@ package struct ReplicaWriter {
     package internal(set) var undoStep = UndoStep()
     private var rows: [DocumentID: DocumentRow] = [:]
     private var opened: [DocumentID] = []
+    /// Commands read an entry again right after they have written it.
+    private var lastPut: (id: DocumentID, key: EntryKey, entry: Entry?)?
 
     package var user: UserID { device.user }
 
@@ -53,6 +55,17 @@ package struct ReplicaWriter {
         if rows.updateValue(row, forKey: row.id) == nil { opened.append(row.id) }
     }
 
+    func entry(_ key: EntryKey, in id: DocumentID) throws -> Entry? {
+        if let lastPut, lastPut.id == id, lastPut.key == key { return lastPut.entry }
+        return try EntryRow.load(db, id, key)
+    }
+
+    /// Hands the transaction over, so that its rows are not copied when they change. Assign it back afterwards.
+    mutating func lend() -> ReplicaWriter {
+        defer { (rows, opened) = ([:], []) }
+        return self
+    }
+
     // MARK: Operations
 
     /// The dot that the next operation on a document will get.
@@ -68,7 +81,7 @@ package struct ReplicaWriter {
     @discardableResult
     mutating func operate(_ id: DocumentID, _ key: EntryKey, _ intent: Intent) throws -> Bool {
         var row = try require(id)
-        let entry = try EntryRow.load(db, id, key)
+        let entry = try entry(key, in: id)
         var view = Document(
             kind: row.kind, context: row.context, entries: entry.map { [key: $0] } ?? [:])
         let dot = row.standing.nextDot(of: device.replica)
@@ -115,7 +128,8 @@ package struct ReplicaWriter {
     mutating func join(_ delta: Delta, into id: DocumentID) throws {
         if let latest = delta.latestStamp { clock.observe(latest) }
         var row = try require(id)
-        let known = try entries(of: id, namedBy: delta)
+        let known =
+            try row.context.isEmpty ? EntryRow.loadAll(db, id) : entries(of: id, namedBy: delta)
         var view = Document(kind: row.kind, context: row.context, entries: known)
         view.merge(delta)
         row.context = view.context
@@ -138,6 +152,7 @@ package struct ReplicaWriter {
     /// updates the row of the list that it names.
     mutating func put(_ entry: Entry?, at key: EntryKey, in row: inout DocumentRow) throws {
         try EntryRow.save(db, row.id, key, entry)
+        lastPut = (row.id, key, entry)
         let shown = entry.flatMap { $0.isVisible ? $0.shown : nil }
         row.reflect(key, shown, for: device.user)
         guard row.kind == .shelf, key.collection == .items, key.id != row.id else { return }
@@ -150,6 +165,7 @@ package struct ReplicaWriter {
     /// Replaces the entries of a document.
     mutating func replace(_ id: DocumentID, by document: Document) throws {
         try EntryRow.deleteAll(db, id)
+        lastPut = nil
         var row = try require(id)
         if row.kind == .shelf {
             for id in opened { try rows[id]?.save(db) }

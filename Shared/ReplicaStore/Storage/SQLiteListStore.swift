@@ -20,7 +20,7 @@ package struct SQLiteListStore: ListStore {
     }
 
     package mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
-        attempt { try EntryRow.load($0.db, list, key).flatMap { $0.isVisible ? $0 : nil } }
+        attempt { try $0.entry(key, in: list).flatMap { $0.isVisible ? $0 : nil } }
     }
 
     package mutating func ids(of collection: DocumentCollection, in list: DocumentID) -> [EntryID] {
@@ -28,7 +28,8 @@ package struct SQLiteListStore: ListStore {
     }
 
     package mutating func count(of collection: DocumentCollection, in list: DocumentID) -> Int {
-        select("count(*)", collection, list, "") { try $0.decode(Int.self, atIndex: 0) }.first ?? 0
+        let sql = "SELECT count(*) FROM entry WHERE document = ? AND collection = ?"
+        return attempt { try $0.db.value(Int.self, sql, [list.blob, collection.rawValue]) } ?? 0
     }
 
     package mutating func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
@@ -68,7 +69,9 @@ package struct SQLiteListStore: ListStore {
     ) -> [Found] {
         let sql = "SELECT \(columns) FROM entry WHERE document = ? AND collection = ? \(rest)"
         return attempt {
-            try $0.db.rows(sql, [list.blob, collection.rawValue] + arguments).compactMap(read)
+            try $0.db.rows(sql, [list.blob, collection.rawValue] + arguments, as: read).compactMap {
+                $0
+            }
         } ?? []
     }
 
@@ -94,11 +97,11 @@ extension ReplicaWriter {
         _ commands: (ListEditor<SQLiteListStore>) throws -> Found
     ) throws -> Found {
         for list in lists { try editable(list) }
-        let editor = ListEditor(SQLiteListStore(writer: self), by: Author(user, on: today))
+        let editor = ListEditor(SQLiteListStore(writer: lend()), by: Author(user, on: today))
         let result = Result { try commands(editor) }
         editor.commit()
-        if let failure = editor.store.failure { throw failure }
         self = editor.store.writer
+        if let failure = editor.store.failure { throw failure }
         undoStep = editor.undoStep
         do { return try result.get() } catch let error as CommandError { throw DeviceError(error) }
     }

@@ -28,8 +28,17 @@ enum Schema {
             try db.execute(
                 sql: "ALTER TABLE setAside ADD COLUMN waitsForRoom INTEGER NOT NULL DEFAULT 0")
         }
+        migrator.registerMigration("0007-entries-to-repair") { db in
+            try db.execute(
+                sql: "CREATE INDEX entryToRepair ON entry (document) WHERE \(mayNeedRepair)")
+        }
         return migrator
     }
+
+    /// Items with concurrent versions, and retired and moved ones. The second byte of an encoded entry
+    /// counts its versions twice. A migration uses this, so it must not change.
+    static let mayNeedRepair =
+        "(collection = 1 AND substr(state, 2, 1) > x'03' OR collection IN (4, 5))"
 
     /// A row for each copy of a moved entry, with the dot that makes the copy.
     private static let departures = """

@@ -24,9 +24,7 @@ extension ReplicaWriter {
     package func pending(of id: DocumentID, limit: Int = .max) throws -> [PendingOperation] {
         try db.rows(
             "SELECT * FROM operation WHERE document = ? ORDER BY sequence LIMIT ?",
-            [id.blob, limit]
-        )
-        .map(PendingOperation.init)
+            [id.blob, limit], as: PendingOperation.init)
     }
 
     func read(_ need: Need) throws -> [StoredDocument] {
@@ -38,8 +36,11 @@ extension ReplicaWriter {
         return try ids.compactMap { id in
             guard var stored = try row(id)?.stored else { return nil }
             stored.waiting =
-                try db.row("SELECT count(*) FROM operation WHERE document = ?", [id.blob])?[0] ?? 0
-            stored.operations = try pending(of: id, limit: need.operations)
+                try db.value(
+                    Int.self, "SELECT count(*) FROM operation WHERE document = ?", [id.blob]) ?? 0
+            if stored.waiting > 0 {
+                stored.operations = try pending(of: id, limit: need.operations)
+            }
             stored.entries = need.withEntries ? try EntryRow.loadAll(db, id) : nil
             return stored
         }
@@ -75,7 +76,8 @@ extension ReplicaWriter {
     mutating func finishSync(of targets: [DocumentID]) throws -> SyncFollowUp {
         try run(editing: []) { [db] editor in
             let candidates = try db.repairCandidates()
-            for target in targets {
+            let hasMoves = try db.value(Int.self, "SELECT 1 FROM departure") != nil
+            for target in targets where hasMoves {
                 let unsent = try db.rows(
                     """
                     SELECT replica, counter FROM operation

@@ -47,7 +47,11 @@ extension ReplicaStore {
         let now = wallClock()
         return try await edit { writer in
             var exchange = sent
-            let rows = try exchange.hear(response).flatMap(writer.read)
+            let needs = exchange.hear(response)
+            for id in needs.compactMap(\.id) {
+                if let row = try writer.row(id) { writer.keep(row) }
+            }
+            let rows = try needs.flatMap(writer.read)
             let writes = exchange.writes(
                 to: writer.device.stored, rows, wallClock: now, spare: .random(of: writer.user))
             try writer.store(writes, wallClock: now)
