@@ -33,7 +33,7 @@ x-program: &program
   expose: ["9090"]
   healthcheck:
     test: curl -fsS --noproxy 127.0.0.1 http://127.0.0.1:$$(printenv LARDER_HEALTH_LISTEN | cut -d":" -f2)/readyz
-    interval: 30s
+    interval: ${LARDER_HEALTH_INTERVAL:-30s}
     timeout: 3s
 
 # programs/addresses.sh makes the servers' addresses of these parts, unless they are given whole.
@@ -98,7 +98,7 @@ x-postgres: &postgres
   tmpfs: [/tmp]
   healthcheck:
     test: pg_isready -q -h 127.0.0.1
-    interval: 30s
+    interval: ${LARDER_HEALTH_INTERVAL:-30s}
     timeout: 3s
 
 x-redis: &redis
@@ -109,7 +109,7 @@ x-redis: &redis
   tmpfs: [/tmp]
   healthcheck:
     test: REDISCLI_AUTH=$$(with-passwords redis printenv LARDER_REDIS_OPERATOR_PASSWORD) redis-cli --user operator ping | grep -q PONG
-    interval: 30s
+    interval: ${LARDER_HEALTH_INTERVAL:-30s}
     timeout: 3s
 
 x-redis-environment: &redis-environment
@@ -148,7 +148,7 @@ x-sentinel: &sentinel
   volumes: [*secrets]
   healthcheck:
     test: redis-cli -e -p 26379 sentinel ckquorum larder
-    interval: 30s
+    interval: ${LARDER_HEALTH_INTERVAL:-30s}
     timeout: 3s
 
 x-node: &node
@@ -165,7 +165,7 @@ services:
       dockerfile: ../Containerfile.servers
       args: {DEBIAN: "${LARDER_SERVERS_DEBIAN:-bookworm}"}
     command: with-passwords redis larder-redis
-    environment: *redis-environment
+    environment: {<<: *redis-environment, LARDER_REDIS_SAVE_HOURS: "${LARDER_REDIS_SAVE_HOURS:-0}"}
     volumes: ["redis:/var/lib/larder/redis", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_REDIS:-1}"}
 
@@ -371,7 +371,7 @@ services:
     ports: ["${LARDER_HTTP_PUBLISH:-80:80}", "${LARDER_HTTPS_PUBLISH:-443:443}"]
     healthcheck:
       test: larder-caddy --check
-      interval: 30s
+      interval: ${LARDER_HEALTH_INTERVAL:-30s}
       timeout: 5s
 
   # For one operator command: docker compose run --rm larder ring status. compose/backup and

@@ -119,6 +119,47 @@ def test_redis_starts_with_a_damaged_file_and_keeps_it(file, damage, kept):
         assert aside == ([] if kept else [damaged])
 
 
+def test_keys_survive_each_change_between_snapshots_and_the_append_only_file():
+    with deployed(TODAY) as servers:
+        folder, keys = servers.home / "redis", []
+        for number, hours in enumerate([0, 24, 24, 0, 0, 24]):
+            servers.shell(f"LARDER_REDIS_SAVE_HOURS={hours} start_redis")
+            keys.append(f"larder:claim:{number}")
+            with client(servers, "gateway") as gateway:
+                gateway.execute_command("SET", keys[-1], "1")
+                assert all(map(gateway.get, keys))
+            servers.shell("stop redis TERM")
+            assert os.listdir(folder) == ["snapshot.rdb" if hours else "appendonlydir"]
+
+        damaged = zeroed_block((folder / "snapshot.rdb").read_bytes())
+        (folder / "snapshot.rdb").write_bytes(damaged)
+        servers.shell("LARDER_REDIS_SAVE_HOURS=24 start_redis")
+        assert [found.read_bytes() for found in folder.glob("damaged-*/*.aof")] == [damaged]
+
+
+def test_a_crash_back_to_a_snapshot_loses_no_edit_and_revives_no_session():
+    with deployed(TODAY, LARDER_REDIS_SAVE_HOURS="24") as servers:
+        servers.up()
+        servers.wait_serving()
+        account = {"username": "anna", "password": PASSWORD}
+        ended = json.loads(ask(servers.url, "POST", "/v1/users", account)[2])
+        servers.down()
+        servers.up()
+        servers.wait_serving()
+        anna = log_in(servers.url, "anna")
+        groceries = anna.create_list("Groceries")
+        anna.add(groceries, "milk")
+        anna.call("DELETE", "/sessions/others")
+
+        servers.stop(*servers.services())
+        servers.shell("stop redis KILL")
+        servers.up()
+        servers.wait_serving()
+        assert anna.names(groceries) == ["milk"]
+        token = {"refreshToken": ended["refreshToken"]}
+        assert ask(servers.url, "POST", "/v1/sessions/refresh", token)[0] == 401
+
+
 def test_a_stranger_can_only_ping_also_while_redis_starts():
     with deployed(TODAY) as servers:
         servers.shell("await() { :; }; start_redis")
