@@ -68,7 +68,10 @@ package struct Amount: Hashable, Sendable {
         return (spoken.number, Text(spoken.unit ?? ""))
     }
 
-    package var words: Text { [said.number, said.unit].phrase }
+    package var words: Text {
+        let (number, unit) = said
+        return [number, unit].phrase
+    }
 
     /// Written so that `TypedNumber` reads it again.
     private static func words(_ number: Int64) -> Text {

@@ -80,7 +80,7 @@ extension ItemRow {
             if let place = places[term.unit.dimension] {
                 sums[place].add(term)
             } else {
-                places[term.unit.dimension] = sums.count
+                if wishes.count > 1 { places[term.unit.dimension] = sums.count }
                 sums.append(term)
             }
         }

@@ -102,7 +102,11 @@ package struct ItemRow: Sendable {
     package var amounts: [Amount] { sums.map({ $0.amount }) }
 
     /// “1 kg + 2 tbsp sugar”
-    package var words: Text { [amounts.map({ $0.words }).joined(" + "), name].phrase }
+    package var words: Text { words(with: amounts) }
+
+    package func words(with amounts: [Amount]) -> Text {
+        [amounts.map({ $0.words }).joined(" + "), name].phrase
+    }
 
     /// The fewest wishes that say the same: one for each amount.
     package var summed: [Wish] {

@@ -50,7 +50,7 @@ package struct ItemUnit: Sendable {
         case "G", "M": nil
         case "T": known["tbsp"]
         case "t": known["tsp"]
-        default: words.count > 60 ? nil : known[key(words)]
+        default: words.count > 60 ? nil : known[words] ?? known[key(words)]
         }
     }
 
