@@ -62,7 +62,9 @@ package final class JobWorker: Service {
         self.init(queue: queue, options: options, logger: logger, onLost: onLost) { jobs in
             await withDiscardingTaskGroup { group in
                 for taken in jobs {
-                    group.addTask { taken.finish(await work(taken.job)) }
+                    group.addTask {
+                        taken.finish(await RequestExecutor.run { await work(taken.job) })
+                    }
                 }
             }
         }

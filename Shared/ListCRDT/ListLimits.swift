@@ -6,6 +6,8 @@ package enum ListLimits {
     /// read and sent as a whole, so they have to fit in memory. There is room for 20,000 usual
     /// items of some 500 bytes each.
     package static let weight = 12 << 20
+    /// The weight of a usual item, for estimates.
+    package static let usualWeight = 500
     /// Extra weight for changes of existing entries, so that the items of a full list can still be
     /// ticked off.
     package static let weightSpare = 2 << 20

@@ -93,6 +93,7 @@ package enum ServiceRuntime {
         }
         let registry = MetricsRegistry()
         MetricsSystem.bootstrap(registry)
+        ServiceThread.shared.lag.export()
         let labels = [("role", identity.role), ("instance", identity.instance)]
         Gauge(label: "larder_instance_info", dimensions: labels).record(1)
         return ServiceContext(

@@ -7,14 +7,18 @@ internal import NIOPosix
 /// thread each of these is a function call. Between a thread pool and event loops each would be a
 /// switch of threads, which costs more than the work itself. To use more cores, run the program
 /// several times. Work that blocks or computes for long has threads of its own: Postgres
-/// connections, ZeroMQ, and the hashing of passwords.
+/// connections, ZeroMQ, the hashing of passwords, and large requests (`RequestExecutor`).
 package final class ServiceThread: TaskExecutor {
     package static let shared = ServiceThread()
 
-    private let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    let lag = LoopLag()
+    private let group: MultiThreadedEventLoopGroup
     package let loop: any EventLoop
 
-    private init() { loop = group.next() }
+    private init() {
+        group = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: lag)
+        loop = group.next()
+    }
 
     package func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
