@@ -3,6 +3,9 @@ internal import Ring
 
 /// What a shard's response means for the request that it belongs to.
 extension RouterCore {
+    /// A longer full answer is passed on as it is. Decoding it would hold up all other requests.
+    private static let decodedBytesMax = 16 << 10
+
     mutating func answered(
         _ kind: MessageKind, _ part: MessagePart, _ now: UInt64, _ effects: inout [Effect]
     ) {
@@ -18,7 +21,10 @@ extension RouterCore {
             if result.status == .staleEpoch { return isStale(ask, now, &effects) }
             applied(ask, result, now, &effects)
         case .fetched:
-            let result = (try? ReadResult(decoding: part.payload)) ?? ReadResult(.refused)
+            let most = ask.purpose == .answer ? Self.decodedBytesMax : .max
+            let result =
+                (try? ReadResult(decoding: part.payload, deltaBytesMax: most))
+                ?? ReadResult(.refused)
             if result.status == .staleEpoch { return isStale(ask, now, &effects) }
             latencies.add(now - min(now, ask.askedAt))
             fetched(ask, result, now, &effects)
@@ -84,6 +90,7 @@ extension RouterCore {
             event = .missing(ask.shard, told)
         case .answer, .apply, .mend, .survey, .change:
             operation.history?.add(result)
+            if let bytes = result.encodedDelta { operation.encodedAnswers[ask.shard] = bytes }
             event = .answered(ask.shard, context: result.context, delta: delta)
         }
         advance(read: ask.operation, event, now, &effects)

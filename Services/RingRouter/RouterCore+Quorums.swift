@@ -69,11 +69,7 @@ extension RouterCore {
                 }
                 forget(id)
             case .answer(let context, let delta):
-                var result = ReadResult(
-                    .found, context: context, weight: operation.weight, delta: delta,
-                    operations: operation.history?.operations ?? [])
-                result.knownSinceMilliseconds = operation.history?.knownSinceMilliseconds ?? 0
-                reply(id, .answer, result.encoded, &effects)
+                reply(id, .answer, operation.result(context, delta).encoded, &effects)
                 forget(id)
                 if let behind = operation.behind, !context.isSubset(of: behind) {
                     joinForReaders(operation.part.document, operation.kind, context, now, &effects)

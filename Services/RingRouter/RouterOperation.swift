@@ -27,6 +27,8 @@ extension RouterCore {
         var missing: [LoggedOperation] = []
         /// Reads: what some shard lacked and no log has as single operations.
         var state: Delta?
+        /// Reads: the long full answers, for which the quorum has an empty delta.
+        var encodedAnswers: [ShardID: [UInt8]] = [:]
         /// Reads: the largest weight that a shard reported for the document.
         var weight = 0
         /// Reads: what a home holds that was asked and has no vote, since it is behind.
@@ -46,6 +48,27 @@ extension RouterCore {
         /// Reads: what the shards are asked whose context would do for the quorum.
         var questionToVoters: [UInt8] {
             history == nil ? ReadPayload(kind, .context).encoded : part.payload
+        }
+
+        /// Reads: what the asker is told of the quorum's outcome.
+        func result(_ context: Context, _ delta: Delta) -> ReadResult {
+            var result = ReadResult(
+                .found, context: context, weight: weight, delta: delta,
+                operations: history?.operations ?? [])
+            result.knownSinceMilliseconds = history?.knownSinceMilliseconds ?? 0
+            guard case .read(let quorum) = course, let base = quorum.base,
+                let bytes = encodedAnswers[base]
+            else { return result }
+            if delta.isEmpty {
+                result.encodedDelta = bytes
+            } else {
+                guard var whole = try? Delta(decoding: bytes) else {
+                    return ReadResult(.unreachable)
+                }
+                whole.merge(delta)
+                result.delta = whole
+            }
+            return result
         }
 
         init(_ course: Course, _ kind: DocumentKind, _ part: MessagePart, _ asker: Asker) {

@@ -1,4 +1,5 @@
 import Bus
+import ListCRDT
 import Logging
 import Observability
 import Postgres
@@ -164,9 +165,19 @@ final class OwnedShard: Sendable {
         }
         try await withThrowingTaskGroup { group in
             group.addTask { await self.keepPlacement(copy) }
+            group.addTask { await Self.ageCaches(of: copy.memory) }
             group.addTask { try await handler.run(until: self.end) }
             try await group.next()
             group.cancelAll()
+        }
+    }
+
+    /// A cached row saves a round trip, which matters only while it is written again and again.
+    private static func ageCaches(of memory: ShardMemory) async {
+        while (try? await ServiceThread.shared.sleep(untilNext: .seconds(10))) != nil {
+            RequestExecutor.dispatch(weight: memory.entries.count * ListLimits.usualWeight) {
+                memory.entries.age()
+            }
         }
     }
 

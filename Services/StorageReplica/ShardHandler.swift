@@ -12,8 +12,8 @@ import Synchronization
 /// Processes the messages that arrive for a shard.
 ///
 /// One task handles writes, so that two batches never overlap. Another one handles reads, so that
-/// they do not wait for writes, and a third one surveys and upkeep, which may take longer. In
-/// each task, the messages that arrive during a batch form the next one.
+/// they do not wait for writes, a third one the heavy reads that it passes on, and a fourth one
+/// surveys and upkeep. In each task, the messages that arrive during a batch form the next one.
 package struct ShardHandler: Sendable {
     /// Messages in one transaction, and the bytes of their payloads. A batch of a single envelope
     /// may exceed both.
@@ -23,6 +23,8 @@ package struct ShardHandler: Sendable {
     /// kind are turned away.
     private static let waitingMax = 4_096
     private static let waitingBytesMax = 16 << 20
+    /// Reading more would hold up the other reads of its batch.
+    private static let lightWeightMax = 2 * RequestExecutor.loopWeightMax
 
     private let lease: ShardLease
     private let keeper: PlacementKeeper
@@ -38,6 +40,7 @@ package struct ShardHandler: Sendable {
     private let logger: Logger
     private let writes = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
     private let reads = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
+    private let heavyReads = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
     private let surveys = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
 
     package init(
@@ -96,7 +99,18 @@ package struct ShardHandler: Sendable {
                     try await self.obey($0, orders)
                 }
             }
-            group.addTask { try await self.work(self.reads) { try await self.read($0) } }
+            group.addTask {
+                defer { heavyReads.close() }
+                try await self.work(self.reads) {
+                    try await self.read($0, weightMax: Self.lightWeightMax)
+                }
+            }
+            group.addTask {
+                try await self.work(self.heavyReads) {
+                    await RequestExecutor.add(weight: ListLimits.weight)
+                    try await self.read($0, weightMax: .max)
+                }
+            }
             // The first failure cancels the other tasks.
             while try await group.next() != nil {}
         }
@@ -137,7 +151,7 @@ package struct ShardHandler: Sendable {
         }
         Counter(label: "larder_shard_requests_turned_away_total")
             .increment(by: item.envelope.parts.count)
-        sender.post(consumer.commandsForAck([item.entry]))
+        acknowledge([item])
     }
 
     private func work(_ inbox: ShardInbox, _ handle: ([ShardInbox.Item]) async throws -> Void)
@@ -147,9 +161,15 @@ package struct ShardHandler: Sendable {
             partsMax: Self.batchPartsMax, bytesMax: Self.batchBytesMax)
         {
             guard lease.isValid else { throw ShardFailure.ownershipLost }
-            try await handle(items)
-            sender.post(consumer.commandsForAck(items.map(\.entry)))
+            let weight = RequestExecutor.weight(ofEncoded: items.reduce(0) { $0 + $1.bytes })
+            try await RequestExecutor.run(weight: weight) { try await handle(items) }
+            acknowledge(items)
         }
+    }
+
+    private func acknowledge(_ items: [ShardInbox.Item]) {
+        let entries = items.compactMap(\.entry)
+        if !entries.isEmpty { sender.post(consumer.commandsForAck(entries)) }
     }
 
     private func admission(of part: MessagePart, _ epoch: UInt64) -> Admission {
@@ -243,7 +263,7 @@ package struct ShardHandler: Sendable {
         var request: FetchRequest
     }
 
-    private func read(_ items: [ShardInbox.Item]) async throws {
+    private func read(_ items: [ShardInbox.Item], weightMax: Int) async throws {
         let now = BusClock.now
         var asked: [Read] = []
         for (from, epoch, _, part) in items.flatMap(\.parts) where !part.isLate(now: now) {
@@ -260,26 +280,28 @@ package struct ShardHandler: Sendable {
                 reply(.fetched, ReadResult(.refused).encoded, to: part, from)
             }
         }
-        if !asked.isEmpty { try await answer(asked) }
+        if !asked.isEmpty { try await answer(asked, weightMax) }
     }
 
     /// Answers reads. If that fails, the batch is split in halves, which are tried again: a single
     /// unreadable document must not make the others fail, and some batches are only too large.
-    private func answer(_ all: [Read]) async throws {
+    private func answer(_ all: [Read], _ weightMax: Int) async throws {
         let now = BusClock.now
         let asked = all.filter { !$0.part.isLate(now: now) }
         if asked.isEmpty { return }
         // This is asked before reading: a survey may make the shard whole while it reads.
         let areBehind = asked.map { memory.isBehind($0.part.document) }
         do throws(ShardFailure) {
-            let results = try await reader.fetch(asked.map(\.request))
+            let results = try await reader.fetch(asked.map(\.request), weightMax: weightMax)
             guard lease.isValid else { throw ShardFailure.ownershipLost }
-            for ((ask, isBehind), var result) in zip(zip(asked, areBehind), results) {
+            for ((ask, isBehind), result) in zip(zip(asked, areBehind), results) {
+                guard var result else { continue }
                 if isBehind, result.status == .found { result.status = .behind }
                 // The partition may have left, and have been deleted, while it was read.
                 if ask.epoch < keeper.epoch { result = ReadResult(.staleEpoch) }
                 reply(.fetched, result.encoded, to: ask.part, ask.from)
             }
+            for (ask, result) in zip(asked, results) where result == nil { postpone(ask) }
         } catch {
             if case .ownershipLost = error { throw error }
             let isTriedAgain = asked.count > 1 && error.isOfOneDocument
@@ -292,9 +314,15 @@ package struct ShardHandler: Sendable {
                 }
                 return
             }
-            try await answer(Array(asked[..<(asked.count / 2)]))
-            try await answer(Array(asked[(asked.count / 2)...]))
+            try await answer(Array(asked[..<(asked.count / 2)]), weightMax)
+            try await answer(Array(asked[(asked.count / 2)...]), weightMax)
         }
+    }
+
+    private func postpone(_ read: Read) {
+        let envelope = Envelope(
+            kind: .fetch, from: read.from, epoch: read.epoch, parts: [read.part])
+        heavyReads.put(.init(envelope: envelope), now: BusClock.now).forEach(turnAway)
     }
 
     // MARK: - Surveys and upkeep

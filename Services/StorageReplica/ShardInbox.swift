@@ -6,7 +6,8 @@ import Synchronization
 /// them. It is limited in envelopes and in bytes.
 final class ShardInbox: Sendable {
     struct Item: Sendable {
-        var entry: String
+        /// Nil for a part of an entry that is acknowledged elsewhere.
+        var entry: String?
         var envelope: Envelope
 
         /// The envelope's messages, each with the fields that the envelope has for all of them.
@@ -14,7 +15,7 @@ final class ShardInbox: Sendable {
             envelope.parts.map { (envelope.from, envelope.epoch, envelope.kind, $0) }
         }
 
-        fileprivate var bytes: Int { envelope.parts.reduce(0) { $0 + $1.payload.count } }
+        var bytes: Int { envelope.parts.reduce(0) { $0 + $1.payload.count } }
     }
 
     fileprivate struct Line {

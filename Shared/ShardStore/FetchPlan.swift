@@ -107,6 +107,18 @@ package struct FetchPlan: Sendable {
     /// How heavy the rows are if the whole document is read, otherwise 0.
     package var wholeWeight: Int { need == .whole ? version.weight : 0 }
 
+    /// About how heavy the rows are that it reads.
+    var weight: Int {
+        let rows: UInt64 =
+            switch need {
+            case .nothing, .access, .whole: 0
+            case .entries(let keys): UInt64(keys.count)
+            case .operations(let dots), .log(let dots): dots.dotCount
+            case .history: version.context.dotCount
+            }
+        return wholeWeight + Int(min(rows, Self.operationsBeforeWholeMax)) * ListLimits.usualWeight
+    }
+
     package func answer(_ rows: Rows) -> Answer {
         if isRefused { return .complete(ReadResult(.refused)) }
         var result = ReadResult(.found, context: version.context, weight: version.weight)

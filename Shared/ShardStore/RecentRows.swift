@@ -37,6 +37,8 @@ package final class RecentRows<Key: Hashable & Sendable, Row: Sendable>: Sendabl
 
     package subscript(key: Key) -> Row? { known.withLock { $0[key] } }
 
+    package var count: Int { known.withLock { $0.recent.count + $0.earlier.count } }
+
     package func rows(of keys: some Sequence<Key>) -> [Key: Row] {
         known.withLock { known in
             keys.reduce(into: Dictionary(minimumCapacity: keys.underestimatedCount)) { found, key in
@@ -64,6 +66,15 @@ package final class RecentRows<Key: Hashable & Sendable, Row: Sendable>: Sendabl
                 let former = known.recent.updateValue((row, size), forKey: key)
                 known.bytes += size - (former?.bytes ?? 0)
             }
+        }
+    }
+
+    /// Drops the rows that were not written since the last call.
+    package func age() {
+        // They are freed after the lock is released.
+        _ = known.withLock { known in
+            defer { known = Known(earlier: known.recent) }
+            return known.earlier
         }
     }
 

@@ -24,53 +24,63 @@ package struct ShardReader: Sendable {
 
     /// Returns the answers in the order of the requests.
     package func fetch(_ requests: [FetchRequest]) async throws(ShardFailure) -> [ReadResult] {
+        try await fetch(requests, weightMax: .max).map { $0 ?? ReadResult(.refused) }
+    }
+
+    /// The same, with nil for each request whose rows would weigh more.
+    package func fetch(_ requests: [FetchRequest], weightMax: Int) async throws(ShardFailure)
+        -> [ReadResult?]
+    {
         var answers = requests.map {
             FetchPlan.fromMemory($0.question, memory?.versions[$0.document])
         }
         let open = answers.indices.filter { answers[$0] == nil }
-        if !open.isEmpty {
-            for (index, answer) in zip(open, try await read(open.map { (requests[$0], nil) })) {
-                switch answer {
-                case .complete(let result): answers[index] = result
-                case .incomplete(let found):
-                    let whole = try await read([(requests[index], found)])
-                    if case .complete(let result) = whole.first { answers[index] = result }
-                }
+        if open.isEmpty { return answers }
+        for (index, var answer) in zip(
+            open, try await read(open.map { (requests[$0], nil) }, weightMax))
+        {
+            if case .incomplete(let found) = answer {
+                answer = try await read([(requests[index], found)], weightMax)[0]
             }
+            if case .complete(let result) = answer { answers[index] = result }
         }
-        return answers.map { $0 ?? ReadResult(.refused) }
+        return answers
     }
 
     /// - Parameter requests: each with what an earlier, incomplete answer has found.
-    private func read(_ requests: [(request: FetchRequest, found: [LoggedOperation]?)])
-        async throws(ShardFailure) -> [FetchPlan.Answer]
+    private func read(
+        _ requests: [(request: FetchRequest, found: [LoggedOperation]?)], _ weightMax: Int
+    )
+        async throws(ShardFailure) -> [FetchPlan.Answer?]
     {
         do {
-            return try await pool.withConnection { connection in
+            let (plans, counts, results, horizon) = try await pool.withConnection { connection in
                 let (versions, horizon) = try await versions(
                     of: Set(requests.map(\.request.document)), on: connection)
-                let plans = requests.map { request, found in
-                    FetchPlan(request.question, versions[request.document], after: found)
+                let plans = requests.map { request, found -> FetchPlan? in
+                    let plan = FetchPlan(request.question, versions[request.document], after: found)
+                    return plan.weight > weightMax ? nil : plan
                 }
-                if requests.count > 1, plans.reduce(0, { $0 + $1.wholeWeight }) > Self.batchBytesMax
-                {
+                let weight = plans.reduce(0) { $0 + ($1?.wholeWeight ?? 0) }
+                if requests.count > 1, weight > Self.batchBytesMax {
                     _ = try await connection.pipeline([(ShardStatements.commit, [])])
                     throw PostgresError.tooMuch(bytesMax: Self.batchBytesMax)
                 }
                 let steps = zip(requests, plans).map {
-                    FetchRows.steps($1.need, $0.request.document)
+                    FetchRows.steps($1?.need ?? .nothing, $0.request.document)
                 }
                 let results = try await connection.pipeline(
                     steps.flatMap(\.self) + [(ShardStatements.commit, [])],
                     resultBytesMax: requests.count > 1 ? Self.batchBytesMax : .max)
-                var next = 0
-                return try zip(plans, steps).map { plan, steps in
-                    defer { next += steps.count }
-                    let read = results[next..<(next + steps.count)]
-                    var rows = try FetchRows.decoded(read, plan.need)
-                    rows.horizonMilliseconds = horizon
-                    return plan.answer(rows)
-                }
+                return (plans, steps.map(\.count), results, horizon)
+            }
+            var next = 0
+            return try zip(plans, counts).map { plan, count in
+                guard let plan else { return nil }
+                defer { next += count }
+                var rows = try FetchRows.decoded(results[next..<(next + count)], plan.need)
+                rows.horizonMilliseconds = horizon
+                return plan.answer(rows)
             }
         } catch { throw ShardFailure(error) }
     }

@@ -17,6 +17,15 @@ struct RecentRowsTests {
         #expect(Set(rows.rows(of: 0..<9).keys) == [4, 5, 6, 7, 8])
     }
 
+    @Test("Rows that nobody writes any more are dropped although there is room")
+    func aging() {
+        keep(0..<2, bytes: 10)
+        rows.age()
+        keep(1..<2, bytes: 10)
+        rows.age()
+        #expect(Array(rows.rows(of: 0..<2).keys) == [1])
+    }
+
     @Test("A row that is written again and again stays, however many others come and go")
     func busyRow() {
         keep(0..<1, bytes: 100)

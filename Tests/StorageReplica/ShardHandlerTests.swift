@@ -39,6 +39,26 @@ struct ShardHandlerTests {
         }
     }
 
+    @Test("A heavy read lets the light ones behind it pass, and is answered too")
+    func heavyRead() async throws {
+        try await ShardBench.run { bench in
+            let owner = try await bench.own(as: "one")
+            try await bench.ask(.apply, 1...3)
+            _ = try await bench.answers(atLeast: 3)
+            _ = try await bench.pool.query(
+                Statement("weigh", "UPDATE document SET weight = 9000000 WHERE id = $1"),
+                .bytes(ShardBench.document(1).bytes))
+            try await bench.ask(.fetch, 1...3, payload: ReadPayload(.list, .whole).encoded)
+            let read = try await bench.answers(atLeast: 6).suffix(3)
+            #expect(read.map(\.id) == [2, 3, 1])
+            #expect(
+                try read.map { try ReadResult(decoding: $0.payload).delta?.entries.count } == [
+                    1, 1, 1,
+                ])
+            try await owner.stop()
+        }
+    }
+
     @Test("While commits hang and their queue is full, reads are answered and writes turned away")
     func fullInbox() async throws {
         try await ShardBench.run { bench in

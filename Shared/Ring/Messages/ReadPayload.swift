@@ -141,6 +141,8 @@ package struct ReadResult: Sendable, Equatable {
     /// The weight of the whole document in bytes; see `ListLimits.weight`.
     package var weight: Int
     package var delta: Delta?
+    /// In place of `delta`, for a router that only passes it on.
+    package var encodedDelta: [UInt8]?
     /// Single operations, if those were asked for. A history begins with the newest.
     package var operations: [LoggedOperation]
     /// Set if a history lacks operations that are too old to be kept: it has all since this time,
@@ -163,19 +165,24 @@ package struct ReadResult: Sendable, Equatable {
         writer.byte(status.rawValue)
         writer.bytes(context.encoded())
         writer.varint(UInt64(max(0, weight)))
-        writer.bytes(delta?.encoded() ?? [])
+        writer.bytes(encodedDelta ?? delta?.encoded() ?? [])
         LoggedOperation.encode(operations, into: &writer)
         if knownSinceMilliseconds > 0 { writer.varint(knownSinceMilliseconds) }
         return writer.bytes
     }
 
-    package init(decoding payload: [UInt8]) throws(DecodingFailure) {
+    /// - Parameter deltaBytesMax: a longer delta is left in `encodedDelta`.
+    package init(decoding payload: [UInt8], deltaBytesMax: Int = .max) throws(DecodingFailure) {
         var reader = ByteReader(payload)
         guard let status = Status(rawValue: try reader.byte()) else { throw .malformed(.shape) }
         self.init(status, context: try Context(decoding: try reader.bytes()))
         weight = Int(clamping: try reader.varint())
         let bytes = try reader.bytes()
-        if !bytes.isEmpty { delta = try Delta(decoding: bytes) }
+        if bytes.count > deltaBytesMax {
+            encodedDelta = bytes
+        } else if !bytes.isEmpty {
+            delta = try Delta(decoding: bytes)
+        }
         operations = try LoggedOperation.decode(from: &reader)
         if !reader.atEnd { knownSinceMilliseconds = try reader.varint() }
         guard reader.atEnd else { throw .trailingBytes }

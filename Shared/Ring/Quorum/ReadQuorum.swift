@@ -107,6 +107,9 @@ package struct ReadQuorum: Sendable {
             + second.filter { !home.contains($0) }.map { Member(shard: $0, isVoter: false) }
     }
 
+    /// The shard on whose full answer the outcome is built.
+    package var base: ShardID? { vote.map { members[$0.base].shard } }
+
     package mutating func begin() -> [Effect] { proceed() }
 
     package mutating func handle(_ event: Event) -> [Effect] {
