@@ -1,4 +1,5 @@
 import ListCRDT
+import Observability
 import Ring
 import Synchronization
 
@@ -67,7 +68,7 @@ final class ItemFeed: Sendable {
 
     private func run(_ session: LiveSession) async {
         while let (list, copy) = next() {
-            let isDone = await update(list, copy, session)
+            let isDone = await RequestExecutor.run { await update(list, copy, session) }
             if !isDone { look(at: list, for: session) }
             try? await Task.sleep(for: isDone ? Self.pause : Self.retryPause)
         }

@@ -2,8 +2,8 @@ import Bus
 import ListCRDT
 
 /// What a follower has to change in its copy of a list's items.
-struct ItemsMessage: Encodable {
-    struct Placed: Encodable {
+struct ItemsMessage: JSONObject {
+    struct Placed: JSONObject {
         /// In hexadecimal, so that it sorts as text.
         let position: String
         let item: ItemJSON
@@ -11,6 +11,11 @@ struct ItemsMessage: Encodable {
         init(_ view: ItemView) {
             position = view.position.map { String(0x100 + Int($0), radix: 16).dropFirst() }.joined()
             item = ItemJSON(view)
+        }
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("item", item)
+            json.field("position", position)
         }
     }
 
@@ -26,6 +31,17 @@ struct ItemsMessage: Encodable {
     var removed: [String] = []
     /// With which the follower can resume. Empty while it would have to begin anew.
     var version = ""
+
+    func writeFields(to json: inout JSONWriter) {
+        if let kind { json.field("kind", kind) }
+        json.field("list", list)
+        json.field("name", name)
+        json.field("removed", removed)
+        json.field("reset", reset)
+        json.field("set", set) { $0 }
+        json.field("trashed", trashed)
+        json.field("version", version)
+    }
 
     /// One message or more, with these items as the document has them.
     static func telling(_ keys: [EntryKey], of list: DocumentID, _ document: Document) -> [Self] {

@@ -1,6 +1,7 @@
 import Bus
 import Foundation
 import ListCRDT
+import NIOCore
 import Ring
 
 /// A message from a device, in JSON.
@@ -85,15 +86,15 @@ enum LiveFrames {
     static func error(_ failure: Failure) -> String { json(["error": failure]) }
 
     static func change(_ change: LiveChange) -> String {
-        json([
-            "change": Change(
+        frame(
+            "change",
+            Change(
                 list: change.document.hex, by: change.username, at: timeText(change.atMilliseconds),
                 trace: hexDigits(change.trace),
-                what: what(change.delta), delta: base64(change.delta.encoded()))
-        ])
+                what: what(change.delta), delta: base64(change.delta.encoded())))
     }
 
-    static func items(_ items: ItemsMessage) -> String { json(["items": items]) }
+    static func items(_ items: ItemsMessage) -> String { frame("items", items) }
 
     static func base64(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 
@@ -113,17 +114,38 @@ enum LiveFrames {
 
     // MARK: - The changed fields
 
-    private struct Change: Encodable {
+    private struct Change: JSONObject {
         var list, by, at, trace: String
         var what: [What]
         var delta: String
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("at", at)
+            json.field("by", by)
+            json.field("delta", delta)
+            json.field("list", list)
+            json.field("trace", trace)
+            json.field("what", what) { $0 }
+        }
     }
 
-    private struct What: Encodable {
+    private struct What: JSONObject {
         /// The id of an item, a member or a shop, or `list` for the list's own fields.
         var item: String
         var field: String
-        var value: LiveValue
+        var value: Value
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("field", field)
+            json.field("item", item)
+            switch value {
+            case .null: json.field("value", String?.none)
+            case .bool(let truth): json.field("value", truth)
+            case .int(let number): json.field("value", number)
+            case .string(let text): json.field("value", text)
+            case .bytes(let bytes): json.field("value", base64(bytes))
+            }
+        }
     }
 
     private static func what(_ delta: Delta) -> [What] {
@@ -131,45 +153,31 @@ enum LiveFrames {
             guard !key.collection.isBookkeeping else { return [] }
             let item = key == .head ? "list" : key.id.hex
             guard let news = EntryNews(change) else {
-                return [What(item: item, field: "removed", value: LiveValue(.bool(true)))]
+                return [What(item: item, field: "removed", value: .bool(true))]
             }
             let aliases = LegacyLiveFields.aliases(news).map {
-                What(item: item, field: $0.name, value: LiveValue($0.value))
+                What(item: item, field: $0.name, value: $0.value)
             }
             let current: [What] =
                 news.registers.map {
                     What(
                         item: item, field: $0.field.word,
-                        value: LiveValue($0.field.readable($0.content.value)))
+                        value: $0.field.readable($0.content.value))
                 }
                 + news.fields.toldCounters.flatMap(\.content.amounts).map {
-                    What(item: item, field: $0.word, value: LiveValue(.int($0.value)))
+                    What(item: item, field: $0.word, value: .int($0.value))
                 }
             return current + aliases
         }
+    }
+
+    private static func frame(_ name: String, _ content: some JSONObject) -> String {
+        "{\"\(name)\":" + String(buffer: JSONWriter.bytes(of: content)) + "}"
     }
 
     private static func json(_ content: some Encodable) -> String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         return (try? encoder.encode(content)).map { String(decoding: $0, as: UTF8.self) } ?? "{}"
-    }
-}
-
-/// A field's value in JSON. Bytes are in base64.
-struct LiveValue: Encodable {
-    private let value: Value
-
-    init(_ value: Value) { self.value = value }
-
-    func encode(to encoder: any Encoder) throws {
-        var container = encoder.singleValueContainer()
-        switch value {
-        case .null: try container.encodeNil()
-        case .bool(let truth): try container.encode(truth)
-        case .int(let number): try container.encode(number)
-        case .string(let text): try container.encode(text)
-        case .bytes(let bytes): try container.encode(LiveFrames.base64(bytes))
-        }
     }
 }

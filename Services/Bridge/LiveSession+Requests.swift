@@ -2,6 +2,7 @@ import Accounts
 import Bus
 import Foundation
 package import ListCRDT
+import Observability
 package import Ring
 import Synchronization
 
@@ -141,7 +142,7 @@ extension LiveSession {
             for (number, request) in requests.enumerated() {
                 if number >= Self.followsAtOnceMax, let next = await group.next() { take(next) }
                 guard !Task.isCancelled else { return }
-                group.addTask { await self.follow(request, claims) }
+                group.addTask { await RequestExecutor.run { await self.follow(request, claims) } }
             }
             for await outcome in group { take(outcome) }
             if case .answer = answer { tell(outcomes, answer) }

@@ -1,19 +1,21 @@
 internal import Foundation
 package import ListCRDT
+internal import Ring
 
 /// An item in JSON, the same in the HTTP API and at the bridge. `openapi.json` describes it.
-package struct ItemJSON: Encodable, Sendable {
-    package struct Quantity: Encodable, Sendable {
+package struct ItemJSON: JSONObject, Sendable {
+    package struct Quantity: JSONObject, Sendable {
         let target, acquired, remaining: Int64
 
         package init(target: Int64, acquired: Int64, remaining: Int64) {
             (self.target, self.acquired, self.remaining) = (target, acquired, remaining)
         }
-    }
 
-    private enum Key: CodingKey {
-        case id, name, checked, quantity, unit, note, category, assignee, due, `repeat`, shops
-        case time, turns, recipe, weekdays, photo, lastEditor, updatedAt
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("acquired", acquired)
+            json.field("remaining", remaining)
+            json.field("target", target)
+        }
     }
 
     private let item: ItemView
@@ -31,29 +33,25 @@ package struct ItemJSON: Encodable, Sendable {
         }
     }
 
-    package func encode(to encoder: any Encoder) throws {
-        var fields = encoder.container(keyedBy: Key.self)
-        try fields.encode(item.id.hex, forKey: .id)
-        try fields.encode(item.name, forKey: .name)
-        try fields.encode(item.checked, forKey: .checked)
-        try fields.encodeIfPresent(quantity, forKey: .quantity)
-        try fields.encode(item.shops?.ids.map(\.hex) ?? [], forKey: .shops)
-        try fields.encode(item.repetition?.dayCodes ?? [], forKey: .weekdays)
-        try fields.encode(item.turns?.members.map(\.hex) ?? [], forKey: .turns)
-        try fields.encode(timeText(item.updated.milliseconds), forKey: .updatedAt)
-        let texts: [(Key, String?)] = [
-            (.unit, unit), (.note, item.note), (.category, item.category),
-            (.assignee, item.assignee?.hex), (.due, item.due?.text), (.time, item.time?.text),
-            (.recipe, item.recipe),
-            (.repeat, item.repetition?.text), (.photo, item.photo?.hex), (.lastEditor, lastEditor),
-        ]
-        for (key, text) in texts {
-            if let text {
-                try fields.encode(text, forKey: key)
-            } else {
-                try fields.encodeNil(forKey: key)
-            }
-        }
+    package func writeFields(to json: inout JSONWriter) {
+        json.field("assignee", item.assignee?.hex)
+        json.field("category", item.category)
+        json.field("checked", item.checked)
+        json.field("due", item.due?.text)
+        json.field("id", Words.hex([item.id]))
+        json.field("lastEditor", lastEditor)
+        json.field("name", item.name)
+        json.field("note", item.note)
+        json.field("photo", item.photo?.hex)
+        if let quantity { json.field("quantity", quantity) }
+        json.field("recipe", item.recipe)
+        json.field("repeat", item.repetition?.text)
+        json.field("shops", item.shops?.ids.map(\.hex) ?? [])
+        json.field("time", item.time?.text)
+        json.field("turns", item.turns?.members.map(\.hex) ?? [])
+        json.field("unit", unit)
+        json.field("updatedAt", timeText(item.updated.milliseconds))
+        json.field("weekdays", item.repetition?.dayCodes ?? [])
     }
 }
 

@@ -9,10 +9,9 @@ extension RequestClient {
     package func document(_ id: DocumentID, _ question: ReadPayload, patienceMilliseconds: UInt64)
         async -> Document?
     {
-        guard let answer = await answer(.read, id, question.encoded, patienceMilliseconds),
-            let result = try? ReadResult(decoding: answer),
-            [.found, .refused].contains(result.status)
-        else { return nil }
+        let result = await ReadResult(
+            answer: answer(.read, id, question.encoded, patienceMilliseconds))
+        guard [.found, .refused].contains(result.status) else { return nil }
         var document = Document(kind: question.kind)
         if let delta = result.delta { document.merge(delta) }
         return document

@@ -56,10 +56,7 @@ package final class RequestClient: Service {
                 deadlineMilliseconds: deadlineMilliseconds
             ) { continuation.resume(returning: $0) }
         }
-        guard let answer, let result = try? ReadResult(decoding: answer) else {
-            return ReadResult(.unreachable)
-        }
-        return result
+        return await ReadResult(answer: answer)
     }
 
     /// Sends one request to the ring, and passes its answer to `then`, or nil if there is none.
@@ -174,5 +171,13 @@ private final class Gathering: Sendable {
             return state.missing == 0 ? state.answers : nil
         }
         if let complete { whole(complete) }
+    }
+}
+
+extension ReadResult {
+    /// Decodes what the ring has answered, if anything. A large answer takes the request off the event loop.
+    package init(answer: [UInt8]?) async {
+        await RequestExecutor.add(weight: RequestExecutor.weight(ofEncoded: answer?.count ?? 0))
+        self = answer.flatMap { try? ReadResult(decoding: $0) } ?? ReadResult(.unreachable)
     }
 }

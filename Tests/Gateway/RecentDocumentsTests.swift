@@ -27,7 +27,7 @@ struct RecentDocumentsTests {
         recent.keep(list.document, weight: weight, list.id)
     }
 
-    @Test("What was used last stays; what takes a quarter of the room is not kept")
+    @Test("What was used last stays; what takes half of the room is not kept")
     func room() {
         let lists = (1...8 as ClosedRange<UInt64>).map { list($0, bytes: 4_000) }
         for list in lists {
@@ -35,7 +35,7 @@ struct RecentDocumentsTests {
             #expect(recent.document(lists[0].id) == lists[0].document, "it is used all the time")
         }
         #expect(recent.document(lists[1].id) == nil && recent.document(lists[7].id) != nil)
-        let heavy = list(9, bytes: 10_000)
+        let heavy = list(9, bytes: 20_000)
         keep(heavy)
         #expect(recent.document(heavy.id) == nil)
     }
@@ -46,8 +46,17 @@ struct RecentDocumentsTests {
         keep(small)
         recent.merge(item(2, bytes: 100, counter: 2), into: small.id)
         #expect(recent.document(small.id)?.entries.keys.count == 2)
-        recent.merge(item(3, bytes: 10_000, counter: 3), into: small.id)
+        recent.merge(item(3, bytes: 20_000, counter: 3), into: small.id)
         #expect(recent.document(small.id) == nil)
+    }
+
+    @Test("A list at the limit of its weight is kept, also after others")
+    func heaviest() {
+        let recent = RecentDocuments()
+        for (id, document) in [list(1), list(2), list(3)] {
+            recent.keep(document, weight: ListLimits.weight + ListLimits.weightSpare, id)
+            #expect(recent.document(id) == document)
+        }
     }
 
     @Test("An earlier state does not replace a later one")

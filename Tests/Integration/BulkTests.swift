@@ -100,6 +100,35 @@ extension Integration {
             }
         }
 
+        @Test("A sync of many unchanged lists reads each once, and still brings the one change")
+        func unchanged() async throws {
+            var layout = Stack.Layout()
+            (layout.shards, layout.workers) = (3, 1)
+            try await Stack.run(layout) { stack in
+                let ana = try await Person.registered("ana", at: stack)
+                var request = SyncRequest(replica: ReplicaID(of: ana.id, random: 1), documents: [])
+                for number in 1...70 {
+                    let list = try await ana.newList("List \(number)")
+                    let version = try await HTTP.send(
+                        "GET", "\(stack.address)/v1/lists/\(list)", token: ana.token
+                    ).json["version"]
+                    let context = try Context(
+                        decoding: Array(#require(Data(base64Encoded: version as? String ?? ""))))
+                    request.documents.append(
+                        .init(
+                            id: try #require(DocumentID(hex: list)), kind: .list, context: context))
+                }
+                request.documents[0].context = Context()
+                let answer = try await ana.sync(request.encoded(), at: stack)
+                let parts = try SyncResponse(decoding: answer?.body ?? []).documents
+                #expect(parts.allSatisfy { $0.status == .ok } && parts[0].delta != nil)
+                #expect(
+                    parts.dropFirst().map(\.context) == request.documents.dropFirst().map(\.context)
+                )
+                #expect(await stack.bulkRequests("queue") + stack.bulkRequests("direct") == 71)
+            }
+        }
+
         /// Two good pushes and one that uses another's dots wait for the sync-batcher together.
         /// If they wait for one read of the list's members instead, they may arrive one by one.
         /// So this is repeated until some were joined. Returns the number of items that it added.

@@ -13,6 +13,8 @@ package struct AccessTable: Sendable {
     /// Bytes that each entry took when it was inserted, and their sum.
     private var sizes: [DocumentID: Int] = [:]
     private var bytes = 0
+    /// At this count, expired entries are dropped although there is room.
+    private var nextSweep = 0
 
     package init(
         countMax: Int = GatewayLimits.accessDocumentsMax,
@@ -33,6 +35,7 @@ package struct AccessTable: Sendable {
     package mutating func insert(_ access: Access, for id: DocumentID, now: UInt64) {
         guard access.exists else { return }
         let size = access.memoryBytes
+        if known.count >= nextSweep { sweep(now) }
         if known.count >= countMax && known[id] == nil || bytes + size > bytesMax { makeRoom(now) }
         known[id] = access
         vetted[id] = access.context
@@ -79,8 +82,13 @@ package struct AccessTable: Sendable {
 
     /// Drops entries that are too old. If that frees less than half of the room, drops all.
     private mutating func makeRoom(_ now: UInt64) {
-        for id in known.filter({ !Self.isBelieved($0.value, now) }).keys { forget(id) }
+        sweep(now)
         if known.count > countMax / 2 || bytes > bytesMax / 2 { forgetAll() }
+    }
+
+    private mutating func sweep(_ now: UInt64) {
+        for id in known.filter({ !Self.isBelieved($0.value, now) }).keys { forget(id) }
+        nextSweep = known.count + max(1_000, known.count / 2)
     }
 
     private static func isBelieved(_ access: Access, _ now: UInt64) -> Bool {

@@ -90,7 +90,7 @@ package final class BusDocumentStore: DocumentStore {
         let more = UInt64(max(0, weight) / GatewayLimits.readWeightPerMillisecond)
         let result: ReadResult
         if let bulk, let answer = await relayed(document, question, trace, bulk) {
-            result = (try? ReadResult(decoding: answer)) ?? ReadResult(.unreachable)
+            result = await ReadResult(answer: answer)
         } else {
             result = await requestClient.read(
                 document, question, trace: trace,

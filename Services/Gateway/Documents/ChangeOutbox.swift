@@ -3,6 +3,7 @@ package import JobQueue
 internal import ListCRDT
 package import Logging
 internal import Metrics
+internal import Observability
 package import Redis
 internal import Ring
 internal import ServiceLifecycle
@@ -95,7 +96,9 @@ package final class ChangeOutbox: Service {
                 return weight < Self.jobWeightMax
             }
             rest = rest.dropFirst(job.count)
-            await add(SyncJob(changes: Array(job), isBackground: isBackground), to: queue)
+            await RequestExecutor.run(weight: weight) {
+                await add(SyncJob(changes: Array(job), isBackground: isBackground), to: queue)
+            }
         }
     }
 

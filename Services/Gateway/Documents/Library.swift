@@ -1,5 +1,6 @@
 package import GatewayHTTP
 package import ListCRDT
+internal import Observability
 package import Ring
 
 /// Reads and edits single documents for the JSON API.
@@ -32,8 +33,9 @@ package struct Library: Sendable {
         // What tells of accounts is not kept in memory for longer than it is needed.
         if kind == .list, what.isOfEntries, let known = recent.document(id) {
             let news = ReadPayload(kind, .missing(since: known.context))
-            let reading = try DocumentReading(
-                await ring.read(id, news, trace: trace), kind, after: known)
+            let result = await ring.read(id, news, trace: trace)
+            await RequestExecutor.add(weight: result.weight)
+            let reading = try DocumentReading(result, kind, after: known)
             if known.context.isSubset(of: reading.context) {
                 recent.keep(reading.document, weight: reading.weight, id)
                 return reading

@@ -34,10 +34,10 @@ package final class RecentDocuments: Sendable {
             return taken
         }
 
-        /// Keeps a document that is not there. One that would need more than a quarter of the room
-        /// is not kept.
+        /// Keeps a document that is not there. One that would need more than half of the room
+        /// is not kept. Half is enough for the heaviest list.
         mutating func put(_ new: Kept, _ id: DocumentID) {
-            guard new.documentBytes <= bytesMax / 4 else { return }
+            guard new.documentBytes <= bytesMax / 2 else { return }
             uses += 1
             kept[id] = new
             kept[id]?.lastUse = uses
@@ -45,9 +45,9 @@ package final class RecentDocuments: Sendable {
             if bytes > bytesMax { makeRoom() }
         }
 
-        /// Forgets what has not been used for the longest time, until half of the room is free.
+        /// Forgets what has not been used for the longest time, until half of the room is free. The newest stays.
         private mutating func makeRoom() {
-            for (id, _) in kept.sorted(by: { $0.value.lastUse < $1.value.lastUse })
+            for (id, _) in kept.sorted(by: { $0.value.lastUse < $1.value.lastUse }).dropLast()
             where bytes > bytesMax / 2 {
                 _ = take(id)
             }
@@ -88,17 +88,22 @@ package final class RecentDocuments: Sendable {
         }
     }
 
-    /// The outline of any state of a list. It is made anew unless the list is kept.
+    /// The outline of any state of a list. It is made anew unless the list is kept, and without the
+    /// lock, which the event loop needs for other lists.
     package func outline(of list: Document, _ id: DocumentID) -> ListOutline {
+        var outline = replaceOutline(of: id, by: nil) ?? ListOutline()
+        outline.update(to: list)
+        _ = replaceOutline(of: id, by: outline)
+        return outline
+    }
+
+    private func replaceOutline(of id: DocumentID, by new: ListOutline?) -> ListOutline? {
         state.withLock { state in
-            var known = state.take(id)
-            var outline = known?.outline.take()?.value ?? ListOutline()
-            outline.update(to: list)
-            if var known {
-                known.outline = (outline, known.weight)
-                state.put(known, id)
-            }
-            return outline
+            guard var known = state.take(id) else { return nil }
+            let old = known.outline?.value
+            known.outline = new.map { ($0, known.weight) }
+            state.put(known, id)
+            return old
         }
     }
 

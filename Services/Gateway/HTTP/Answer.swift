@@ -6,25 +6,30 @@ package import NIOCore
 /// An answer whose body is complete in memory, as all answers of the API are. Caches must not store
 /// it.
 package struct Answer: Sendable {
+    package static let jsonType = "application/json; charset=utf-8"
+
     package let status: HTTPResponse.Status
     package var headers: HTTPFields
     package let body: ByteBuffer
 
     package init(_ body: [UInt8], _ type: String, status: HTTPResponse.Status = .ok) {
+        self.init(buffer: ByteBuffer(bytes: body), type, status: status)
+    }
+
+    package init(buffer: ByteBuffer, _ type: String, status: HTTPResponse.Status) {
         self.status = status
         headers = [.contentType: type, .cacheControl: "no-store"]
-        self.body = ByteBuffer(bytes: body)
+        body = buffer
     }
 
     package static func json(_ content: some Encodable, status: HTTPResponse.Status = .ok) -> Answer
     {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        let type = "application/json; charset=utf-8"
         guard let data = try? encoder.encode(content) else {
-            return Answer([], type, status: .internalServerError)
+            return Answer([], jsonType, status: .internalServerError)
         }
-        return Answer(Array(data), type, status: status)
+        return Answer(Array(data), jsonType, status: status)
     }
 
     /// The answer as Hummingbird's type.

@@ -60,7 +60,10 @@ package struct Call: Sendable {
 
     package func jsonBytes() async throws -> ByteBufferView {
         _ = try request.headers.bodyType("application/json")
-        return try await request.body.collect(upTo: GatewayLimits.bodyBytesMax).readableBytesView
+        let body = try await request.body.collect(upTo: GatewayLimits.bodyBytesMax)
+        // A line of a few bytes may become an item.
+        await RequestExecutor.add(weight: 128 * body.readableBytes)
+        return body.readableBytesView
     }
 
     /// Reads an identifier from the path. Text that cannot be an identifier names nothing that

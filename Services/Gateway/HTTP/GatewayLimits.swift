@@ -48,6 +48,8 @@ package enum GatewayLimits {
     package static let headWeightMax = 64 << 10
     /// Documents of one request that are read at the same time.
     package static let readsAtOnceMax = 32
+    /// The same in a sync, for members and for documents within `bulkReadWeightMax`.
+    package static let smallReadsAtOnceMax = 256
     /// How long the gateway relies on what it remembers of a document's members and their roles.
     package static let accessMillisecondsMax: UInt64 = 2_000
     package static let accessDocumentsMax = 20_000

@@ -1,40 +1,53 @@
-internal import Bus
+package import Bus
 internal import GatewayDocuments
 internal import GatewayHTTP
+package import HTTPTypes
+package import Hummingbird
 internal import ItemRules
 package import ListCRDT
 
 /// Lists and items in JSON, as described in `openapi.json`.
-package struct ListAnswer: Encodable, Sendable {
-    struct Shop: Encodable, Sendable {
+package struct ListAnswer: JSONObject, Sendable {
+    struct Shop: JSONObject, Sendable {
         let id: String
-        @Nullable var name: String?
+        let name: String?
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("id", id)
+            json.field("name", name)
+        }
     }
 
-    package let id, name, role: String
-    let trashed: Bool
-    @Nullable var kind: String?
-    @Nullable var servings: Int64?
-    @Nullable var note: String?
-    /// The document's context in base64.
-    let version: String
-    let items: [ItemJSON]
-    let rows: [RowAnswer]
-    let shops: [Shop]
+    private let id: DocumentID
+    private let reading: DocumentReading
+    private let role: Role
+    private let today: CivilDate
 
     init(_ id: DocumentID, _ reading: DocumentReading, role: Role, today: CivilDate) {
+        (self.id, self.reading, self.role, self.today) = (id, reading, role, today)
+    }
+
+    package func writeFields(to json: inout JSONWriter) {
         let view = reading.document.list
-        self.id = id.hex
-        name = view.name
-        _kind = Nullable(wrappedValue: view.kind.name)
-        self.role = role.name
-        trashed = view.trashed
-        _servings = Nullable(wrappedValue: view.settings.servings)
-        _note = Nullable(wrappedValue: view.settings.note)
-        version = reading.context.base64
-        items = view.items.map { ItemJSON($0) }
-        rows = view.rows(on: today).map(RowAnswer.init)
-        shops = view.allShops.map { Shop(id: $0.id.hex, name: $0.name) }
+        json.field("id", id.hex)
+        json.field("items", view.items) { ItemJSON($0) }
+        json.field("kind", view.kind.name)
+        json.field("name", view.name)
+        json.field("note", view.settings.note)
+        json.field("role", role.name)
+        json.field("rows", view.rows(on: today), RowAnswer.init)
+        json.field("servings", view.settings.servings)
+        json.field("shops", view.allShops) { Shop(id: $0.id.hex, name: $0.name) }
+        json.field("trashed", view.trashed)
+        json.field("version", reading.context.base64)
+    }
+}
+
+extension Response {
+    package static func json(_ content: some JSONObject, status: HTTPResponse.Status = .ok)
+        -> Response
+    {
+        Answer(buffer: JSONWriter.bytes(of: content), Answer.jsonType, status: status).response
     }
 }
 
@@ -65,9 +78,7 @@ struct ListSummaryAnswer: Encodable, Sendable {
 }
 
 /// The answer to an edit of an item.
-struct ItemAnswer: Encodable, Sendable {
-    private enum Key: CodingKey { case rows, leftOut }
-
+struct ItemAnswer: JSONObject, Sendable {
     var item: ItemJSON
     /// Only in the answer to a `text`: the rows of the things that it names.
     var rows: [RowAnswer]?
@@ -78,11 +89,10 @@ struct ItemAnswer: Encodable, Sendable {
         self.item = ItemJSON(item, lastEditor: lastEditor)
     }
 
-    func encode(to encoder: any Encoder) throws {
-        try item.encode(to: encoder)
-        var fields = encoder.container(keyedBy: Key.self)
-        try fields.encodeIfPresent(rows, forKey: .rows)
-        try fields.encodeIfPresent(leftOut, forKey: .leftOut)
+    func writeFields(to json: inout JSONWriter) {
+        item.writeFields(to: &json)
+        if let rows { json.field("rows", rows) { $0 } }
+        if let leftOut { json.field("leftOut", leftOut) }
     }
 }
 

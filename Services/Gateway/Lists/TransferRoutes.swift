@@ -1,3 +1,4 @@
+internal import Bus
 internal import ListCommands
 internal import Accounts
 package import GatewayDocuments
@@ -13,9 +14,14 @@ internal import Ring
 /// No write spans two lists. So the copies are committed first, and then those entries are removed
 /// whose copies are there. Whatever fails in between leaves an item on both lists.
 package struct TransferRoutes: Sendable {
-    private struct Transferred: Encodable, Sendable {
+    private struct Transferred: JSONObject, Sendable {
         let items: [ItemAnswer]
         let stayed: [String]
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("items", items) { $0 }
+            json.field("stayed", stayed)
+        }
     }
 
     let handler: ListHandler

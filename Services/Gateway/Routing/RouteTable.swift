@@ -42,12 +42,12 @@ package struct RouteTable: Sendable {
                 switch handler {
                 case .open(let handle):
                     if route.method != .get { try authenticator.requireClock() }
-                    return try await handle(call)
+                    return try await RequestExecutor.run { try await handle(call) }
                 case .signedIn(let handle):
                     let caller = try await authenticator.caller(
                         request.headers, trace: context.trace)
                     try caller.requireScope(for: route, call)
-                    let response = try await handle(call, caller)
+                    let response = try await RequestExecutor.run { try await handle(call, caller) }
                     authenticator.rates.charge(
                         caller.rated, bytes: response.body.contentLength ?? 0)
                     return response

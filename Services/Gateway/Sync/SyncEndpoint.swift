@@ -70,7 +70,17 @@ package struct SyncEndpoint: Sendable {
     func answer(
         _ opening: Opening, _ body: ByteBuffer, then: @escaping @Sendable (Answer) -> Void
     ) {
-        let (caller, start) = (opening.caller, ContinuousClock.now)
+        let start = ContinuousClock.now
+        RequestExecutor.dispatch(weight: RequestExecutor.weight(ofEncoded: body.readableBytes)) {
+            answer(opening, body, since: start, then)
+        }
+    }
+
+    private func answer(
+        _ opening: Opening, _ body: ByteBuffer, since start: ContinuousClock.Instant,
+        _ then: @escaping @Sendable (Answer) -> Void
+    ) {
+        let caller = opening.caller
         let finish = { @Sendable (result: Result<Answer, any Error>) in
             then(finished(result, caller.traceID, start))
         }

@@ -13,7 +13,10 @@ extension SyncHandler {
         guard isOpen(part, to: sender.caller) else {
             return .settled(.init(id: part.id, status: .forbidden))
         }
-        switch await lookup(part, sender) {
+        // A read that this sync begins also tells whether the device lacks anything.
+        let isFresh =
+            sender.bulk != nil && part.delta == nil && access.known(part.id, part.kind) == nil
+        switch await lookup(part, anew: isFresh, sender) {
         case .unreachable: return .settled(.init(id: part.id, status: .notConfirmed))
         case .otherKind: return .settled(.init(id: part.id, status: .forbidden))
         case .found(let access):
@@ -22,13 +25,15 @@ extension SyncHandler {
                 return await judgeReturn(state, part, access, sender)
             }
             guard let delta = part.delta, !delta.isEmpty else {
-                return await judgePull(part, access, sender)
+                return await judgePull(part, access, isFresh: isFresh, sender)
             }
             return await judge(delta, part, access, sender, isLastWord: false)
         }
     }
 
-    private func judgePull(_ part: SyncRequest.Part, _ access: Access, _ sender: Sender) async
+    private func judgePull(
+        _ part: SyncRequest.Part, _ access: Access, isFresh: Bool, _ sender: Sender
+    ) async
         -> Step
     {
         if part.kind == .list {
@@ -40,7 +45,12 @@ extension SyncHandler {
         do {
             try await legacy.searchLog(of: part.id, access, for: sender.replica, sender.caller)
         } catch { return unclaimed(part, error) }
-        return .pull(part, durable: Context(), known: nil)
+        guard isFresh, access.context == part.context else {
+            return .pull(part, durable: Context(), known: nil)
+        }
+        let known = access.context.highest(of: sender.replica)
+        return .settled(
+            .init(id: part.id, status: .ok, context: access.context, knownCounter: known))
     }
 
     private func judge(

@@ -22,7 +22,8 @@ package struct SyncHandler: Sendable {
     package let room: DocumentLimiter
     package let rates: RequestRates
     package let logger: Logger
-    let executor: any TaskExecutor
+    /// Nil for a `RequestExecutor` for each sync.
+    private let executor: (any TaskExecutor)?
     package let now: @Sendable () -> UInt64
     /// Nil if accounts may store any amount.
     package var storage: StorageQuota?
@@ -31,7 +32,7 @@ package struct SyncHandler: Sendable {
     package init(
         ring: any DocumentStore, access: AccessCache, room: DocumentLimiter = DocumentLimiter(),
         rates: RequestRates = RequestRates(perSecond: 0), logger: Logger,
-        executor: any TaskExecutor = ServiceThread.shared, now: @escaping @Sendable () -> UInt64
+        executor: (any TaskExecutor)? = nil, now: @escaping @Sendable () -> UInt64
     ) {
         self.room = room
         self.rates = rates
@@ -50,6 +51,8 @@ package struct SyncHandler: Sendable {
         let replica: ReplicaID
         /// Where a large sync reads and writes.
         let bulk: (any DocumentStore)?
+        /// The documents and changed entries of the sync.
+        let size: Int
     }
 
     /// How far the handler has come with a document.
@@ -75,15 +78,23 @@ package struct SyncHandler: Sendable {
         let size = request.documents.reduce(0) { $0 + 1 + ($1.delta?.entries.count ?? 0) }
         let sender = Sender(
             caller: caller, replica: request.replica,
-            bulk: ring.bulkStore(size: size, username: caller.guest?.link.hex ?? caller.username))
+            bulk: ring.bulkStore(size: size, username: caller.guest?.link.hex ?? caller.username),
+            size: size)
         let steps = request.documents.map { judgeAtOnce($0, sender) }
         let isJudged = steps.allSatisfy { if case .begun = $0 { false } else { true } }
         if isJudged { return write(steps, sender, then) }
-        Task(executorPreference: executor) {
-            let judged = await steps.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
+        spawn(for: sender) {
+            let judged = await steps.concurrentMap(atOnce: GatewayLimits.smallReadsAtOnceMax) {
                 if case .begun(let part) = $0 { await judge(part, sender) } else { $0 }
             }
             write(judged, sender, then)
+        }
+    }
+
+    private func spawn(for sender: Sender, _ work: @escaping @Sendable () async -> Void) {
+        Task(executorPreference: executor ?? ServiceThread.shared) {
+            guard executor == nil else { return await work() }
+            await RequestExecutor.run(weight: sender.size * ListLimits.usualWeight, work)
         }
     }
 
@@ -206,13 +217,21 @@ package struct SyncHandler: Sendable {
         if settled.count == steps.count {
             return then(SyncResponse(serverTimeMilliseconds: now(), documents: settled))
         }
-        Task(executorPreference: executor) {
+        spawn(for: sender) {
             let told = Told()
-            let settled = await steps.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
+            let atOnce =
+                steps.allSatisfy(isSmall)
+                ? GatewayLimits.smallReadsAtOnceMax : GatewayLimits.readsAtOnceMax
+            let settled = await steps.concurrentMap(atOnce: atOnce) {
                 await pull($0, sender, told)
             }
             then(SyncResponse(serverTimeMilliseconds: now(), documents: settled))
         }
+    }
+
+    private func isSmall(_ step: Step) -> Bool {
+        guard case .pull(let part, _, _, _) = step else { return true }
+        return access.known(part.id, part.kind)?.weight ?? .max <= GatewayLimits.bulkReadWeightMax
     }
 
     /// Weight of everything that the answer contains so far.

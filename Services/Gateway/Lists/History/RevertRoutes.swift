@@ -1,3 +1,4 @@
+internal import Bus
 internal import GatewayDocuments
 internal import PlainText
 package import GatewayHTTP
@@ -10,14 +11,24 @@ internal import Ring
 
 /// The route `/v1/lists/{list}/revert`: `GET` shows what `POST` would make of the list.
 package struct RevertRoutes: Sendable {
-    private struct Reverted: Encodable {
+    private struct Reverted: JSONObject {
         let list: ListAnswer
         var restored: [String] = []
         var changed: [String] = []
         var removed: [String] = []
         var edits = 0
         var unknown = 0
-        @Nullable var undo: String? = nil
+        var undo: String?
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("changed", changed)
+            json.field("edits", Int64(edits))
+            json.field("list", list)
+            json.field("removed", removed)
+            json.field("restored", restored)
+            json.field("undo", undo)
+            json.field("unknown", Int64(unknown))
+        }
     }
 
     private static let path = ListRoutes.path + "/revert"
