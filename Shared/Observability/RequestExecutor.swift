@@ -34,7 +34,12 @@ package final class RequestExecutor: TaskExecutor {
     /// To be called before the current request works on more data. Does nothing outside `run`.
     package static func add(weight: Int) async {
         guard let (old, new) = current?.weight.add(weight, ordering: .relaxed) else { return }
-        if queue(for: old) !== queue(for: new) { await Task.yield() }
+        // Another task of the request may have added its weight while this one waited on the loop.
+        let present = ServiceThread.shared.loop.inEventLoop ? nil : queue(for: old)
+        guard present !== queue(for: new) else { return }
+        // Only this thread is sure to resume the task after it has suspended. After `Task.yield`
+        // it sometimes goes on where it is.
+        await withCheckedContinuation { task in execute(on: present) { task.resume() } }
     }
 
     /// For work without a task. Light work is done before this returns.
@@ -50,11 +55,12 @@ package final class RequestExecutor: TaskExecutor {
 
     package func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
-        let run = { @Sendable in job.runSynchronously(on: self.asUnownedTaskExecutor()) }
-        if let queue = Self.queue(for: weight.load(ordering: .relaxed)) {
-            queue.async(execute: run)
-        } else {
-            ServiceThread.shared.loop.execute(run)
+        Self.execute(on: Self.queue(for: weight.load(ordering: .relaxed))) {
+            job.runSynchronously(on: self.asUnownedTaskExecutor())
         }
+    }
+
+    private static func execute(on queue: DispatchQueue?, _ work: @escaping @Sendable () -> Void) {
+        if let queue { queue.async(execute: work) } else { ServiceThread.shared.loop.execute(work) }
     }
 }

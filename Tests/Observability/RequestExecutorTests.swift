@@ -20,6 +20,23 @@ struct RequestExecutorTests {
         }
     }
 
+    @Test(
+        "No task goes on with heavy work on the loop, however its threads and siblings are scheduled"
+    )
+    func always() async {
+        @Sendable func stays() async -> Bool {
+            await RequestExecutor.add(weight: 12 << 20)
+            return isOnLoop
+        }
+        for _ in 0..<300 {
+            await RequestExecutor.run {
+                async let sibling = stays()
+                let both = await [stays(), sibling]
+                #expect(both == [false, false])
+            }
+        }
+    }
+
     @Test("Lighter requests finish while the heaviest holds its thread")
     func besideHeavy() async {
         let release = DispatchSemaphore(value: 0)
