@@ -26,21 +26,21 @@ package struct ShardHandler: Sendable {
     /// Reading more would hold up the other reads of its batch.
     private static let lightWeightMax = 2 * RequestExecutor.loopWeightMax
 
-    private let lease: ShardLease
-    private let keeper: PlacementKeeper
+    let lease: ShardLease
+    let keeper: PlacementKeeper
     private let copy: PlacementKeeper.Copy
     private let sender: BusSender
     private let pool: PostgresPool
-    private let memory: ShardMemory
+    let memory: ShardMemory
     private let writer: ShardWriter
-    private let reader: ShardReader
+    let reader: ShardReader
     private let chores: ShardChores
     private let consumer: StreamConsumer
     private let stream: String
-    private let logger: Logger
+    let logger: Logger
     private let writes = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
     private let reads = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
-    private let heavyReads = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
+    let heavyReads = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
     private let surveys = ShardInbox(capacity: waitingMax, bytesMax: waitingBytesMax)
 
     package init(
@@ -141,7 +141,7 @@ package struct ShardHandler: Sendable {
     }
 
     /// The router then does without this shard. Orders, surveys and upkeep are repeated unasked.
-    private func turnAway(_ item: ShardInbox.Item) {
+    func turnAway(_ item: ShardInbox.Item) {
         for (from, _, kind, part) in item.parts where !part.isLate(now: BusClock.now) {
             switch kind {
             case .apply, .mend: reply(.applied, WriteResult(.unconfirmed).encoded, to: part, from)
@@ -172,7 +172,7 @@ package struct ShardHandler: Sendable {
         if !entries.isEmpty { sender.post(consumer.commandsForAck(entries)) }
     }
 
-    private func admission(of part: MessagePart, _ epoch: UInt64) -> Admission {
+    func admission(of part: MessagePart, _ epoch: UInt64) -> Admission {
         Admission(of: part.document, epoch: epoch, at: copy.shard.id, keeper.table)
     }
 
@@ -254,77 +254,6 @@ package struct ShardHandler: Sendable {
         try await commit(Array(batch[(batch.count / 2)...]))
     }
 
-    // MARK: - Reads
-
-    private struct Read {
-        var part: MessagePart
-        var from: String
-        var epoch: UInt64
-        var request: FetchRequest
-    }
-
-    private func read(_ items: [ShardInbox.Item], weightMax: Int) async throws {
-        let now = BusClock.now
-        var asked: [Read] = []
-        for (from, epoch, _, part) in items.flatMap(\.parts) where !part.isLate(now: now) {
-            let admission = admission(of: part, epoch)
-            if admission != .admitted {
-                let status: ReadResult.Status = admission == .stale ? .staleEpoch : .unreachable
-                reply(.fetched, ReadResult(status).encoded, to: part, from)
-            } else if let question = try? ReadPayload(decoding: part.payload) {
-                asked.append(
-                    Read(
-                        part: part, from: from, epoch: epoch,
-                        request: .init(document: part.document, question: question)))
-            } else {
-                reply(.fetched, ReadResult(.refused).encoded, to: part, from)
-            }
-        }
-        if !asked.isEmpty { try await answer(asked, weightMax) }
-    }
-
-    /// Answers reads. If that fails, the batch is split in halves, which are tried again: a single
-    /// unreadable document must not make the others fail, and some batches are only too large.
-    private func answer(_ all: [Read], _ weightMax: Int) async throws {
-        let now = BusClock.now
-        let asked = all.filter { !$0.part.isLate(now: now) }
-        if asked.isEmpty { return }
-        // This is asked before reading: a survey may make the shard whole while it reads.
-        let areBehind = asked.map { memory.isBehind($0.part.document) }
-        do throws(ShardFailure) {
-            let results = try await reader.fetch(asked.map(\.request), weightMax: weightMax)
-            guard lease.isValid else { throw ShardFailure.ownershipLost }
-            for ((ask, isBehind), result) in zip(zip(asked, areBehind), results) {
-                guard var result else { continue }
-                if isBehind, result.status == .found { result.status = .behind }
-                // The partition may have left, and have been deleted, while it was read.
-                if ask.epoch < keeper.epoch { result = ReadResult(.staleEpoch) }
-                reply(.fetched, result.encoded, to: ask.part, ask.from)
-            }
-            for (ask, result) in zip(asked, results) where result == nil { postpone(ask) }
-        } catch {
-            if case .ownershipLost = error { throw error }
-            let isTriedAgain = asked.count > 1 && error.isOfOneDocument
-            logger.log(
-                level: isTriedAgain ? .debug : .warning, "Reads failed",
-                metadata: ["error": "\(error)", "parts": "\(asked.count)"])
-            guard isTriedAgain else {
-                for ask in asked {
-                    reply(.fetched, ReadResult(.unreachable).encoded, to: ask.part, ask.from)
-                }
-                return
-            }
-            try await answer(Array(asked[..<(asked.count / 2)]), weightMax)
-            try await answer(Array(asked[(asked.count / 2)...]), weightMax)
-        }
-    }
-
-    private func postpone(_ read: Read) {
-        let envelope = Envelope(
-            kind: .fetch, from: read.from, epoch: read.epoch, parts: [read.part])
-        heavyReads.put(.init(envelope: envelope), now: BusClock.now).forEach(turnAway)
-    }
-
     // MARK: - Surveys and upkeep
 
     private func tell(_ items: [ShardInbox.Item]) async throws {
@@ -341,7 +270,7 @@ package struct ShardHandler: Sendable {
         }
     }
 
-    private func reply(
+    func reply(
         _ kind: MessageKind, _ payload: [UInt8], to part: MessagePart, _ instance: String
     ) {
         if !sender.post(
@@ -356,7 +285,7 @@ package struct ShardHandler: Sendable {
 extension ShardFailure {
     /// Whether the failure is due to the batch, because of one of its documents or its size.
     /// Otherwise the shard itself has a problem, and smaller batches would not help.
-    fileprivate var isOfOneDocument: Bool {
+    var isOfOneDocument: Bool {
         switch self {
         case .ownershipLost: false
         case .corrupt: true
