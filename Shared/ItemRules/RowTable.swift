@@ -41,8 +41,6 @@ struct RowTable {
 
     init(_ wishes: [Wish], today: CivilDate, kind: ListKind) {
         (self.today, listKind) = (today, kind)
-        rows.reserveCapacity(wishes.count)
-        places.reserveCapacity(wishes.count)
         let readings = wishes.map { read($0.draft) }
         if wishes.contains(where: { $0.draft.origin != nil || $0.draft.within != nil }) {
             for (wish, reading) in zip(wishes, readings) where wish.identity != .zero {

@@ -55,14 +55,8 @@ extension FileReader {
             options.layout ?? (options.columns != nil || options.headings != nil ? .table : found)
         switch layout {
         case .table:
-            let top = Self.sample(text, separator ?? 0)
-            let columns =
-                options.columns
-                ?? Headings.find(in: top).map { Headings.columns(top.lines[$0.index].cells) }
-            let most = columns?.contains(.list) == true ? Int.max : Self.rowsMax + 1
-            let grid = try Grid(text, separator: separator, most: most)
-            guard grid.lines.count < most else { throw Self.tooMany }
-            try read(grid)
+            if separator == nil { try Self.check(linesOf: text, areItems: true) }
+            try read(Grid(text, separator: separator))
         case .lists: try read(listsInLines: Grid(text, separator: separator ?? 0x2C))
         default: try read(lines: text, named: name)
         }

@@ -160,6 +160,9 @@ extension FileReader {
     }
 
     mutating func read(_ given: ItemTable, named name: Text?) throws(Unreadable) {
+        guard given.lines.count <= Self.rowsMax || given.columns.contains(.list) else {
+            throw Self.tooMany
+        }
         var table = given
         try settle(&table)
         var places: [Text: Int] = [:]

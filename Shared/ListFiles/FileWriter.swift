@@ -126,7 +126,7 @@ package struct FileWriter: Sendable {
                 if isExtended {
                     details += [
                         item.time?.text, list.settings.kind.name,
-                        list.settings.servings.map { String($0) },
+                        list.settings.servings.map { Text(number: $0).string },
                     ]
                 }
                 let cells =

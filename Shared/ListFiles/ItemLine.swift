@@ -69,7 +69,7 @@ package enum ItemLine {
             return [
                 draft.name, amount.unit, draft.note, draft.category, draft.due?.text,
                 draft.repetition?.rule,
-                String(amount.target), String(amount.acquired),
+                Text(number: amount.target).string, Text(number: amount.acquired).string,
             ].map { Text($0 ?? "") }
         }
         return texts(read) == texts(draft)

@@ -47,19 +47,21 @@ package struct Bytes: RandomAccessCollection, Hashable {
         return body(UnsafeBufferPointer(start: base + startIndex, count: count))
     }
 
-    // Several times as fast as those of `Collection`, which other modules cannot inline.
+    // Several times as fast as those of `Collection`, which other modules cannot inline. WebAssembly
+    // is compiled as one module.
+    #if !hasFeature(Embedded)
+        @inline(never) package func prefix(while isTaken: (UInt8) -> Bool) -> Bytes {
+            prefix(withBuffer { $0.firstIndex { !isTaken($0) } ?? $0.count })
+        }
 
-    @inline(never) package func prefix(while isTaken: (UInt8) -> Bool) -> Bytes {
-        prefix(withBuffer { $0.firstIndex { !isTaken($0) } ?? $0.count })
-    }
+        @inline(never) package func contains(where isWanted: (UInt8) -> Bool) -> Bool {
+            withBuffer { $0.contains(where: isWanted) }
+        }
 
-    @inline(never) package func contains(where isWanted: (UInt8) -> Bool) -> Bool {
-        withBuffer { $0.contains(where: isWanted) }
-    }
-
-    @inline(never) package func count(where isCounted: (UInt8) -> Bool) -> Int {
-        withBuffer { $0.count(where: isCounted) }
-    }
+        @inline(never) package func count(where isCounted: (UInt8) -> Bool) -> Int {
+            withBuffer { $0.count(where: isCounted) }
+        }
+    #endif
 
     package mutating func popFirst() -> UInt8? {
         guard startIndex < endIndex else { return nil }

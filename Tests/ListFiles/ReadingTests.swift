@@ -122,6 +122,12 @@ struct ReadingTests {
         #expect(told(start + String(repeating: "\ntea", count: 100_001), name) == "too_many 0")
     }
 
+    @Test("So are indented lines and headings")
+    func farTooMany() {
+        #expect(told(String(repeating: "  tea\n", count: 100_001), "a.txt") == "too_many 0")
+        #expect(told(String(repeating: "# tea\n", count: 100_001), "a.md") == "too_complex 0")
+    }
+
     @Test("Options say what a file leaves open")
     func options() {
         #expect(told("Item;Qty\nrice;1.500", "a.csv") { $0.decimal = .comma } == "rice (0 of 1500)")
