@@ -7,7 +7,7 @@ package struct BulkPace: Sendable, Equatable {
     private static let attentionMilliseconds: UInt64 = 5_000
     /// Such a slice holds up an edit hardly longer than another edit would.
     private static let smallSliceBytes = 4 << 10
-    private static let restFactorMax = 8.0
+    private static let restFactorMax = 5.0
     /// A ring that is slow because of other work would otherwise starve the bulk.
     private static let restMax = Duration.milliseconds(100)
 

@@ -114,7 +114,7 @@ struct BulkLineTests {
         let rests = [0, 6_000, 8_000].map {
             pace(lastEdit: 9_000, waited: $0).rest(after: .milliseconds(10))
         }
-        #expect(rests.map { ($0 / .milliseconds(1)).rounded() } == [80, 80, 40])
+        #expect(rests.map { ($0 / .milliseconds(1)).rounded() } == [50, 50, 25])
         let slices = [1, 5, 1_000].map {
             pace(lastEdit: 9_000, waited: 9_900, accounts: $0).sliceBytes
         }
