@@ -441,7 +441,7 @@ let package = Package(
                     "Abuse", "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", "ZeroMQ",
                     argumentParser, logging, nioCore, nioHTTP1, nioPosix,
-                ], path: "Tests/Load", exclude: ["README.md", "peers", "peers.svg"],
+                ], path: "Tests/Load", exclude: ["README.md", "peers", "sections", "peers.svg"],
                 // scripts/test only checks that it compiles.
                 swiftSettings: Context.environment["LARDER_BUILD_BENCH"] == "unoptimised"
                     ? unoptimised : settings),

@@ -104,6 +104,10 @@ class Stack:
         self._done("pg_dump", "-Fc", "-f", str(path), self._postgres())
         return path
 
+    def checkpoint(self) -> None:
+        """Has Postgres write now what it would spread over the next minutes."""
+        self._done("psql", self._postgres(), "-qc", "checkpoint")
+
     def restore(self, backup: Path) -> None:
         """Restores a backup of Postgres. All other services are stopped meanwhile, except Redis."""
         for running in (self.home / "run").glob("*.pid"):

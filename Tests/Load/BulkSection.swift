@@ -71,7 +71,7 @@ struct BulkSection: Section {
     {
         var layouts = [Stack.Layout.measured]
         if let release = bench.release { layouts.append(.measured(release: release)) }
-        var times = layouts.map { _ in (whole: [Double](), sending: [Double]()) }
+        var times = layouts.map { _ in (whole: [Double](), sending: [Double](), first: [Double]()) }
         for round in 1...bench.rounds {
             bench.progress("an import on an idle server, round \(round)")
             for (index, layout) in layouts.enumerated() {
@@ -80,19 +80,21 @@ struct BulkSection: Section {
                     let sending = try await work.send()
                     times[index].whole.append(work.savingSeconds + sending)
                     times[index].sending.append(sending)
+                    times[index].first.append(try await work.firstSync())
                 }
             }
         }
-        for (label, values) in [
-            ("an import on an idle server", times.map(\.whole.median)),
-            ("its sending alone", times.map(\.sending.median)),
+        for (label, values, most) in [
+            ("an import on an idle server", times.map(\.whole.median), 0.4),
+            ("its sending alone", times.map(\.sending.median), 1.1),
+            ("a first sync of it", times.map(\.first.median), 0.4),
         ] {
             let peers = values.dropFirst().map { Peer("the release", $0) }
             report.add(
                 section: title,
                 Figure(
                     label: label, value: values[0], unit: "s", peers: peers,
-                    goals: peers.isEmpty ? [] : [.atMostOfPeer(1.1)]))
+                    goals: peers.isEmpty ? [] : [.atMostOfPeer(most)]))
         }
         return times[0].sending.median
     }

@@ -15,7 +15,7 @@ struct Import {
         savingSeconds = try await seconds(["import", file, "--offline"])
     }
 
-    func send() async throws -> Double { try await seconds(["import", file]) }
+    func send() async throws -> Double { try await seconds(["sync", "--patience", "30"]) }
 
     /// The seconds until a new device of the account has all of it.
     func firstSync() async throws -> Double {

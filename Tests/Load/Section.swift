@@ -26,6 +26,8 @@ struct Bench: Sendable {
     /// Where CouchDB is, if it is installed.
     let couchdb: String
 
+    var hasCouchDB: Bool { FileManager.default.isExecutableFile(atPath: "\(couchdb)/bin/couchdb") }
+
     /// Of how many measurements the median is taken.
     var rounds: Int { quick ? 1 : 3 }
 

@@ -5,7 +5,11 @@ internal import TestSupport
 /// CouchDB nodes on the loopback with one database, `lists`. Every node has a copy, and a write is
 /// answered when most have synced it to disk.
 struct CouchCluster {
+    /// With one shard, all writers share a commit. Two are the default.
+    static let shardCounts = [1, 2]
+
     let ports: [Int]
+    private let shards: Int
     private let folder: TemporaryDirectory
     private let password = UUID().uuidString
     private var processes: [ChildProcess] = []
@@ -14,10 +18,10 @@ struct CouchCluster {
     var database: String { "http://127.0.0.1:\(ports[0])/lists" }
 
     static func running<Result>(
-        _ home: String, nodes: Int, _ body: (CouchCluster) async throws -> Result
+        _ home: String, nodes: Int, shards: Int, _ body: (CouchCluster) async throws -> Result
     ) async throws -> Result {
         var cluster = CouchCluster(
-            ports: try (0..<nodes).map { _ in try LoopbackPort.free() },
+            ports: try (0..<nodes).map { _ in try LoopbackPort.free() }, shards: shards,
             folder: try TemporaryDirectory("couch"))
         // If anything throws, the processes end with their objects.
         try cluster.start(home)
@@ -100,14 +104,13 @@ struct CouchCluster {
         }
     }
 
-    /// With one shard, all writers share a commit.
     private func settings(_ port: Int) -> String {
         """
         [couchdb]
         database_dir = \(folder.file("\(port)").path)
         view_index_dir = \(folder.file("\(port)").path)
         [cluster]
-        q = 1
+        q = \(shards)
         n = \(ports.count)
         [chttpd]
         port = \(port)

@@ -10,56 +10,55 @@ struct CouchSection: Section {
     private static let batch = 50
 
     static func run(_ bench: Bench, _ report: inout Report) async throws {
-        guard FileManager.default.isExecutableFile(atPath: "\(bench.couchdb)/bin/couchdb") else {
+        guard bench.hasCouchDB else {
             return report.note(section: title, "Left out: CouchDB is not in `\(bench.couchdb)`.")
         }
         var copy = report
         defer { report = copy }
-        try await CouchCluster.running(bench.couchdb, nodes: 3) { couch in
-            try await Stack.loaded { stack, fleet in
-                try await singles(fleet, couch, bench, &copy)
-                try await batches(fleet, couch, bench, &copy)
-                try await live(stack, fleet, couch, bench, &copy)
+        let shards = CouchCluster.shardCounts
+        try await CouchCluster.running(bench.couchdb, nodes: 3, shards: shards[0]) { one in
+            try await CouchCluster.running(bench.couchdb, nodes: 3, shards: shards[1]) { other in
+                try await Stack.loaded { stack, fleet in
+                    try await singles(fleet, [one, other], bench, &copy)
+                    try await batches(fleet, [one, other], bench, &copy)
+                    try await live(stack, fleet, [one, other], bench, &copy)
+                }
             }
-        }
-        guard let baskets = bench.baskets else {
-            return copy.note(
-                section: title, "The first sync was left out: `--baskets` names no file.")
-        }
-        try await CouchCluster.running(bench.couchdb, nodes: 3) { couch in
-            try await Stack.run(.measured) { try await stored(baskets, $0, couch, bench, &copy) }
         }
     }
 
-    /// Lets the two take turns, and reports their medians.
+    /// Lets all take turns, and reports Larder's median beside the better one of CouchDB.
     @discardableResult
     private static func compare(
         _ label: String, in unit: String, _ goal: Goal, _ bench: Bench, _ report: inout Report,
-        ours: () async throws -> Double, theirs: () async throws -> Double
+        _ clusters: [CouchCluster], ours: () async throws -> Double,
+        theirs: (CouchCluster) async throws -> Double
     ) async throws -> (ours: Double, theirs: Double) {
-        var (larder, couch) = ([Double](), [Double]())
+        var (larder, couch) = ([Double](), clusters.map { _ in [Double]() })
         for round in 1...bench.rounds {
             bench.progress("\(label), round \(round)")
-            couch.append(try await theirs())
+            for index in clusters.indices { couch[index].append(try await theirs(clusters[index])) }
             larder.append(try await ours())
         }
+        let medians = couch.map(\.median).sorted()
+        let best = if case .atLeastOfPeer = goal { medians[medians.count - 1] } else { medians[0] }
         report.add(
             section: title, label: label, value: larder.median, unit: unit,
-            peer: Peer("CouchDB", couch.median), goal: goal)
-        return (larder.median, couch.median)
+            peer: Peer("CouchDB", best), goal: goal)
+        return (larder.median, best)
     }
 
     private static func singles(
-        _ fleet: Fleet, _ couch: CouchCluster, _ bench: Bench, _ report: inout Report
+        _ fleet: Fleet, _ couch: [CouchCluster], _ bench: Bench, _ report: inout Report
     ) async throws {
         let time = bench.duration(seconds: 5)
         var rates: [(ours: Double, theirs: Double)] = []
         for count in connections {
             let both = try await compare(
                 ThroughputSection.label(count), in: "edits/s", .atLeastOfPeer(count == 64 ? 5 : 1),
-                bench, &report,
+                bench, &report, couch,
                 ours: { try await rate(fleet.push(connections: count, measured: time)) },
-                theirs: { try await rate(couch.edit(connections: count, items: 1, measured: time)) }
+                theirs: { try await rate($0.edit(connections: count, items: 1, measured: time)) }
             )
             rates.append(both)
         }
@@ -82,28 +81,28 @@ struct CouchSection: Section {
     }
 
     private static func batches(
-        _ fleet: Fleet, _ couch: CouchCluster, _ bench: Bench, _ report: inout Report
+        _ fleet: Fleet, _ couch: [CouchCluster], _ bench: Bench, _ report: inout Report
     ) async throws {
         let time = bench.duration(seconds: 5)
         try await compare(
             "edits of \(batch) items at once, 64 connections", in: "edits/s", .atLeastOfPeer(1),
-            bench, &report,
+            bench, &report, couch,
             ours: {
                 try await rate(
                     fleet.push(connections: 64, items: batch, editsPerPush: batch, measured: time))
-            }, theirs: { try await rate(couch.edit(connections: 64, items: batch, measured: time)) }
+            }, theirs: { try await rate($0.edit(connections: 64, items: batch, measured: time)) }
         )
     }
 
     private static func live(
-        _ stack: Stack, _ fleet: Fleet, _ couch: CouchCluster, _ bench: Bench,
+        _ stack: Stack, _ fleet: Fleet, _ couch: [CouchCluster], _ bench: Bench,
         _ report: inout Report
     ) async throws {
         try await compare(
-            "an edit to another device, p50", in: "ms", .atMostOfPeer(1), bench, &report,
+            "an edit to another device, p50", in: "ms", .atMostOfPeer(1), bench, &report, couch,
             ours: { try await LiveSection.measure(stack, fleet, bench).quantile(0.5) },
             theirs: {
-                try await couch.follow(
+                try await $0.follow(
                     perSecond: LiveSection.editsPerSecond, measured: bench.duration(seconds: 10)
                 ).quantile(0.5)
             })
@@ -112,54 +111,5 @@ struct CouchSection: Section {
     private static func rate(_ run: PushRun) throws -> Double {
         try run.requireNoFailures()
         return run.editsPerSecond
-    }
-
-    /// Takes deployments that hold nothing else.
-    private static func stored(
-        _ baskets: String, _ stack: Stack, _ couch: CouchCluster, _ bench: Bench,
-        _ report: inout Report
-    ) async throws {
-        let work = try await Import(baskets, at: stack)
-        _ = try await work.send()
-        let count = try await couch.store(baskets: baskets)
-        try await compare(
-            "a new device's first sync of the baskets", in: "s", .atMostOfPeer(1), bench, &report,
-            ours: { try await work.firstSync() },
-            theirs: {
-                try await CouchCluster.running(bench.couchdb, nodes: 1) {
-                    try await $0.replicate(count, from: couch)
-                }
-            })
-        let processes =
-            stack.layout.services.compactMap(stack.processID(of:)) + [stack.redis.processID]
-            + stack.zones.map(\.processID)
-        var disk = 0
-        for zone in stack.zones {
-            disk += try await Postgres.value(
-                "SELECT sum(pg_total_relation_size(relid))::bigint FROM pg_stat_user_tables",
-                at: zone)
-        }
-        for (label, ours, theirs) in [
-            ("memory of all servers then", try memory(processes), try memory(couch.processIDs)),
-            ("disk of the three copies", Double(disk), try couch.diskBytes()),
-        ] {
-            report.add(
-                section: title, label: label, value: ours / 1e6, unit: "MB",
-                peer: Peer("CouchDB", theirs / 1e6), goal: .atMostOfPeer(1))
-        }
-    }
-
-    /// The proportional set size of processes and their children, which counts shared pages once.
-    private static func memory(_ processes: [Int32]) throws -> Double {
-        try processes.reduce(0) { sum, id in
-            func read(_ name: String) throws -> String {
-                try String(contentsOfFile: "/proc/\(id)/\(name)", encoding: .utf8)
-            }
-            let kilobytes = try read("smaps_rollup").firstMatch(of: /Pss: +(\d+) kB/)?.1 ?? ""
-            let children = try read("task/\(id)/children").split(separator: " ").compactMap {
-                Int32($0)
-            }
-            return try sum + (Double(kilobytes) ?? 0) * 1_024 + memory(children)
-        }
     }
 }

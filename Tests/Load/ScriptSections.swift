@@ -1,0 +1,102 @@
+internal import Foundation
+internal import TestStack
+internal import TestSupport
+
+/// Measures what the largest inputs cost, and what others notice of them.
+struct IsolationSection: Section {
+    static let name = "isolation"
+
+    static func run(_ bench: Bench, _ report: inout Report) async throws {
+        try await Stack.run(.measured) { stack in
+            guard let release = bench.release else {
+                return try await report.add(script: name, "The largest inputs", bench, [stack])
+            }
+            try await Stack.run(.measured(release: release)) {
+                try await report.add(script: name, "The largest inputs", bench, [stack, $0])
+            }
+        }
+    }
+}
+
+/// Measures how long each route holds the event loops.
+struct LagSection: Section {
+    static let name = "lag"
+
+    static func run(_ bench: Bench, _ report: inout Report) async throws {
+        try await Stack.run(.measured) {
+            try await report.add(script: name, "The longest lag of an event loop", bench, [$0])
+        }
+    }
+}
+
+/// Compares the tables of a shard with denser ones.
+struct LayoutsSection: Section {
+    static let name = "layouts"
+
+    static func run(_ bench: Bench, _ report: inout Report) async throws {
+        guard bench.baskets != nil else {
+            return report.note(section: name, "Left out: `--baskets` names no file.")
+        }
+        try await Stack.run(.measured) {
+            try await report.add(script: name, "Layouts of a shard", bench, [$0])
+        }
+    }
+}
+
+/// Measures what idle servers write to disk.
+struct IdleSection: Section {
+    static let name = "idle"
+
+    static func run(_ bench: Bench, _ report: inout Report) async throws {
+        try await report.add(script: name, "At rest", bench, [])
+    }
+}
+
+extension Report {
+    private struct Line: Decodable {
+        let label, unit: String
+        let value: Double
+        let peer: String?
+        let peerValue, most: Double?
+    }
+
+    /// Runs a script of the folder `sections`, and adds the figures that it prints. See `harness.py`.
+    fileprivate mutating func add(
+        script: String, _ title: String, _ bench: Bench, _ stacks: [Stack]
+    ) async throws {
+        guard let python = bench.python else {
+            return note(section: title, "Left out: `scripts/bench` installs what it needs.")
+        }
+        let orders = try JSONSerialization.data(withJSONObject: [
+            "rounds": bench.rounds, "baskets": bench.baskets ?? "", "stacks": stacks.map(\.facts),
+        ])
+        let path = bench.folder.appending(path: "sections/\(script).py").path
+        let result = try await CommandResult.of(
+            python, ["-B", path, String(decoding: orders, as: UTF8.self)],
+            environment: ["PYTHONPATH": Checkout.file("Tests/Browser").path])
+        for text in result.output.split(separator: "\n") {
+            let line = try JSONDecoder().decode(Line.self, from: Data(text.utf8))
+            let peers = line.peerValue.map { [Peer(line.peer ?? "", $0)] } ?? []
+            let goals: [Goal] =
+                line.most.map { [peers.isEmpty ? .atMost($0) : .atMostOfPeer($0)] } ?? []
+            add(
+                section: title,
+                Figure(
+                    label: line.label, value: line.value, unit: line.unit, peers: peers,
+                    goals: goals))
+        }
+        guard result.status == 0 else { throw TestSupportError("\(path) failed: \(result.errors)") }
+    }
+}
+
+extension Stack {
+    fileprivate var facts: [String: Any] {
+        [
+            "url": address, "live": liveAddress, "gateway_pid": processID(of: "gateway") ?? 0,
+            "larder": layout.release.map { "\($0)/larder" } ?? Programs.path("larder"),
+            "postgres": postgres.url, "postgres_pid": postgres.processID,
+            "health": Dictionary(
+                uniqueKeysWithValues: layout.services.map { ($0, healthAddress(of: $0)) }),
+        ]
+    }
+}
