@@ -212,6 +212,7 @@ struct LoginTests {
         let ada = UserID(high: 1, low: 1)
         #expect(rates.admit(ada, now: 1_000))
         rates.charge(ada, bytes: 200 * GatewayLimits.bytesPerRequest)
+        #expect(rates.secondsToAsk(ada, now: 1_000) == 11)
         #expect(!rates.admit(ada, now: 1_000) && !rates.admit(ada, now: 11_000))
         #expect(rates.admit(ada, now: 11_200))
     }

@@ -38,7 +38,10 @@ package struct Authenticator: Sendable {
         try requireClock()
         let caller = Caller(try await claims(of: token), trace)
         if isFull() { throw APIError.full }
-        guard rates.admit(caller.rated, now: now()) else { throw APIError.tooManyRequests }
+        guard rates.admit(caller.rated, now: now()) else {
+            throw APIError.tooManyRequests(
+                waitSeconds: rates.secondsToAsk(caller.rated, now: now()))
+        }
         if let guest = caller.guest {
             do {
                 _ = try await links.open(

@@ -83,9 +83,12 @@ extension APIError {
         .limitExceeded,
         "A list has at most \(ListLimits.members) members and invitations. Remove some that are no longer needed."
     )
-    package static let tooManyRequests = APIError(
-        .rateLimited,
-        "Your devices ask for more than this server does for one person. Try again in a moment.")
+    package static func tooManyRequests(waitSeconds: Int) -> APIError {
+        APIError(
+            .rateLimited,
+            "Your devices ask for more than this server does for one person. Try again in a moment.",
+            retryAfterSeconds: max(1, waitSeconds))
+    }
     package static func wroteTooMuch(waitSeconds: Int) -> APIError {
         APIError(
             .rateLimited,

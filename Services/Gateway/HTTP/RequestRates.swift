@@ -41,6 +41,13 @@ package final class RequestRates: Sendable {
         }
     }
 
+    /// How many seconds it takes until `admit` lets the person in again.
+    package func secondsToAsk(_ user: UserID, now: UInt64) -> Int {
+        Self.seconds(requests.withLock { $0.wait(of: user, now: now * 1_000) })
+    }
+
+    private static func seconds(_ wait: UInt64) -> Int { Int((wait + second - 1) / second) }
+
     /// Counts a large request or a long answer as further requests: the person has to wait longer
     /// before the next one.
     package func charge(_ user: UserID, documents: Int = 0, bytes: Int) {
@@ -55,8 +62,7 @@ package final class RequestRates: Sendable {
     /// written too much today.
     package func secondsToWrite(_ user: UserID, now: UInt64) -> Int {
         guard isLimited else { return 0 }
-        let wait = writes.withLock { $0.wait(of: user, now: now * 1_000) }
-        return Int((wait + Self.second - 1) / Self.second)
+        return Self.seconds(writes.withLock { $0.wait(of: user, now: now * 1_000) })
     }
 
     /// Counts what was saved: the texts, and a row of the log for each operation.
