@@ -245,8 +245,11 @@ start_redis() {
     LARDER_REDIS_BIND=127.0.0.1 LARDER_REDIS_PORT="$(port redis)" LARDER_REDIS_FOLDER="$LARDER_HOME/redis" \
       start redis "$ROOT/compose/servers/larder-redis"
   )
-  await 20 Redis redis_answers
+  await 20 Redis redis_answers_or_ended
+  running redis || die "Redis has ended: $(tail -n 1 "$LARDER_HOME/logs/redis.log"); see $LARDER_HOME/logs"
 }
+
+redis_answers_or_ended() { ! running redis || redis_answers; }
 
 redis_answers() {
   running redis && REDISCLI_AUTH="$(secret redis-operator)" redis-cli -e -p "$(port redis)" --user operator ping

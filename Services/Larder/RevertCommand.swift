@@ -10,7 +10,8 @@ struct RevertCommand: AsyncParsableCommand {
         abstract: "Put a list back as it was, or take back what one person or link has done.",
         discussion: """
             For owners. It makes ordinary edits, and prints how to undo them. Members, links and the trash stay as \
-            they are. Example: larder revert Party --since "2027-01-31 14:05" --by Gil --dry-run
+            they are, and so does the copy of an item that was moved to another list. \
+            Example: larder revert Party --since "2027-01-31 14:05" --by Gil --dry-run
             """)
 
     @OptionGroup var device: DeviceOptions

@@ -34,6 +34,10 @@ struct SyncCommand: AsyncParsableCommand {
         let status = try await store.status()
         let held = status.refused.count(where: \.waitsForRoom)
         let lost = status.troubles.filter { TroubleWords.isLoss($0.status) }
+        let obstacle = status.troubles.first { trouble in
+            status.waiting.contains { $0.list == trouble.list }
+        }
+        .map { "\($0.name) is \(TroubleWords.short($0.status))" }
         let reason: String? =
             switch report.outcome {
             case .complete where !lost.isEmpty:
@@ -41,7 +45,8 @@ struct SyncCommand: AsyncParsableCommand {
             case .complete:
                 report.refusalWords
                     ?? (held > 0 ? "\(held) more wait for room · see: larder status" : nil)
-                    ?? (report.pending > 0 ? "not taken for now · see: larder status" : nil)
+                    ?? (report.pending > 0
+                        ? "\(obstacle ?? "not taken for now") · see: larder status" : nil)
             case .unfinished(let why), .refused(let why): why
             case .signedOut:
                 "Your session has ended. Log in again with: larder login \(store.username)"

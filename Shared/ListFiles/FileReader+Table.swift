@@ -160,9 +160,8 @@ extension FileReader {
     }
 
     mutating func read(_ given: ItemTable, named name: Text?) throws(Unreadable) {
-        guard given.lines.count <= Self.rowsMax || given.columns.contains(.list) else {
-            throw Self.tooMany
-        }
+        let hasLists = given.columns.contains(.list)
+        guard hasLists || given.lines.count <= Self.rowsMax else { throw Self.tooMany }
         var table = given
         try settle(&table)
         var places: [Text: Int] = [:]

@@ -137,6 +137,11 @@ def test_keys_survive_each_change_between_snapshots_and_the_append_only_file():
         assert [found.read_bytes() for found in folder.glob("damaged-*/*.aof")] == [damaged]
 
 
+def test_a_wrong_setting_of_redis_is_named():
+    with deployed(TODAY, LARDER_REDIS_SAVE_HOURS="daily") as servers:
+        assert "from 0 to 99, not daily" in servers.shell("(start_redis) 2>&1 || true")
+
+
 def test_a_crash_back_to_a_snapshot_loses_no_edit_and_revives_no_session():
     with deployed(TODAY, LARDER_REDIS_SAVE_HOURS="24") as servers:
         servers.up()

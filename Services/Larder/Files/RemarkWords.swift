@@ -11,7 +11,8 @@ extension Remark<FileProblem> {
         return switch code {
         case .noItems: "The file is empty, or has no items."
         case .tooLarge: "The file is larger than \(value ?? "") MiB, or is when it is unpacked."
-        case .tooComplex: "The file is nested too deeply, or has too many lines, cells or values."
+        case .tooComplex:
+            "The file is nested too deeply, or has too many lines, cells or values. The limits are 32 levels, 2 million lines or cells, 100,000 headings and 4 million values."
         case .tooLong: "\(place) has a text that is too long for an item: \(quoted)"
         case .tooMany: "A list holds at most \(value ?? "") items, and the file has a longer one."
         case .notText: "The file is not text, and no workbook (xlsx) or archive with lists\(part)."
