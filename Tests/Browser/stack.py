@@ -104,8 +104,10 @@ class Stack:
         self._done("pg_dump", "-Fc", "-f", str(path), self._postgres())
         return path
 
-    def checkpoint(self) -> None:
-        """Has Postgres write now what it would spread over the next minutes."""
+    def settle(self) -> None:
+        """Has a new Postgres vacuum and write now what it would spread over its first minutes."""
+        for work in "--analyze", "--freeze":
+            self._done("vacuumdb", "--all", work, "--maintenance-db", self._postgres())
         self._done("psql", self._postgres(), "-qc", "checkpoint")
 
     def restore(self, backup: Path) -> None:

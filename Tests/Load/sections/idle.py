@@ -46,7 +46,7 @@ def main():
         rates = {home: [], usual: []}
         time.sleep(SECONDS / 2)
         for stack in rates:
-            stack.checkpoint()
+            stack.settle()
         time.sleep(20)
         for _ in ROUNDS:
             before = {stack: megabytes(stack) for stack in rates}
