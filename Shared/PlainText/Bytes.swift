@@ -13,14 +13,44 @@ package struct Bytes: RandomAccessCollection, Hashable {
         deinit { start.deallocate() }
     }
 
-    /// Nil for a literal.
-    private var buffer: Buffer?
-    private var base: UnsafePointer<UInt8>
-    package private(set) var startIndex, endIndex: Int
+    private struct Slice {
+        /// Nil for a literal.
+        var buffer: Buffer?
+        var base: UnsafePointer<UInt8>
+        var start, end: Int
+    }
+
+    #if hasFeature(Embedded)
+        // One pointer is passed and returned in a register. Copying four words through memory would
+        // be a tenth of the WebAssembly modules.
+        private final class Box {
+            var slice: Slice
+
+            init(_ slice: Slice) { self.slice = slice }
+        }
+
+        private var box: Box
+        private var slice: Slice {
+            _read { yield box.slice }
+            _modify {
+                if !isKnownUniquelyReferenced(&box) { self = Bytes(box.slice) }
+                yield &box.slice
+            }
+        }
+
+        @inline(never) private init(_ slice: Slice) { box = Box(slice) }
+    #else
+        private var slice: Slice
+
+        private init(_ slice: Slice) { self.slice = slice }
+    #endif
+
+    package var startIndex: Int { slice.start }
+    package var endIndex: Int { slice.end }
 
     /// - Parameter literal: written as a string, so that it has an address.
     init(_ literal: StaticString) {
-        (base, startIndex, endIndex) = (literal.utf8Start, 0, literal.utf8CodeUnitCount)
+        self.init(Slice(base: literal.utf8Start, start: 0, end: literal.utf8CodeUnitCount))
     }
 
     package init() { self.init("") }
@@ -32,19 +62,20 @@ package struct Bytes: RandomAccessCollection, Hashable {
 
     package subscript(index: Int) -> UInt8 {
         precondition(startIndex <= index && index < endIndex)
-        return withExtendedLifetime(buffer) { base[index] }
+        return withExtendedLifetime(self) { slice.base[index] }
     }
 
     package subscript(range: Range<Int>) -> Bytes {
         precondition(startIndex <= range.lowerBound && range.upperBound <= endIndex)
-        var part = self
-        (part.startIndex, part.endIndex) = (range.lowerBound, range.upperBound)
-        return part
+        return Bytes(
+            Slice(
+                buffer: slice.buffer, base: slice.base, start: range.lowerBound,
+                end: range.upperBound))
     }
 
     package func withBuffer<Result>(_ body: (UnsafeBufferPointer<UInt8>) -> Result) -> Result {
-        defer { withExtendedLifetime(buffer) {} }
-        return body(UnsafeBufferPointer(start: base + startIndex, count: count))
+        defer { withExtendedLifetime(self) {} }
+        return body(UnsafeBufferPointer(start: slice.base + startIndex, count: count))
     }
 
     // Several times as fast as those of `Collection`, which other modules cannot inline. WebAssembly
@@ -63,9 +94,15 @@ package struct Bytes: RandomAccessCollection, Hashable {
         }
     #endif
 
+    /// Drops the bytes before the index.
+    mutating func advance(to index: Int) {
+        precondition(startIndex <= index && index <= endIndex)
+        if index > startIndex { slice.start = index }
+    }
+
     package mutating func popFirst() -> UInt8? {
         guard startIndex < endIndex else { return nil }
-        defer { startIndex += 1 }
+        defer { slice.start += 1 }
         return self[startIndex]
     }
 
@@ -84,14 +121,15 @@ package struct Bytes: RandomAccessCollection, Hashable {
 
     /// Returns where the new bytes go.
     private mutating func extend(by more: Int) -> UnsafeMutablePointer<UInt8> {
-        if !isKnownUniquelyReferenced(&buffer) || endIndex + more > buffer?.capacity ?? 0 {
+        if !isKnownUniquelyReferenced(&slice.buffer)
+            || endIndex + more > slice.buffer?.capacity ?? 0
+        {
             let larger = Buffer(capacity: Swift.max(32, count + Swift.max(count, more)))
-            larger.start.update(from: base + startIndex, count: count)
-            (base, startIndex, endIndex) = (UnsafePointer(larger.start), 0, count)
-            buffer = larger
+            larger.start.update(from: slice.base + startIndex, count: count)
+            slice = Slice(buffer: larger, base: larger.start, start: 0, end: count)
         }
-        endIndex += more
-        return UnsafeMutablePointer(mutating: base + endIndex - more)
+        slice.end += more
+        return UnsafeMutablePointer(mutating: slice.base + endIndex - more)
     }
 
     /// Whether `other` stands at the index, which may be any.

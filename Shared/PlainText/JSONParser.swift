@@ -28,13 +28,14 @@ private struct JSONParser {
     }
 
     mutating func peek() -> UInt8? {
-        rest = rest.drop { $0 == 32 || $0 == 10 || $0 == 13 || $0 == 9 }
+        rest.advance(
+            to: rest.firstIndex { $0 != 32 && $0 != 10 && $0 != 13 && $0 != 9 } ?? rest.endIndex)
         return rest.first
     }
 
     private mutating func take(_ sign: Unicode.Scalar) -> Bool {
         guard peek() == UInt8(ascii: sign) else { return false }
-        rest = rest.dropFirst()
+        _ = rest.popFirst()
         return true
     }
 

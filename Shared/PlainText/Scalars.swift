@@ -59,11 +59,14 @@ extension Unicode.Scalar {
 
 extension Text {
     @inline(never) package var first: Unicode.Scalar? {
-        var rest = self
-        return rest.popFirst()
+        var index = bytes.startIndex
+        return scalar(at: &index)
     }
 
-    @inline(never) package var last: Unicode.Scalar? { Text(bytes: bytes.suffix(lastCount)).first }
+    @inline(never) package var last: Unicode.Scalar? {
+        var index = bytes.endIndex - min(count, lastCount)
+        return scalar(at: &index)
+    }
 
     private var lastCount: Int {
         var length = 1
@@ -71,26 +74,43 @@ extension Text {
         return length
     }
 
-    /// A byte that is not UTF-8 counts as a replacement character.
-    @inline(never) package mutating func popFirst() -> Unicode.Scalar? {
-        guard let lead = bytes.popFirst() else { return nil }
+    /// Advances the index. Loops use this, because in WebAssembly each slice is an allocation.
+    @inline(never) private func scalar(at index: inout Int) -> Unicode.Scalar? {
+        guard index < bytes.endIndex else { return nil }
+        let lead = bytes[index]
+        index += 1
         guard lead >= 0x80 else { return Unicode.Scalar(lead) }
         let more = (~lead).leadingZeroBitCount - 1
-        let rest = bytes.prefix(more)
-        guard 1...3 ~= more, rest.count == more, rest.allSatisfy({ $0 & 0xC0 == 0x80 }) else {
-            return "\u{FFFD}"
+        guard 1...3 ~= more, index + more <= bytes.endIndex else { return "\u{FFFD}" }
+        var value = UInt32(lead & (0x3F >> more))
+        for next in index..<index + more {
+            guard bytes[next] & 0xC0 == 0x80 else { return "\u{FFFD}" }
+            value = value << 6 | UInt32(bytes[next] & 0x3F)
         }
-        bytes = bytes.dropFirst(more)
-        let value = rest.reduce(UInt32(lead & (0x3F >> more))) { $0 << 6 | UInt32($1 & 0x3F) }
+        index += more
         return Unicode.Scalar(value) ?? "\u{FFFD}"
+    }
+
+    @inline(never) private func index(from start: Int, while test: (Unicode.Scalar) -> Bool) -> Int
+    {
+        var (end, next) = (start, start)
+        while let scalar = scalar(at: &next), test(scalar) { end = next }
+        return end
+    }
+
+    /// A byte that is not UTF-8 counts as a replacement character.
+    @inline(never) package mutating func popFirst() -> Unicode.Scalar? {
+        var index = bytes.startIndex
+        let first = scalar(at: &index)
+        bytes.advance(to: index)
+        return first
     }
 
     /// Takes the scalars at the beginning for which `test` holds.
     @inline(never) package mutating func pop(while test: (Unicode.Scalar) -> Bool) -> Text {
-        var (next, left) = (self, count)
-        while let scalar = next.popFirst(), test(scalar) { left = next.count }
-        defer { bytes = bytes.suffix(left) }
-        return dropLast(left)
+        let taken = bytes[..<index(from: bytes.startIndex, while: test)]
+        bytes.advance(to: taken.endIndex)
+        return Text(bytes: taken)
     }
 
     @inline(never) package mutating func append(_ scalar: Unicode.Scalar) {
@@ -99,15 +119,13 @@ extension Text {
     }
 
     @inline(never) package func contains(where test: (Unicode.Scalar) -> Bool) -> Bool {
-        var rest = self
-        _ = rest.pop { !test($0) }
-        return !rest.isEmpty
+        index(from: bytes.startIndex) { !test($0) } < bytes.endIndex
     }
 
     /// Replaces each scalar, or leaves it out.
     @inline(never) package func mapped(_ change: (Unicode.Scalar) -> Unicode.Scalar?) -> Text {
-        var (result, rest) = (Text(), self)
-        while let scalar = rest.popFirst() {
+        var (result, index) = (Text(), bytes.startIndex)
+        while let scalar = scalar(at: &index) {
             if let changed = change(scalar) { result.append(changed) }
         }
         return result
@@ -115,7 +133,7 @@ extension Text {
 
     @inline(never) package func trimming(_ test: (Unicode.Scalar) -> Bool) -> Text {
         var rest = self
-        _ = rest.pop(while: test)
+        rest.bytes.advance(to: index(from: bytes.startIndex, while: test))
         while let last = rest.last, test(last) { rest = rest.dropLast(rest.lastCount) }
         return rest
     }
@@ -123,12 +141,13 @@ extension Text {
     @inline(never) package var trimmed: Text { trimming({ $0.isSpace }) }
 
     @inline(never) package var words: [Text] {
-        var (words, rest): ([Text], Text) = ([], trimmed)
-        while !rest.isEmpty {
-            words.append(rest.pop { !$0.isSpace })
-            _ = rest.pop(while: { $0.isSpace })
+        var (words, end): ([Text], Int) = ([], bytes.startIndex)
+        while true {
+            let start = index(from: end) { $0.isSpace }
+            end = index(from: start) { !$0.isSpace }
+            guard start < end else { return words }
+            words.append(Text(bytes: bytes[start..<end]))
         }
-        return words
     }
 
     /// With single spaces between its words, and none around them.
@@ -146,8 +165,8 @@ extension Text {
     /// letters that people write for one another become one.
     @inline(never) package var caseless: Text {
         guard bytes.contains(where: { $0 >= 0x80 || 0x41...0x5A ~= $0 }) else { return self }
-        var (result, rest) = (Text(), self)
-        while let scalar = rest.popFirst()?.lowered {
+        var (result, index) = (Text(), bytes.startIndex)
+        while let scalar = scalar(at: &index)?.lowered {
             switch scalar.value {
             case 0xDF: result += "ss"
             case 0x2019: result.append("'")

@@ -29,6 +29,19 @@ func randomBytes(_ start: UnsafeMutableRawPointer, _ count: Int) {
 @_cdecl("putchar")
 func putchar(_ character: Int32) -> Int32 { character }
 
+@_extern(c, "aligned_alloc")
+private func alignedAlloc(_ alignment: Int, _ count: Int) -> UnsafeMutableRawPointer?
+
+/// Replaces `posix_memalign`, with which Swift allocates. The C library takes its slow path for every
+/// alignment but 16, and `aligned_alloc` only for larger ones.
+@_cdecl("__wrap_posix_memalign")
+public func allocate(
+    _ result: UnsafeMutablePointer<UnsafeMutableRawPointer?>, _ alignment: Int, _ count: Int
+) -> Int32 {
+    result.pointee = alignedAlloc(alignment, count)
+    return result.pointee == nil ? 48 : 0  // ENOMEM
+}
+
 /// Copies the bytes that the page has put into the module's memory, and frees that.
 func takeInput(_ start: UnsafeRawPointer, _ count: Int32) -> ByteReader {
     defer { start.deallocate() }
