@@ -162,7 +162,11 @@ let package = Package(
         module("Ring", ["ListCRDT"]),
         module("SocketIO"),
         module("PlainText"),
-        module("ItemRules", ["ListCRDT", "PlainText"]),
+        .plugin(name: "EmbedLanguages", capability: .buildTool(), path: "Shared/Languages/Plugin"),
+        .target(
+            name: "ItemRules", dependencies: ["ListCRDT", "PlainText"], path: "Shared/ItemRules",
+            exclude: pages(in: "Shared/ItemRules"), swiftSettings: settings,
+            plugins: ["EmbedLanguages"]),
         module("ListCommands", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
         module("ListFiles", ["ItemRules", "ListCRDT", "PlainText"]),
 

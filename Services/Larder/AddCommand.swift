@@ -29,6 +29,7 @@ struct AddCommand: AsyncParsableCommand {
     )
     var recipe: String?
     @Option(help: "For how many a kept recipe is added.") var servings: Int64?
+    @OptionGroup var language: LanguageOption
     @OptionGroup var plan: PlanOptions
     @OptionGroup var shops: ShopOptions
 
@@ -54,7 +55,11 @@ struct AddCommand: AsyncParsableCommand {
                                 of: writer.list(named: $0), servings: command.servings, for: list)
                         ]
                     }
-                    ?? command.items.map { try command.read($0, with: reader) }
+                    ?? command.items.map { text in
+                        try Language.typing(in: command.language.chosen) {
+                            try command.read(text, with: reader)
+                        }
+                    }
                 var given = ItemDraft(name: "")
                 given.assignee = try command.plan.assignee(in: list, writer)
                 given.turns = try command.plan.turns(in: list, writer)
@@ -97,6 +102,7 @@ struct AddCommand: AsyncParsableCommand {
     /// Options go before what a line says.
     private func completed(_ line: ItemDraft, _ given: ItemDraft) -> ItemDraft {
         var draft = line
+        draft.language = line.language ?? language.chosen?.itemTag
         (draft.note, draft.category, draft.shops) = (
             note ?? line.note, category ?? line.category, given.shops
         )

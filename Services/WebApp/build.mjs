@@ -4,14 +4,16 @@
 //
 // Usage: node build.mjs folder-of-the-wasm-modules folder folder-of-the-studio
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
+import { codesIn, messagesOf, readFile } from "../../Shared/Languages/folders.mjs";
+import { detailsOf, hash, writeLanguage } from "./languages.mjs";
 
 const [wasm, folder, studio] = process.argv.slice(2);
 const app = dirname(fileURLToPath(import.meta.url));
+const languages = join(app, "../../Shared/Languages");
 
 /** Where Debian keeps modules for Node. */
 const debian = "/usr/share/nodejs";
@@ -48,10 +50,18 @@ function bundle(entries, ...options) {
     ));
 }
 
-/** The log-in screen in each language, as React draws it, with and without an invitation. */
-async function drawnForms() {
+/** Writes the module that src/i18n/index.d.ts describes. */
+function writeIndex(versions) {
+    const rightToLeft = codesIn(languages).filter((code) => readFile(languages, code, "language").direction === "rtl");
+    const constants = Object.entries({ versions, rightToLeft, details: detailsOf(languages) });
+    writeFileSync(join(work, "src/i18n/index.js"), constants.map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`).join("\n"));
+}
+
+/** Writes the files of all languages. Returns the English log-in screen as React draws it, without and with an invitation. */
+async function writeLanguages() {
+    writeIndex({});
     writeFileSync(join(work, "none.json"), "{}"); // the other one leads to the React for browsers
-    esbuild("src/drawn.tsx", "--outfile=drawn.cjs", "--platform=node", "--format=cjs", "--jsx=automatic", "--external:./parts", "--external:./openAccount", "--loader:.json=empty",
+    esbuild("src/drawn.tsx", "--outfile=drawn.cjs", "--platform=node", "--format=cjs", "--jsx=automatic", "--external:./parts", "--external:./openAccount",
         "--tsconfig=none.json", ...["react", "react-dom"].map((name) => `--alias:${name}=${debian}/${name}`));
     // What the modules of the app ask of a browser before anything is shown.
     Object.assign(globalThis, {
@@ -62,10 +72,10 @@ async function drawnForms() {
     if (!globalThis.navigator) globalThis.navigator = {};
     globalThis.navigator.languages ??= [];
     const { draw } = (await import(join(work, "drawn.cjs"))).default;
-    return readdirSync(join(app, "messages")).filter((name) => name.endsWith(".json")).flatMap((name) => {
-        const [lang, words] = [basename(name, ".json"), JSON.parse(readFileSync(join(app, "messages", name), "utf8"))];
-        return [["login", "/"], ["join", "/join/token"]].map(([id, path]) => `<script type="text/html" id="${id}-${lang}">${draw(path, lang, words)}</script>`);
-    }).join("\n");
+    const forms = (code) => ["/", "/join/token"].map((path) => draw(path, code, messagesOf(languages, code)));
+    mkdirSync(join(out, "assets"));
+    writeIndex(Object.fromEntries(codesIn(languages).map((code) => [code, writeLanguage(languages, code, forms(code), join(out, "assets"))])));
+    return forms("en").map((form) => `<script type="text/html">${form}</script>`).join("\n");
 }
 
 /**
@@ -85,26 +95,6 @@ function shakeReact() {
     }
 }
 
-/** One block of the guide's Markdown, as src/ui/guide/pages.d.ts has it. */
-function guideBlock(text) {
-    const [, alt, path] = text.match(/^!\[(.*)\]\((.*)\)$/) ?? [];
-    if (path) {
-        const png = readFileSync(join(app, "guide", path));
-        const file = `${basename(path, ".png")}-${hash(png)}.png`;
-        cpSync(join(app, "guide", path), join(out, "assets", file));
-        return { kind: "picture", text: alt, picture: { file, width: png.readUInt32BE(16), height: png.readUInt32BE(20) } };
-    }
-    const kind = { "#": "title", "##": "heading", "-": "list" }[text.split(" ")[0]] ?? "paragraph";
-    return { kind, text: text.replace(/^(##?|-) /gm, "") };
-}
-
-function writeGuide() {
-    const pages = readdirSync(join(app, "guide")).filter((name) => name.endsWith(".md")).map((name) => (
-        [basename(name, ".md"), readFileSync(join(app, "guide", name), "utf8").trim().split(/\n\n+/).map(guideBlock)]
-    ));
-    writeFileSync(join(work, "src/ui/guide/pages.js"), `export default ${JSON.stringify(Object.fromEntries(pages))};`);
-}
-
 /**
  * Fills the working folder with what esbuild reads: the sources and the files generated for them.
  */
@@ -112,23 +102,16 @@ function prepare() {
     for (const name of ["src", "studio", "react.mjs"]) cpSync(join(app, name), join(work, name), { recursive: true });
     cpSync(join(app, "public"), out, { recursive: true });
     for (const path of ["core/larder.wasm", "io/files.wasm"]) cpSync(join(wasm, basename(path)), join(work, "src", path));
-    writeGuide();
     shakeReact();
     esbuild("react.mjs", "--outfile=react.js");
     const paths = Object.fromEntries(["react", "react-dom", "react-dom/client", "react/jsx-runtime"].map((name) => [name, ["./react.js"]]));
     writeFileSync(join(work, "tsconfig.json"), JSON.stringify({ compilerOptions: { target: "es2022", paths } }));
-    mkdirSync(join(work, "src/i18n/words"));
-    for (const name of files(join(app, "messages"))) {
-        const messages = JSON.parse(readFileSync(join(app, "messages", name), "utf8"));
-        const keys = Object.keys(messages).sort();
-        writeFileSync(join(work, "src/i18n/words", name), JSON.stringify([keys, keys.map((key) => messages[key])]));
-    }
 }
 
 /** The page of `larder studio`. It comes over loopback, so it is neither split nor compressed. */
 function buildStudio() {
-    esbuild("studio/main.tsx", `--outfile=${join(studio, "studio.js")}`, "--jsx=automatic", "--loader:.json=empty",
-        `--define:WORDS=${readFileSync(join(app, "messages/en.json"), "utf8")}`);
+    esbuild("studio/main.tsx", `--outfile=${join(studio, "studio.js")}`, "--jsx=automatic",
+        `--define:WORDS=${JSON.stringify(messagesOf(languages, "en"))}`);
     esbuild("studio/studio.css", `--outfile=${join(studio, "studio.css")}`);
     for (const path of ["studio/index.html", "public/icon.svg"]) cpSync(join(app, path), join(studio, basename(path)));
 }
@@ -140,25 +123,24 @@ function files(root, under = "") {
     });
 }
 
-const hash = (text) => createHash("sha256").update(text).digest("hex").slice(0, 10);
-
 const work = mkdtempSync(join(dirname(folder), ".webapp-"));
 const out = join(work, "out");
 try {
     prepare();
+    const forms = await writeLanguages();
     buildStudio();
     const named = (...kinds) => kinds.map((kind) => `--${kind}-names=assets/[name]-[hash]`);
-    const loaders = ["--loader:.wasm=file", "--loader:.json=file"];
+    const loaders = ["--loader:.wasm=file"];
     const built = bundle(["src/main.tsx", "src/ui/style.css"], "--splitting", ...loaders, ...named("entry", "asset", "chunk"));
     for (const path of files(join(out, "assets"))) if (path.endsWith(".js")) squeeze(join(out, "assets", path));
     const [main, styles] = ["src/main.tsx", "src/ui/style.css"].map((entry) => built.find((output) => output.entry === entry));
     esbuild("src/ui/first.css", "--outfile=first.css");
-    esbuild("src/first.ts", "--outfile=first/first.js", "--format=iife", ...loaders, ...named("asset"));
+    esbuild("src/first.ts", "--outfile=first/first.js", "--format=iife");
     const fill = {
         "src/ui/style.css": `./${styles.path}`, "src/main.tsx": `./${main.path}`,
         "<link src/needs>": main.needs.map((path) => `<link rel="modulepreload" href="./${path}">`).join("\n"),
         "src/ui/first.css": readFileSync(join(work, "first.css"), "utf8").trim(),
-        "<script type=\"text/html\">src/drawn.tsx</script>": await drawnForms(),
+        "<script type=\"text/html\">src/drawn.tsx</script>": forms,
         "src/first.ts": readFileSync(join(work, "first/first.js"), "utf8").trim(),
     };
     const page = Object.entries(fill).reduce((page, [place, text]) => page.replace(place, () => text), readFileSync(join(app, "index.html"), "utf8"));

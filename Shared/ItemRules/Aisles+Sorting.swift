@@ -1,13 +1,14 @@
 package import PlainText
 
-/// Categories for clients that do not know the person's language.
+/// Categories for clients that may not know the person's language.
 extension Aisles {
     /// Gives each draft without a category that of a listed item of the same thing, or else its aisle.
     ///
     /// - Parameter items: those of the list, in its order.
+    /// - Parameter languages: those of its items.
     package static func sorting(
         _ drafts: [ItemDraft], among items: [(name: Text, category: Text?)],
-        kind: ListKind = .unspecified
+        kind: ListKind = .unspecified, languages: [Language] = []
     )
         -> [ItemDraft]
     {
@@ -25,12 +26,20 @@ extension Aisles {
         let spoken = language(of: used)
         var all: [Text?] = []
         for index in unsorted where drafts[index].category == nil {
-            guard let (aisle, language) = guess(drafts[index].said.name, spoken) else { continue }
-            if all.isEmpty {
-                let shops = isShopping(items) { guess($0, spoken) != nil }
-                all = categories(used: used, isShopping: shops, spoken ?? language, kind: kind)
+            let typist = Language.named(drafts[index].language.words) ?? .typist
+            let find = { (name: Text) in
+                typist.flatMap { Catalogue.find(name, in: [$0], others: [.english]) }
+                    ?? guess(name, spoken, languages)
             }
-            drafts[index].category = all[aisle]?.string
+            guard let good = find(drafts[index].said.name) else { continue }
+            if all.isEmpty {
+                let shops = isShopping(items) { find($0) != nil }
+                all = categories(
+                    used: used, isShopping: shops, spoken ?? typist ?? good.language, kind: kind)
+            }
+            (drafts[index].category, drafts[index].language) = (
+                all[good.aisle]?.string, good.language.itemTag
+            )
         }
         return drafts
     }
@@ -52,35 +61,31 @@ extension Aisles {
 
     /// The language that has most of these as names of aisles, or the first of several.
     private static func language(of categories: [Text]) -> Language? {
-        var counts = Language.allCases.map { _ in 0 }
-        for category in Set(categories.map(Folding.folded)) {
-            guard let aisle = named(category) else { continue }
-            for language in Language.allCases
-            where names(of: aisle, language).map(Folding.folded).contains(category) {
-                counts[language.rawValue] += 1
-            }
+        let names = Set(categories.map(Folding.folded))
+        let counts = Language.all.map { language in
+            names.count { language.aisleNames.numbers[$0] != nil }
         }
-        return Language.allCases.first { counts[$0.rawValue] == max(1, counts.max() ?? 0) }
+        return counts.firstIndex(of: max(1, counts.max() ?? 0)).map { Language.all[$0] }
     }
 
     /// - Parameter spoken: the list's language. Beside it, others count only if they have the whole name.
-    private static func guess(_ name: Text, _ spoken: Language?) -> (aisle: Int, Language)? {
-        if let spoken, let good = Catalogue.of(spoken).find(name) { return (good.aisle, spoken) }
-        let english = Catalogue.of(.english)
-        if let good = english.find(whole: name) { return (good.aisle, .english) }
-        func others(_ find: (Catalogue) -> Catalogue.Good?) -> [(aisle: Int, Language)] {
-            let isArabic = name.contains { 0x600...0x6FF ~= $0.value }
-            let languages: [Language] = isArabic ? [.arabic] : [.portuguese, .german]
-            return languages.compactMap { language in
-                find(.of(language)).map { ($0.aisle, language) }
-            }
+    private static func guess(_ name: Text, _ spoken: Language?, _ used: [Language]) -> Catalogue
+        .Good?
+    {
+        let english = Language.english.catalogue
+        // An English item on a French list has no language, and its “raisins” are no grapes.
+        if spoken?.isBuiltIn == false, let good = english.find(whole: name) { return good }
+        if let good = spoken?.catalogue.find(name) ?? english.find(whole: name) { return good }
+        // Building a catalogue takes time, so one in another script is not asked.
+        let others = (Language.builtIn.dropFirst() + used).filter {
+            headings($0)[0].hasArabicLetters == name.hasArabicLetters
         }
-        var found = others { $0.find(whole: name) }
-        if found.isEmpty, spoken == nil {
-            if let good = english.find(name) { return (good.aisle, .english) }
+        var found = others.compactMap { $0.catalogue.find(whole: name) }
+        if found.isEmpty, spoken?.isBuiltIn != true {
+            if let good = english.find(name) { return good }
             // Read as Portuguese, a “banana slicer” would be fruit.
             guard english.find(whole: name.words.first ?? "") == nil else { return nil }
-            found = others { $0.find(name) }
+            found = others.compactMap { $0.catalogue.find(name) }
         }
         return found.allSatisfy { $0.aisle == found[0].aisle } ? found.first : nil
     }

@@ -11,10 +11,11 @@ package enum Aisles {
         let chosen = drafts.map { $0.category ?? products.named($0.said.name)?.details.category }
         var known = drafts
         for index in known.indices { known[index].category = chosen[index] }
+        let tags = wishes.suffix(latestMax).compactMap { $0.draft.language }
         var sorted = sorting(
             known,
             among: wishes.map { (name: $0.draft.said.name, category: $0.draft.category.words) },
-            kind: kind)
+            kind: kind, languages: Language.all.filter { $0.itemTag.map(tags.contains) == true })
         for index in sorted.indices where chosen[index]?.isEmpty == true {
             sorted[index].category = drafts[index].category
         }
@@ -36,33 +37,23 @@ package enum Aisles {
     package static let latestMax = 200
     private static let strangersMax = 2
 
-    /// The names of an aisle. The first is its heading.
-    static func names(of aisle: Int, _ language: Language) -> [Text] {
-        var text = Groceries.aisles[aisle]
-        return Groceries.names(in: text.popLine() ?? "", language)
-    }
-
-    private static let numbers: [Text: Int] = {
-        var numbers: [Text: Int] = [:]
-        for aisle in Groceries.aisles.indices {
-            for language in Language.allCases {
-                for name in names(of: aisle, language) { numbers[Folding.folded(name)] = aisle }
-            }
-        }
-        return numbers
-    }()
-
-    package static func headings(_ language: Language) -> [Text] {
-        Groceries.aisles.indices.map { names(of: $0, language).first ?? "" }
-    }
+    /// Those that a language lacks are in English.
+    package static func headings(_ language: Language) -> [Text] { language.aisleNames.headings }
 
     /// The aisle that a category names, in any language.
-    package static func named(_ category: Text) -> Int? { numbers[Folding.folded(category)] }
+    package static func named(_ category: Text) -> Int? {
+        let name = Folding.folded(category)
+        for language in Language.all {
+            if let aisle = language.aisleNames.numbers[name] { return aisle }
+        }
+        return nil
+    }
 
     /// Whether a category is called as the catalogue calls it, in any language.
-    package static func isHeading(_ category: Text) -> Bool {
-        guard let aisle = named(category) else { return false }
-        return Language.allCases.contains { names(of: aisle, $0).first == category }
+    package static func isHeading(_ category: Text) -> Bool { language(ofHeading: category) != nil }
+
+    package static func language(ofHeading category: Text) -> Language? {
+        Language.all.first { headings($0).contains(category) }
     }
 
     /// A list is for shopping unless more of its items are unknown than known. A few unknown ones
@@ -93,8 +84,28 @@ package enum Aisles {
     }
 
     /// - Parameter own: the category that the person gave this name before; empty if they want none.
-    package static func choice(for name: Text, own: Text?, _ language: Language) -> Choice? {
-        guard let own else { return Catalogue.of(language).find(name).map { .aisle($0.aisle) } }
+    package static func choice(for name: Text, own: Text?, find: (Text) -> Catalogue.Good?)
+        -> Choice?
+    {
+        guard let own else { return find(name).map { .aisle($0.aisle) } }
         return isHeading(own) ? named(own).map { .aisle($0) } : own.nonEmpty.map { .own($0) }
+    }
+}
+
+/// A language's `aisles.json`.
+final class AisleNames: Sendable {
+    let headings: [Text]
+    /// By their folded names.
+    let numbers: [Text: Int]
+
+    init(_ language: Language) {
+        let (file, english) = (language.aisles, Language.english.aisles)
+        var (headings, numbers): ([Text], [Text: Int]) = ([], [:])
+        for (key, _) in Catalogue.aisles {
+            let names = file[key].names
+            for name in names { numbers[Folding.folded(name)] = headings.count }
+            headings.append(names.first ?? english[key].names.first ?? "")
+        }
+        (self.headings, self.numbers) = (headings, numbers)
     }
 }

@@ -21,7 +21,10 @@ package struct Amount: Hashable, Sendable {
     }
 
     init(_ number: TypedNumber, _ unit: ItemUnit?) {
-        self.init(low: number.low, high: number.high, unit: unit?.spelled(for: number.high) ?? "")
+        let factor = unit?.factor ?? 1
+        self.init(
+            low: number.low.times(factor), high: number.high.times(factor),
+            unit: unit?.spelled(for: number.high) ?? "")
     }
 
     /// Reads the text of an amount field: “2”, “x3”, “1,5 l”, “3 small tins”.
@@ -35,7 +38,7 @@ package struct Amount: Hashable, Sendable {
         let rest = number.rest.trimmed
         let isBare = rest.isEmpty || rest == "x" || rest == "×"
         let named = isBare ? unit : rest
-        if let known = ItemUnit.named(named) {
+        if let known = ItemUnit.typed(named), number.isCount || ItemUnit.named(known.one) != nil {
             self.init(number, known)
         } else {
             let isWords = !rest.contains { !$0.isLetter && $0 != " " && $0 != "." }
@@ -47,7 +50,7 @@ package struct Amount: Hashable, Sendable {
         }
     }
 
-    package static func isUnit(_ text: Text) -> Bool { ItemUnit.named(text) != nil }
+    package static func isUnit(_ text: Text) -> Bool { ItemUnit.typed(text) != nil }
 
     /// As a counter holds it, if need be in a finer unit: 1500 g for 1.5 kg.
     package var whole: Counted? {

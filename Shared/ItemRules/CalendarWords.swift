@@ -5,25 +5,22 @@ package import PlainText
 package enum CalendarWords {
     /// From 1 to 12.
     package static func month(_ word: Text) -> Int? {
-        months.firstIndex { $0.has(word) }.map { $0 + 1 }
+        months.index(of: TypingWords.translateDates(in: word)).map { $0 + 1 }
     }
 
     /// From 0, which is Monday.
-    package static func weekday(_ word: Text) -> Int? { weekdays.firstIndex { $0.has(word) } }
+    package static func weekday(_ word: Text) -> Int? {
+        weekdays.index(of: TypingWords.translateDates(in: word))
+    }
 
-    private static let workdays: Vocabulary = """
-        weekday weekdays workday workdays werktag werktags wochentag wochentags dia_útil dias_úteis
-        """
+    private static let workdays = WordList("dates.workdays")
     private static let shortDays: Vocabulary = "mon tue wed thu fri sat sun"
-    static let and: Vocabulary = "and & und e و"
-    private static let until: Vocabulary = "to through bis a إلى"
+    static let and = WordList("dates.and")
+    private static let until = WordList("dates.through")
 
-    static let weekend: Vocabulary =
-        "weekend weekends wochenende fim_de_semana fins_de_semana"
-    private static let usuallyOn: Vocabulary = "on às nas aos nos"
-    private static let adverbs: Vocabulary = """
-        montags dienstags mittwochs donnerstags freitags samstags sonnabends sonntags werktags wochentags
-        """
+    static let weekend = WordList("dates.weekend")
+    private static let usuallyOn = WordList("dates.usuallyOn")
+    private static let adverbs = WordList("dates.weekdayAdverbs")
 
     /// The day that comes once a week. Of a weekend that is Saturday.
     static func weekly(_ text: Text) -> Int? { weekend.has(text) ? 5 : weekday(text) }
@@ -67,35 +64,12 @@ package enum CalendarWords {
     }
 
     static func span(_ word: Text) -> Repetition.Unit? {
-        spans.first { $0.words.has(word) }?.unit
+        spans.index(of: word).map(Repetition.unit)
     }
 
-    private static let months: [Vocabulary] = [
-        "january jan januar jänner janeiro يناير", "february feb februar fevereiro fev فبراير شباط",
-        "march mar märz mrz março مارس آذار", "april apr abril abr أبريل نيسان",
-        "may mai maio مايو أيار", "june jun juni junho يونيو حزيران",
-        "july jul juli julho يوليو تموز",
-        "august aug agosto ago أغسطس آب", "september sep sept setembro set سبتمبر أيلول",
-        "october oct oktober okt outubro out أكتوبر", "november nov novembro نوفمبر",
-        "december dec dezember dez dezembro ديسمبر",
-    ]
-
-    private static let weekdays: [Vocabulary] = [
-        "monday montag segunda segundas segunda-feira segundas-feiras اثنين الاثنين",
-        "tuesday dienstag terça terças terça-feira terças-feiras ثلاثاء الثلاثاء",
-        "wednesday mittwoch quarta quartas quarta-feira quartas-feiras أربعاء الأربعاء",
-        "thursday donnerstag quinta quintas quinta-feira quintas-feiras خميس الخميس",
-        "friday freitag sexta sextas sexta-feira sextas-feiras جمعة الجمعة",
-        "saturday samstag sonnabend sábado sábados سبت السبت",
-        "sunday sonntag domingo domingos أحد الأحد",
-    ]
-
-    private static let spans: [(unit: Repetition.Unit, words: Vocabulary)] = [
-        (.day, "day days tag tage dia dias يوم أيام"),
-        (.week, "week weeks woche wochen semana semanas أسبوع أسابيع"),
-        (.month, "month months monat monate mês meses شهر أشهر"),
-        (.year, "year years jahr jahre ano anos سنة سنوات"),
-    ]
+    private static let months = WordList("dates.months")
+    private static let weekdays = WordList("dates.weekdays")
+    private static let spans = WordList("dates.spans")
 }
 
 extension CivilDate {

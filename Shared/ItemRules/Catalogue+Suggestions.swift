@@ -25,7 +25,7 @@ extension Catalogue {
 
     /// With the same accents, which follow their letters in caseless text.
     private func begins(_ name: Text, as typed: Text) -> Bool {
-        guard language != .arabic else { return name.hasPrefix(typed) }
+        guard !name.hasArabicLetters else { return name.hasPrefix(typed) }
         guard let rest = name.caseless.after(typed.caseless) else { return false }
         return !(0x300...0x36F ~= rest.first?.value ?? 0)
     }

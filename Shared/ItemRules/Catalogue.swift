@@ -3,13 +3,22 @@ package import PlainText
 /// Common groceries in one language. Recognises what people write: “cherry tomatoes”, “Bio-Milch”.
 /// A wrong guess is worse than none, so it guesses only where it has the word that says what a
 /// thing is.
-package struct Catalogue: Sendable {
-    package struct Good: Sendable {
+package final class Catalogue: @unchecked Sendable {  // guard: only `init` changes it
+    package final class Good: Sendable {
+        /// The same in all languages; empty for a good that only one has.
+        package let key: Text
         package let name: Text
         /// An emoji; empty if none fits.
         package let picture: Text
         package let aisle: Int
         package let isCommon: Bool
+        package let language: Language
+
+        /// - Parameter marks: as in `goods.json`.
+        init(_ key: Text, _ name: Text, marks: Text, aisle: Int, _ language: Language) {
+            (self.key, self.name, self.aisle, self.language) = (key, name, aisle, language)
+            (picture, isCommon) = (marks.after("*") ?? marks, marks.hasPrefix("*"))
+        }
     }
 
     package struct Name: Sendable {
@@ -19,10 +28,15 @@ package struct Catalogue: Sendable {
         package let good: Int
     }
 
+    /// `goods.json`: the aisles in the usual order of a shop, with their goods.
+    package static let aisles: [JSON.Member] = JSON(languageFile: LanguageFiles.goods).members ?? []
+
     package private(set) var goods: [Good] = []
     package private(set) var names: [Name] = []
-    let language: Language
-    private let ignored, describing: [Text]
+    private let ignored, prepositions, conjunctions: [Text]
+    private let suffixes: [(head: Text, tail: Text)]
+    private let shortestStem: Int
+    private let isNounFirst: Bool
     // These lead to places in `goods`, or to `mistaken`.
     private var alone: [Text: Int] = [:]
     private var phrases: [Text: Int] = [:]
@@ -33,31 +47,40 @@ package struct Catalogue: Sendable {
     private static let endingBytesMax = 30
     private static let phraseWordsMax = 8
 
-    /// Each is built when it is first asked for.
-    package static func of(_ language: Language) -> Catalogue {
-        switch language {
-        case .english: english
-        case .portuguese: portuguese
-        case .german: german
-        case .arabic: arabic
-        }
+    /// What the first language has that knows it: the typist's, or a built-in one.
+    @inline(never) static func first(_ find: (Catalogue) -> Good?) -> Good? {
+        first(in: Language.all.filter { $0 == .typist } + Language.builtIn, find)
     }
 
-    /// What the first language has that knows it.
-    @inline(never) static func first(_ find: (Catalogue) -> Good?) -> Good? {
-        for language in Language.allCases { if let good = find(of(language)) { return good } }
+    @inline(never) private static func first(in languages: [Language], _ find: (Catalogue) -> Good?)
+        -> Good?
+    {
+        for (index, language) in languages.enumerated()
+        where languages.firstIndex(of: language) == index {
+            if let good = find(language.catalogue) { return good }
+        }
         return nil
     }
 
-    private static let english = Catalogue(.english)
-    private static let portuguese = Catalogue(.portuguese)
-    private static let german = Catalogue(.german)
-    private static let arabic = Catalogue(.arabic)
+    /// The good that a name means on a list in several languages. A whole name goes before a part of one, and
+    /// `others` are asked only about whole names.
+    package static func find(_ name: Text, in languages: [Language], others: [Language]) -> Good? {
+        let words = Folding.words(name)
+        return first(in: languages + others) { $0.good($0.look($0.alone, words)) }
+            ?? first(in: languages) { $0.find(name) }
+    }
 
-    @inline(never) private init(_ language: Language) {
-        self.language = language
-        describing = Folding.words(Language.describing.column(language.rawValue))
-        ignored = Folding.words(Groceries.ignored.column(language.rawValue))
+    @inline(never) init(_ language: Language) {
+        let file = language.groceries
+        let words = { (key: Text) in Folding.words(file[key].text ?? "") }
+        (ignored, prepositions, conjunctions) = (
+            words("ignored"), words("prepositions"), words("conjunctions")
+        )
+        suffixes = file["suffixes"].phrases.compactMap { $0.cut(at: "/") }
+        (shortestStem, isNounFirst) = (
+            Int(clamping: file["shortestStem"].integer ?? 3), file["nounFirst"].isTrue
+        )
+
         var stemmed: [(words: Text, sign: Text, good: Int)] = []
         func enter(_ name: Text, _ good: Int) {
             let shown = Self.unsigned(name)
@@ -68,16 +91,24 @@ package struct Catalogue: Sendable {
             guard good != Self.mistaken, sign != "+" else { return }
             names.append(Name(shown: shown, words: " " + exact, good: good))
         }
-        for name in Groceries.names(in: Groceries.mistaken, language) { enter(name, Self.mistaken) }
-        for (aisle, text) in Groceries.aisles.enumerated() {
-            for line in text.lines.dropFirst() {
-                var rest = line.after("*") ?? line
-                let picture = rest.pop { $0.value >= 0x2000 }
-                let all = Groceries.names(in: rest, language)
-                for name in all { enter(name, goods.count) }
-                let name = Self.unsigned(all.first ?? "")
-                goods.append(
-                    Good(name: name, picture: picture, aisle: aisle, isCommon: line.hasPrefix("*")))
+        func enterGood(_ key: Text, _ line: Text, marks: Text, aisle: Int) {
+            let all = JSON.string(line).names
+            guard let first = all.first else { return }
+            for name in all { enter(name, goods.count) }
+            goods.append(Good(key, Self.unsigned(first), marks: marks, aisle: aisle, language))
+        }
+        for name in file["notGroceries"].names { enter(name, Self.mistaken) }
+        var lines: [Text: Text] = [:]
+        for (key, line) in file["goods"].members ?? [] { lines[key] = line.text }
+        for (aisle, (aisleKey, shared)) in Self.aisles.enumerated() {
+            for (key, marks) in shared.members ?? [] {
+                enterGood(key, lines[key] ?? "", marks: marks.text ?? "", aisle: aisle)
+            }
+            for var line in file["localGoods"][aisleKey].texts {
+                let picture = line.pop {
+                    0x2000...0x2BFF ~= $0.value || 0xFE0F...0x1FFFF ~= $0.value
+                }
+                enterGood("", line, marks: picture, aisle: aisle)
             }
         }
         // Stems come second, so that none takes the place of a name: “peppers” are not “pepper”.
@@ -88,7 +119,7 @@ package struct Catalogue: Sendable {
         name.after("-") ?? name.after("=") ?? name.after("+") ?? name
     }
 
-    private mutating func add(_ words: Text, _ sign: Text, _ good: Int) {
+    private func add(_ words: Text, _ sign: Text, _ good: Int) {
         func put(_ table: inout [Text: Int]) { if table[words] == nil { table[words] = good } }
         put(&alone)
         if sign != "=" { put(&phrases) }
@@ -111,7 +142,7 @@ package struct Catalogue: Sendable {
 
         var words: [Text] = []
         for (index, word) in all.enumerated() {
-            if index > 0, describing.contains(word) { break }
+            if index > 0, prepositions.contains(word) { break }
             if !ignored.contains(word) { words.append(word) }
         }
         return good(look(alone, words) ?? phrase(in: words) ?? ending(of: words.last ?? ""))
@@ -134,7 +165,17 @@ package struct Catalogue: Sendable {
         place.flatMap { $0 == Self.mistaken ? nil : goods[$0] }
     }
 
-    private func stems(_ words: [Text]) -> Text { words.map(language.stem).joined(" ") }
+    private func stems(_ words: [Text]) -> Text { words.map(stem).joined(" ") }
+
+    /// The same for the folded singular and plural. It need not be a word.
+    private func stem(_ word: Text) -> Text {
+        for (ending, replacement) in suffixes {
+            if let start = word.before(ending), start.count + replacement.count >= shortestStem {
+                return start + replacement
+            }
+        }
+        return word
+    }
 
     private func look(_ table: [Text: Int], _ words: [Text]) -> Int? {
         table[words.joined(" ")] ?? table[stems(words)]
@@ -151,7 +192,7 @@ package struct Catalogue: Sendable {
             }
         }
         let words = marked.replacing("/", with: " / ").words
-        return words.map { language.isJoining(Folding.folded($0)) ? "/" : $0 }.joined(" ")
+        return words.map { conjunctions.contains(Folding.folded($0)) ? "/" : $0 }.joined(" ")
             .split("/").compactMap({ $0.trimmed.nonEmpty })
     }
 
@@ -159,7 +200,7 @@ package struct Catalogue: Sendable {
     private func phrase(in words: [Text]) -> Int? {
         var count = min(words.count - 1, Self.phraseWordsMax)
         while count > 0 {
-            let part = language.isHeadFirst ? words[..<count] : words[(words.count - count)...]
+            let part = isNounFirst ? words[..<count] : words[(words.count - count)...]
             if let place = look(phrases, Array(part)) { return place }
             count -= 1
         }

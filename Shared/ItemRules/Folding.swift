@@ -19,6 +19,8 @@ package enum Folding {
             break
         case 0x41...0x5A: put(value + 0x20)
         case 0..<0x80: put(value)
+        case 0x141, 0x142: put(0x6C)  // ł
+        case 0x152, 0x153: result += "oe"
         case 0x1C90...0x1CBA: put(value - 0xBC0)  // Georgian capitals
         case 0x3000: put(0x20)
         case 0xFF01...0xFF5E: append(value - 0xFEE0, to: &result)  // full width
@@ -63,4 +65,21 @@ package enum Folding {
         default: scalar.isLetter
         }
     }
+}
+
+extension Text {
+    /// What stands behind that many vertical bars, up to the next.
+    fileprivate func column(_ number: Int) -> Text {
+        var (start, end, bars) = (0, 0, 0)
+        bytes.withBuffer { buffer in
+            while end < buffer.count, bars < number || buffer[end] != 0x7C {
+                if bars < number { start = end + 1 }
+                if buffer[end] == 0x7C { bars += 1 }
+                end += 1
+            }
+        }
+        return dropLast(count - end).dropFirst(start)
+    }
+
+    var hasArabicLetters: Bool { contains { 0x600...0x6FF ~= $0.value } }
 }

@@ -5,11 +5,12 @@ extension ItemDraft {
     /// Reads the amount in a line.
     package init(line: Text) {
         let words = line.squeezed
-        if let typed = TypedItem(words), let whole = typed.amount.whole {
-            self.init(name: typed.name.string, target: whole.target, unit: whole.unit)
-        } else {
-            self.init(name: words.string)
-        }
+        self.init(name: words.string)
+        // A fraction stays as typed only if every device knows its words.
+        guard let typed = TypedItem(words), typed.isStorable,
+            typed.amount.whole != nil || Language.typingWords != nil
+        else { return }
+        say(typed.name, typed.amount)
     }
 
     /// Reads a line as the add box does: its amount, and the date at its end.
@@ -38,7 +39,7 @@ extension ItemDraft {
     package var said: (name: Text, amount: Amount?) {
         let words = Text(name)
         if let target, target > 0 { return (words, Amount(target, unit)) }
-        guard TypedNumber.mayBeUneven(words), let typed = TypedItem(words.squeezed),
+        guard TypedNumber.mayBeUneven(words), let typed = TypedItem.stored(words.squeezed),
             typed.amount.whole == nil
         else {
             return (words, nil)
@@ -89,7 +90,7 @@ extension ItemDraft {
             (.shops, shops?.text), (.within, within?.hex), (.author, author?.hex),
             (.weekdays, repetition?.weekdays), (.photo, photo?.hex), (.time, time?.text),
             (.turns, turns?.text(on: due)), (.recipe, recipe), (.pasted, isPasted ? "1" : nil),
-            (.guessedCategory, isCategoryGuessed ? "1" : nil),
+            (.guessedCategory, isCategoryGuessed ? "1" : nil), (.language, language),
         ]
     }
 

@@ -7,7 +7,7 @@ package import ListCRDT
 package struct ItemDraft: Hashable, Sendable {
     private struct Values: Hashable {
         var (name, acquired, checked) = ("", Int64(0), false)
-        var unit, note, category, series, amendedBy, recipe: String?
+        var unit, note, category, series, amendedBy, recipe, language: String?
         var (isCategoryGuessed, isPasted) = (false, false)
         var time: TimeOfDay?
         var turns: Turns?
@@ -98,6 +98,11 @@ package struct ItemDraft: Hashable, Sendable {
     package var isPasted: Bool {
         get { box.values.isPasted }
         set { unshared().values.isPasted = newValue }
+    }
+    /// The language in which the catalogue is asked first about its name. Nil is English or unknown.
+    package var language: String? {
+        get { box.values.language }
+        set { unshared().values.language = newValue }
     }
     /// See `Series`.
     package var series: String? {

@@ -136,7 +136,7 @@ extension ItemRow {
         if let amount = Amount(field: text), amount.unit.isEmpty || Amount.isUnit(amount.unit) {
             return named(name, amount)
         }
-        if let typed = TypedItem(text) { return named(typed.name, typed.amount) }
+        if let typed = TypedItem(text), typed.isStorable { return named(typed.name, typed.amount) }
         return named(text, text == name ? Amount(0, nil) : nil)
     }
 }

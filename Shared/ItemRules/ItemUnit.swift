@@ -19,6 +19,11 @@ package struct ItemUnit: Sendable {
     let size: Int64
     /// Whether it was written in the singular.
     var isSingular = false
+    /// How many of the stored unit make one of the typed: 10 for “dag”, which is stored as grams.
+    var factor: Int64 = 1
+
+    /// The dimensions of those measures by which shops sell.
+    private static let sold: Vocabulary = "pcs pint quart gallon Pfund"
 
     func spelled(for parts: Int64) -> Text { parts > Amount.parts ? many : one }
 
@@ -37,6 +42,19 @@ package struct ItemUnit: Sendable {
         self =
             Self.named(text)
             ?? ItemUnit(.package, text, text, text.isEmpty ? "pcs" : Stem.of(text), 1)
+    }
+
+    /// - Parameter text: a key of `units` in `words.json`: “tbsp”, “10*g” or “verre|verres”.
+    init(storedAs text: Text) {
+        let (count, name) = text.cut(at: "*") ?? ("1", text)
+        let (one, many) = name.cut(at: "|") ?? (name, name)
+        self = Self.named(name) ?? ItemUnit(.package, one, many, one, 1)
+        (isSingular, factor) = (false, count.integer ?? 1)
+    }
+
+    /// Also knows the typist's spellings.
+    @inline(never) static func typed(_ words: Text) -> ItemUnit? {
+        words.count > 60 ? nil : Language.typingWords?.units[key(words)] ?? named(words)
     }
 
     private init(_ kind: Kind, _ one: Text, _ many: Text, _ dimension: Text, _ size: Int64) {
@@ -64,13 +82,13 @@ package struct ItemUnit: Sendable {
             if let (head, tail) = word.cut(at: "/"), tail.first?.isLetter != true { word = head }
             let end = before.dropFirst(word.count)
             let words = text.dropLast(end.count)
-            if words.first?.isLetter == true, let unit = named(words) { found = (unit, end) }
+            if words.first?.isLetter == true, let unit = typed(words) { found = (unit, end) }
         }
         return found
     }
 
     /// “Prise(n)” and “Dose/n” become plurals.
-    private static func key(_ words: Text) -> Text {
+    static func key(_ words: Text) -> Text {
         words.folded.mapped { [".", "(", ")", "/", ",", ":"].contains($0) ? nil : $0 }
     }
 
@@ -90,8 +108,10 @@ package struct ItemUnit: Sendable {
 
     private static let known: [Text: ItemUnit] = {
         var units: [Text: ItemUnit] = [:]
-        for (kind, table) in [(Kind.symbol, symbols), (.measure, measures), (.package, packages)] {
-            for entry in table.replacing("\n", with: ";").split(";") {
+        for (kind, table): (Kind, Text) in [
+            (.symbol, "symbols"), (.measure, "measures"), (.package, "packages"),
+        ] {
+            for entry in StoredWords.all(table).lines {
                 let words = entry.words.map { $0.replacing("_", with: " ") }
                 guard let (spelling, meaning) = words.first.map({ $0.cut(at: "=") ?? ($0, "") })
                 else { continue }

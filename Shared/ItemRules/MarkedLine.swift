@@ -21,12 +21,8 @@ package struct MarkedLine: Sendable {
     ]
     private static let open: [Text] = ["[ ]", "[]", "☐", "▢", "□", "⬜", "◻"]
     private static let ticked: [Text] = ["[x]", "[X]", "[✓]", "☑", "☒", "✓", "✔", "✅"]
-    static let titles: Vocabulary =
-        "ingredients zutaten ingredientes المكونات المقادير مكونات مقادير"
-    private static let parts: [Text] = [
-        "for the ", "fur den ", "fur die ", "fur das ", "para a ", "para o ", "zutaten fur ",
-        "ingredients for ", "ingredientes para ",
-    ]
+    static let titles = WordList("recipes.ingredients")
+    private static let parts = WordList("recipes.partHeadings")
 
     package init(_ line: Text) {
         text = line.trimmed
@@ -71,7 +67,7 @@ package struct MarkedLine: Sendable {
             return inside.before(":") ?? inside
         }
         if let before = text.before(":"), TypedNumber(before) == nil { return before }
-        let isPart = text.folded.after(any: Self.parts) != nil && !text.contains(":")
+        let isPart = Self.parts.dropping(from: text.folded) != nil && !text.contains(":")
         return Self.titles.has(text) || isPart && text.words.count <= 4 ? text : nil
     }
 }

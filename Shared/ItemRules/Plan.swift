@@ -6,24 +6,14 @@ package struct Plan: Sendable {
     package var due: CivilDate
     package var repetition: Repetition?
 
-    static let near: [Vocabulary] = [
-        "today heute hoje اليوم", "tomorrow morgen amanhã غدا بكرة",
-        "the_day_after_tomorrow übermorgen depois_de_amanhã بعد_غد",
-    ]
-    private static let by: Vocabulary = "for by für bis para até"
-    private static let on: Vocabulary = "on am na no يوم"
-    private static let every: Vocabulary = """
-        every jede jeden jedes alle toda todo toda_a todo_o todas_as todos_os cada a_cada كل كل_يوم
-        """
+    static let near = WordList("dates.nearDays")
+    private static let by = WordList("dates.by")
+    private static let on = WordList("dates.on")
+    private static let every = WordList("dates.every")
     /// The first words of a plan that is longer than `wordsMax`, besides days.
-    private static let begins: Vocabulary = """
-        every jede jeden alle toda todo todas todos a cada كل on às nas aos nos
-        """
+    private static let begins = WordList("dates.repetitionStarts")
     /// A line that breaks off so says something else: “a paper for every day”, “jeden morgen”.
-    private static let dangling: Vocabulary = """
-        for of from the and or not except für von am jeden guten heute und oder nicht außer
-        para de do da
-        """
+    private static let dangling = WordList("dates.notAfter")
     private static let wordsMax = 4
     /// Of a list of days.
     static let dayWordsMax = 9
@@ -37,7 +27,7 @@ package struct Plan: Sendable {
         let day = Self.by.has(first) ? Array(words.dropFirst()).phrase : words.phrase
         let lead = Array(words.dropLast()).phrase
         // With a capital it is a name: “USA Today”.
-        if let away = Self.near.firstIndex(where: { $0.has(day) }),
+        if let away = Self.near.index(of: day),
             !(0x41...0x5A ~= day.bytes.first ?? 0)
         {
             due = today.adding(days: away)
@@ -82,13 +72,13 @@ package struct Plan: Sendable {
 
     /// Takes the plan off the end of a line.
     static func ending(_ line: Text, today: CivilDate) -> (plan: Plan, rest: Text)? {
-        let words = line.words
-        for start in words.indices.suffix(dayWordsMax) where start > 0 {
+        let (words, typed) = TypingWords.translateDates(in: line.words)
+        for start in words.indices.suffix(dayWordsMax) where start > 0 && !typed[start].isEmpty {
             guard words.count - start <= wordsMax || mayBegin(words[start]),
                 !dangling.has(words[start - 1]),
                 let plan = Plan(Array(words[start...]).phrase, today: today)
             else { continue }
-            return (plan, Array(words[..<start]).phrase)
+            return (plan, Array(typed[..<start]).phrase)
         }
         return nil
     }
@@ -98,14 +88,12 @@ extension Repetition {
     private static let units: [Unit] = [.day, .week, .month, .year]
     private static let names: [Text] = ["day", "week", "month", "year"]
     /// Arabic has a form of its own for two.
-    private static let pairs: Vocabulary = "يومين أسبوعين شهرين سنتين"
-    static let adverbs: Vocabulary = """
-        daily weekly monthly yearly täglich wöchentlich monatlich jährlich
-        diário semanal mensal anual diariamente semanalmente mensalmente anualmente
-        يوميا أسبوعيا شهريا سنويا
-        """
+    private static let pairs = WordList("dates.twoSpans")
+    static let adverbs = WordList("dates.everySpan")
 
-    fileprivate static let other: Vocabulary = "other zweite zweiten zweites"
+    static func unit(_ index: Int) -> Unit { units[index % units.count] }
+
+    fileprivate static let other = WordList("dates.everyOther")
     private static let dayNames: Text = "Monday Tuesday Wednesday Thursday Friday Saturday Sunday"
 
     /// The day itself, or the first after it that is one of its `days`.
@@ -129,8 +117,8 @@ extension Repetition {
             self = named
             return
         }
-        if let index = Self.pairs.rank(text) {
-            self.init(every: 2, Self.units[index])
+        if let index = Self.pairs.index(of: text) {
+            self.init(every: 2, Self.unit(index))
             return
         }
         let (count, word) = text.cut(at: " ") ?? ("1", text)
@@ -142,8 +130,8 @@ extension Repetition {
 
     /// Also reads “weekly” and “P2W”.
     package init?(typed text: String) {
-        let words = Text(text).squeezed
-        let adverb = Self.adverbs.rank(words).flatMap { Repetition(every: 1, Self.units[$0 % 4]) }
+        let words = TypingWords.translateDates(in: Text(text).squeezed)
+        let adverb = Self.adverbs.index(of: words).flatMap { Repetition(every: 1, Self.unit($0)) }
         guard let found = Repetition(rule: text) ?? adverb ?? Repetition(span: words) else {
             return nil
         }
@@ -167,7 +155,7 @@ extension Repetition {
 extension CivilDate {
     /// Reads “2025-02-28”, “today”, “tomorrow”, and weekdays, which are those after today.
     package init?(near text: String, today: CivilDate) {
-        let word = Text(text).caseless
+        let word = TypingWords.translateDates(in: Text(text).caseless)
         let weekday = CalendarWords.weekday(word).map { today.adding(days: 1).next(weekday: $0) }
         let plan = Plan(word, today: today).flatMap { $0.repetition == nil ? $0.due : nil }
         guard let date = CivilDate(text) ?? weekday ?? plan else { return nil }

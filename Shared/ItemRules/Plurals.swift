@@ -10,9 +10,19 @@ package struct Plurals: Sendable {
     /// They also end longer words.
     private var endings: [(Text, Text)] = []
 
-    package static let goods = Plurals(nouns)
-    private static let agreeing = Plurals(adjectives)
-    private static let describing = Set(Language.describing.caseless.words)
+    package static let goods = Plurals(StoredWords.all("plurals"))
+    private static let agreeing = Plurals(StoredWords.all("pluralAdjectives"))
+    private static let describing = Set(StoredWords.all("prepositions").caseless.words)
+
+    /// The first form for each form of a whole name: “jajko” for “jajek”.
+    package static let forms: [Text: Text] = {
+        var first: [Text: Text] = [:]
+        for line in StoredWords.all("forms").caseless.lines {
+            let forms = line.split("|")
+            for form in forms { first[form] = forms[0] }
+        }
+        return first
+    }()
 
     private init(_ table: Text) {
         var ending: (head: Text, tail: Text) = ("", "")
@@ -33,6 +43,7 @@ package struct Plurals: Sendable {
     /// stays: “bowl for olives”.
     static func singular(_ name: Text) -> Text {
         var words = name.words
+        if words.count <= 4, let first = forms[words.joined(" ")] { words = first.words }
         if words.count == 1, let one = goods.alone[words[0]] { return one }
         var isPlural = false
         for index in words.indices {

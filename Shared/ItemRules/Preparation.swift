@@ -24,30 +24,11 @@ enum Preparation {
         return known.has(plain.before("ه") ?? plain)
     }
 
-    private static let steps: Vocabulary = """
-        chopped sliced diced cubed grated shredded peeled crushed halved quartered trimmed rinsed
-        drained washed beaten whisked melted softened sifted mashed crumbled torn cored seeded
-        deseeded juiced zested divided separated julienned cut taste temperature garnish serving
-        geschnitten gewürfelt gerieben geraspelt geschält halbiert geviertelt gewaschen geputzt
-        entkernt zerdrückt gepresst geschmolzen zerlassen verquirlt gesiebt abgetropft zimmerwarm
-        kleingeschnitten feingehackt Geschmack Belieben
-        cortado fatiado ralado descascado esmagado amassado derretido amolecido batido peneirado
-        lavado escorrido espremido rodelas cubos gosto q.b
-        مقطع مبشور مقشر مهروس مخفوق مذاب مغسول منخول الرغب
-        """
+    private static let steps = Vocabulary(StoredWords.all("preparations"))
 
     /// Minced meat is bought as such.
-    private static let mincing: Vocabulary = "minced gehackt picado مفروم"
-    private static let meats: Vocabulary = """
-        meat beef pork lamb veal chicken turkey Fleisch Rindfleisch Schweinefleisch Lammfleisch
-        carne frango peru لحم لحمة دجاج
-        """
+    private static let mincing = Vocabulary(StoredWords.all("minced"))
+    private static let meats = Vocabulary(StoredWords.all("meats"))
 
-    private static let fillers: Vocabulary = """
-        and & or then finely thinly thickly roughly coarsely lightly freshly very well in into to at
-        for room thin half pieces cubes chunks strips slices rings wedges
-        und oder fein feine grob klein dünn dünne frisch nach Würfel Scheiben Ringe Streifen Stücke
-        e ou em a às aos ao meio bem finamente grosseiramente finas pedaços tiras fatias
-        و ناعم ناعما ناعمة إلى شرائح مكعبات حسب
-        """
+    private static let fillers = Vocabulary(StoredWords.all("preparationFillers"))
 }

@@ -21,6 +21,17 @@ struct TypedItem {
         self = found
     }
 
+    /// Reads a stored name, alike for every typist.
+    @inline(never) static func stored(_ name: Text) -> TypedItem? {
+        Language.typing(in: nil) { TypedItem(name) }
+    }
+
+    /// Whether `ItemDraft.said` finds the amount again. It does not for a fraction of a unit that only the typist knows.
+    var isStorable: Bool {
+        Language.typingWords == nil || amount.whole != nil
+            || Self.stored([amount.words, name].phrase)?.amount == amount
+    }
+
     private init?(_ name: Text, _ amount: Amount) {
         guard name.contains(where: { $0.isLetter }), amount.low > 0,
             amount.whole?.target ?? amount.high / Amount.parts <= Self.targetMax
@@ -31,7 +42,7 @@ struct TypedItem {
     // MARK: Before the name
 
     fileprivate static func front(_ line: Text) -> TypedItem? {
-        let bare = line.after(any: ItemWords.roughly) ?? line
+        let bare = ItemWords.roughly.dropping(from: line) ?? line
         if let number = TypedNumber(bare) {
             if number.isCount,
                 let rest = number.rest.after(any: ["x ", " x ", "X ", " X ", "×", " ×"])?.trimmed
@@ -75,7 +86,13 @@ struct TypedItem {
         } else if rest.first == "(", let (size, after) = size(rest), !after.isEmpty {
             (rest, details) = (after, details + [size])
         }
-        let name = rest.after(any: ItemWords.linking) ?? rest
+        // “1 cucchiaio raso di sale”
+        if let (word, after) = rest.cut(at: " "), ItemWords.sizes.typists?.ranks.has(word) == true,
+            ItemWords.linking.dropping(from: after) != nil
+        {
+            (rest, details) = (after, details + [word])
+        }
+        let name = ItemWords.linking.dropping(from: rest) ?? rest
         // “1 lb 4 oz beef” is more than its first amount.
         guard !ItemWords.endsUnit(rest.words.first ?? ""), measure(name) == nil,
             name.first != "/", name.first != "+", !name.hasPrefix("mais "),
@@ -121,7 +138,7 @@ struct TypedItem {
     {
         var name = text
         if !number.isCount {
-            name = name.after(any: ["of a ", "of an ", "a ", "an ", "de "]) ?? name
+            name = ItemWords.fractionOf.dropping(from: name) ?? name
         }
         if text.first == "(", let (size, rest) = size(text), !rest.isEmpty {
             name = rest + " (" + size + ")"
@@ -133,7 +150,7 @@ struct TypedItem {
                 return nil
             }
         } else if !isSure {
-            let unit = ItemUnit.named(word)
+            let unit = ItemUnit.typed(word)
             let isThing = unit == nil || unit?.kind == .package || unit?.dimension == "clove"
             guard first.isLetter || ["\"", "“", "„", "«", "'"].contains(first),
                 isThing || ItemWords.isCompound(name), number.high <= countMax * Amount.parts,

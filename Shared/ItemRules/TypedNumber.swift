@@ -12,10 +12,11 @@ struct TypedNumber {
         ("½", 1, 2), ("⅓", 1, 3), ("⅔", 2, 3), ("¼", 1, 4), ("¾", 3, 4), ("⅛", 1, 8), ("⅜", 3, 8),
         ("⅝", 5, 8), ("⅞", 7, 8), ("⅙", 1, 6), ("⅚", 5, 6), ("⅕", 1, 5),
     ]
-    private static let until: [Text] = [
-        "-", "–", "—", "to ", "or ", "bis ", "oder ", "a ", "ou ", "إلى ", "الى ", "أو ", "او ",
-    ]
-    private static let and: [Text] = [" and ", " & ", " e ", " und ", " و ", " و", " ", "-"]
+    private static let until = WordList("amounts.rangeTo")
+    private static let and = WordList("amounts.andFraction")
+    private static let andAHalf = WordList("amounts.andAHalf")
+    private static let counts = WordList("amounts.oneToTwelve")
+    private static let fractions = WordList("amounts.halfThirdQuarter")
 
     /// A quick look: whether a fraction or a range can be in the text.
     static func mayBeUneven(_ text: Text) -> Bool {
@@ -30,15 +31,16 @@ struct TypedNumber {
     }
 
     /// The words with which a spelled fraction may begin.
-    private static let halves: Vocabulary =
-        "half a ein eine halbe halber halbes meio meia نصف نص ربع ثلث"
+    private static let halves = Vocabulary(fractions.builtIn.words.map { $0.words[0] }.phrase)
 
     /// Nil also if it is in doubt: “007”, or “1.500”, which is another number in another country.
     init?(_ text: Text) {
         guard let (value, rest) = Self.single(text) else { return nil }
         (low, high, self.rest) = (value, value, rest)
         // “1- 150 g” is a numbered line.
-        if !rest.hasPrefix("- "), let after = rest.trimmed.after(any: Self.until),
+        if !rest.hasPrefix("- "),
+            let after = rest.trimmed.after(any: ["-", "–", "—"])
+                ?? Self.until.dropping(from: rest.trimmed),
             let (upper, end) = Self.single(after.trimmed), upper > value
         {
             (high, self.rest) = (upper, end)
@@ -49,34 +51,17 @@ struct TypedNumber {
     init?(words text: Text) {
         guard let (first, after) = text.cut(at: " ") else { return nil }
         for said in [after.cut(at: " ").map { text.dropLast($0.tail.count + 1) } ?? first, first] {
-            guard let value = Self.spelled[said.folded] else { continue }
+            guard let value = Self.value(of: said) else { continue }
             (low, high, rest) = (value, value, text.dropFirst(said.count))
             return
         }
         return nil
     }
 
-    private static let spelled: [Text: Int64] = {
-        let counts: Text = """
-            one a an ein eine einen um uma; two zwei dois duas; three drei três ثلاث ثلاثة; \
-            four vier quatro أربع أربعة; five fünf cinco خمس خمسة; six sechs seis ست ستة; \
-            seven sieben sete; eight acht oito; nine neun nove; ten zehn dez عشر عشرة; \
-            eleven elf onze; twelve zwölf doze
-            """
-        let parts: Text = """
-            half half_a half_an a_half halbe halber halbes ein_halbes ein_halber eine_halbe meio \
-            meia نصف نص; ثلث; ربع
-            """
-        var values: [Text: Int64] = [:]
-        for (table, isPart) in [(counts, false), (parts, true)] {
-            for (index, group) in table.folded.split(";").enumerated() {
-                let value =
-                    isPart ? Amount.parts / Int64(index + 2) : Amount.parts * Int64(index + 1)
-                for word in group.words { values[word.replacing("_", with: " ")] = value }
-            }
-        }
-        return values
-    }()
+    private static func value(of word: Text) -> Int64? {
+        fractions.index(of: word).map { Amount.parts / Int64($0 + 2) }
+            ?? counts.index(of: word).map { Amount.parts * Int64($0 + 1) }
+    }
 
     private static func single(_ text: Text) -> (value: Int64, rest: Text)? {
         if let found = fraction(text) { return found }
@@ -95,10 +80,10 @@ struct TypedNumber {
             return left == 0 ? (whole + part, after) : nil
         }
         guard !digits.isEmpty else { return nil }
-        if let end = rest.after(any: [" e meia", " e meio"]), end.first == " " {
-            return (whole + Amount.parts / 2, end)
-        }
-        guard let (part, end) = fraction(rest.after(any: and) ?? rest) else { return (whole, rest) }
+        let next = rest.after(" ") ?? ""
+        if let end = andAHalf.dropping(from: next) { return (whole + Amount.parts / 2, " " + end) }
+        let joined = and.dropping(from: next) ?? rest.after(any: [" و", " ", "-"]) ?? rest
+        guard let (part, end) = fraction(joined) else { return (whole, rest) }
         return (whole + part, end)
     }
 

@@ -23,6 +23,7 @@ package struct Wish: Sendable {
             item.photo, item.time, item.turns, item.recipe
         )
         (draft.isCategoryGuessed, draft.isPasted) = (item.isCategoryGuessed, item.isPasted)
+        draft.language = item.language
         draft.origin = item.origin.flatMap { EntryID(hex: $0) }
         draft.within = item.within.flatMap { EntryID(hex: $0) }
         draft.author = item.author.flatMap { ReplicaID(hex: $0) }

@@ -102,6 +102,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let laterGuess = Field(rawValue: 90)
     /// Set on an item that was one of several pasted lines.
     package static let pasted = Field(rawValue: 89)
+    /// The code of the language of an item's name.
+    package static let language = Field(rawValue: 91)
     /// Set in the head of a list, like the next one: the name of a `ListKind` of ItemRules. On a
     /// shelf: true once the person has declined to choose one.
     package static let kind = Field(rawValue: 84)
@@ -218,7 +220,7 @@ extension Field {
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
-            || Field.tickedTarget ... .link ~= self || Field.guessedCategory ... .laterGuess ~= self
+            || Field.tickedTarget ... .link ~= self || Field.guessedCategory ... .language ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

@@ -48,6 +48,7 @@ package struct ItemView: Hashable, Sendable {
     package let turns: Turns?
     package let recipe: String?
     package let isCategoryGuessed, isPasted: Bool
+    package let language: String?
     package let shops: ShopSet?
     package let photo: Identifier?
     package let series, origin, within, author, amendedBy: String?
@@ -174,6 +175,7 @@ extension ItemView {
         time = due == nil && repetition == nil ? nil : TimeOfDay(fields[.time]?.text ?? "")
         turns = if let text = fields[.turns]?.text { Turns(text, on: due, repetition) } else { nil }
         (recipe, isPasted) = (fields[.recipe]?.text, fields[.pasted] ?? .null != .null)
+        language = fields[.language]?.text
         photo = fields[.photo]?.text.flatMap { Identifier(hex: $0) }
         shops = fields[.shops]?.text.flatMap { ShopSet($0) }
         (series, origin) = (fields[.series]?.text, fields[.origin]?.text)

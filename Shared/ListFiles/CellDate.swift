@@ -10,10 +10,7 @@ enum CellDate {
     /// “Mar 22”
     case yearless(month: Int, day: Int)
 
-    private static let fillers: Vocabulary = """
-        de of st nd rd th º mon tue wed thu fri sat sun mo di mi do fr sa so seg ter qua qui sex sáb
-        dom feira at um às
-        """
+    private static let fillers = WordList(imports: "cells.inDates")
 
     init?(_ cell: Text) {
         guard cell.count <= 80, let (numbers, month) = Self.parts(cell) else { return nil }

@@ -82,7 +82,7 @@ enum CellNumber {
         return whole.integer != nil && cents.count == 2 && cents.integer != nil
     }
 
-    private static let currencies: Vocabulary = "$ € £ ¥ ₹ r$ eur usd chf dollars euros"
+    private static let currencies = WordList(imports: "cells.currencies")
 
     static func isAmount(_ cell: Text) -> Bool {
         Amount(field: normal(cell, .point)).map { $0.unit.isEmpty || Amount.isUnit($0.unit) }
@@ -92,17 +92,8 @@ enum CellNumber {
 
 /// Ticks as people and programs write them.
 enum CellTruth {
-    private static let yes: Vocabulary = """
-        true yes y t x ✓ ✔ ✔️ ✅ ☑ ☑️ ☒ √ [x] done completed complete checked bought purchased ok closed
-        finished got packed wahr ja j erledigt gekauft fertig abgeschlossen verdadeiro sim s feito feita
-        comprado comprada concluído concluída vrai verdadero نعم صحيح صواب تم مكتمل منجز
-        """
-    private static let no: Vocabulary = """
-        false no n f ☐ [_] - – ✗ ✘ ❌ open todo to_do to_buy pending needed not_started in_progress
-        deferred waiting waiting_on_someone_else needsaction unchecked incomplete not_done falsch nein
-        offen nicht_begonnen in_bearbeitung falso não pendente aberto por_fazer a_fazer não_iniciada
-        em_andamento faux لا خطأ خاطئ
-        """
+    private static let yes = WordList(imports: "cells.yes")
+    private static let no = WordList(imports: "cells.no")
 
     static func isWord(_ cell: Text) -> Bool { yes.has(cell) || no.has(cell) }
 

@@ -1,3 +1,4 @@
+internal import ItemRules
 internal import PlainText
 
 /// Finds the columns that no known heading names, by their cells and by single words of headings.
@@ -8,16 +9,11 @@ struct ColumnGuess {
     private let lines: ArraySlice<Grid.Line>
 
     /// A heading with one of these is about something else than what is wanted, or how much.
-    private static let others: Vocabulary = """
-        id index sku code price cost budget weight calories priority stock hand per not by shop store brand
-        link url type start created added size preis kosten gewicht bestand pos laden nicht preço custo
-        valor peso loja não السعر المتجر
-        """
+    private static let others = WordList(imports: "columns.unrelated")
     /// They name categories if their cells recur.
-    private static let types: Vocabulary = "type typ art tipo النوع"
-    private static let measures: Vocabulary =
-        "weight wt size volume length gewicht größe peso tamanho الوزن"
-    private static let numbering: Vocabulary = "# no no. nr nr. nº رقم"
+    private static let types = WordList(imports: "columns.type")
+    private static let measures = WordList(imports: "columns.measure")
+    private static let numbering = WordList(imports: "columns.rowNumber")
 
     init(_ table: ItemTable) {
         (columns, headings, lines) = (table.columns, table.headings, table.lines.prefix(200))

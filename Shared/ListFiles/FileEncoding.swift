@@ -4,6 +4,7 @@ internal import PlainText
 package enum FileEncoding: String, CaseIterable, Sendable {
     case utf8 = "utf-8"
     case western = "windows-1252"
+    case central = "windows-1250"
     case arabic = "windows-1256"
     case macintosh
 
@@ -47,6 +48,13 @@ package enum FileEncoding: String, CaseIterable, Sendable {
         let third = text.bytes.indices.dropFirst(2).count { index in
             text.bytes[(index - 2)...index].allSatisfy { $0 >= 0xC0 }
         }
+        // Polish ł and ą would be ³ and ¹ within a word, and ść would be œæ.
+        let isPolish = text.bytes.indices.dropFirst(2).contains { index in
+            let (middle, last) = (text.bytes[index - 1], text.bytes[index])
+            return (middle == 0xB3 || middle == 0xB9) && 0x61...0x7A ~= last
+                || middle == 0x9C && last == 0xE6
+        }
+        if isPolish { return .central }
         if 5 * third > high { return .arabic }
         let letters: [UInt8] = [0x87, 0x88, 0x89, 0x8A, 0x8B, 0x8D, 0x8E, 0x90, 0x9A, 0x9B, 0x9F]
         return text.bytes.count(where: letters.contains) > high ? .macintosh : .western
@@ -87,6 +95,13 @@ package enum FileEncoding: String, CaseIterable, Sendable {
         case .utf8, .western:
             """
             €\u{FFFD}‚ƒ„…†‡ˆ‰Š‹Œ\u{FFFD}Ž\u{FFFD}\u{FFFD}‘’“”•–—˜™š›œ\u{FFFD}žŸ
+            """
+        case .central:
+            """
+            €\u{FFFD}‚\u{FFFD}„…†‡\u{FFFD}‰Š‹ŚŤŽŹ\u{FFFD}‘’“”•–—\u{FFFD}™š›śťžź\
+            \u{A0}ˇ˘Ł¤Ą¦§¨©Ş«¬\u{AD}®Ż°±˛ł´µ¶·¸ąş»Ľ˝ľż\
+            ŔÁÂĂÄĹĆÇČÉĘËĚÍÎĎĐŃŇÓÔŐÖ×ŘŮÚŰÜÝŢß\
+            ŕáâăäĺćçčéęëěíîďđńňóôőö÷řůúűüýţ˙
             """
         case .arabic:
             """

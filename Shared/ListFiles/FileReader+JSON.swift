@@ -65,7 +65,7 @@ extension FileReader {
 
     private static let ourKeys: Vocabulary = """
         name checked quantity unit category note assignee due repeat series id updatedAt lastEditor wishes
-        shops weekdays photo time turns recipe categoryGuessed pasted
+        shops weekdays photo time turns recipe categoryGuessed pasted language
         """
 
     private static func isOurs(_ item: JSON) -> Bool {
@@ -107,6 +107,7 @@ extension FileReader {
             )
             draft.turns = Turns(
                 (item["turns"].elements ?? []).compactMap { UserID(hex: $0.string ?? "") })
+            draft.language = Language.named(item["language"].text)?.itemTag
             (draft.isCategoryGuessed, draft.isPasted) = (
                 item["categoryGuessed"].isTrue, item["pasted"].isTrue
             )

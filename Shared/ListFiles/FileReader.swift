@@ -17,6 +17,7 @@ package struct FileOptions: Sendable {
     package var dates: DateOrder?
     package var decimal: DecimalMark?
     package var encoding: FileEncoding?
+    package var language: Language?
     package var today: CivilDate
     package var clocksAheadSeconds = 0
 
@@ -41,6 +42,9 @@ package struct FileReader: Sendable {
     package internal(set) var layout: FileOptions.Layout?
     /// The first rows of a single table, and how they were taken.
     package internal(set) var table: (rows: [[String]], columns: [FileColumn?], headings: Bool)?
+
+    /// Those in which its parts were read. A browser that lacks one downloads it, and reads again.
+    package internal(set) var languages: [Language] = []
 
     let options: FileOptions
     private(set) var isArchive = false
@@ -77,7 +81,11 @@ package struct FileReader: Sendable {
 
     private mutating func read(_ files: [Archive.File], others: [Text]) throws(Unreadable) {
         if files.contains(where: { $0.name == Workbook.index }) {
-            return try read(sheets: Workbook(files).sheets)
+            let sheets = try Workbook(files).sheets
+            let rows = sheets.first?.grid?.lines.prefix(50).map { $0.cells.phrase } ?? []
+            return try withLanguage(of: rows.joined("\n")) { reader throws(Unreadable) in
+                try reader.read(sheets: sheets)
+            }
         }
         let office: [Text] = ["content.xml", "Index/Document.iwa", "xl/workbook.bin"]
         guard !others.contains(where: office.contains) else { throw Remark(.otherSpreadsheet) }
@@ -117,6 +125,12 @@ package struct FileReader: Sendable {
         guard text.bytes.count(where: { $0 == 10 || $0 == 13 }) <= Self.partsMax else {
             throw Remark(.tooComplex)
         }
+        try withLanguage(of: text) { reader throws(Unreadable) in
+            try reader.read(text: text, named: name)
+        }
+    }
+
+    private mutating func read(text: Text, named name: Text) throws(Unreadable) {
         let (start, ending) = (text.trimmed, name.folded.cut(atLast: ".")?.tail)
         let opening = Text(bytes: start.bytes.prefix(20)).folded
         guard !start.isEmpty else { throw Remark(.noItems) }

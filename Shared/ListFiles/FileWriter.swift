@@ -93,7 +93,7 @@ package struct FileWriter: Sendable {
                 ("turns", draft.turns.map { .array($0.members.map { JSON($0.hex) }) } ?? .null),
                 ("recipe", JSON(draft.recipe)),
                 ("categoryGuessed", JSON(flag: draft.isCategoryGuessed)),
-                ("pasted", JSON(flag: draft.isPasted)),
+                ("pasted", JSON(flag: draft.isPasted)), ("language", JSON(draft.language)),
                 ("updatedAt", own(JSON(number: Int64(clamping: wish.updatedMilliseconds)))),
                 ("wishes", own(wishes)),
             ])

@@ -3,44 +3,18 @@ internal import PlainText
 
 /// The words by which titles, headings, sums and remarks are told from items.
 enum ListWords {
-    private static let titles: Vocabulary = """
-        groceries grocery shopping packing todo todos to_do to_dos to_buy to_pack to_bring chores tasks
-        things_to_do things_to_buy things_to_pack things_to_bring einkauf einkaufen einkäufe aufgaben
-        compras tarefas مشتريات المشتريات المهام
-        """
+    private static let titles = WordList(imports: "titles.whole")
+    private static let firstWords = WordList(imports: "titles.firstWords")
     private static let kindsOfLists: Vocabulary = "shopping grocery packing todo do task gear wish"
-    private static let endings = Text("liste kaufszettel checklist inglist dolist").words
-    private static let articles: Vocabulary = "a the eine die"
-    private static let categories: Vocabulary = """
-        produce fruit fruits vegetables veg veggies dairy bakery baking meat meats seafood deli protein
-        proteins frozen freezer fridge pantry canned grains spices condiments snacks drinks beverages
-        food household cleaning toiletries hygiene clothes clothing footwear electronics tech gear
-        documents papers essentials accessories medical health kitchen bathroom bedroom garden home work
-        aisle personal misc miscellaneous other others optional breakfast lunch dinner today tomorrow
-        daily weekly monthly monday tuesday wednesday thursday friday saturday sunday
-        obst gemüse milchprodukte backwaren fleisch getränke essen lebensmittel gewürze haushalt
-        kleidung technik dokumente küche bad sonstiges
-        fruta frutas legumes verduras laticínios carnes bebidas congelados mercearia limpeza higiene
-        roupa roupas documentos outros فواكه خضار خضروات ألبان لحوم مشروبات منظفات ملابس أخرى
-        """
-    private static let linking: Vocabulary =
-        "and und e و goods items foods stuff care supplies fresh"
-    private static let shops: Vocabulary = """
-        market supermarket chemist pharmacy butcher aldi lidl tesco asda costco walmart kroger safeway
-        amazon ikea trader_joe's whole_foods markt supermarkt apotheke drogerie bäcker metzger baumarkt
-        rewe edeka dm rossmann mercado supermercado farmácia padaria talho continente pingo_doce
-        carrefour السوق الصيدلية المخبز
-        """
-    private static let remarks: Vocabulary =
-        "note notes tips notizen hinweise tipps notas dicas ملاحظات"
-    private static let nothing: Vocabulary = "n_a none nothing nichts keine nada nenhum لا_شيء"
-    private static let totals: Vocabulary = """
-        total totals subtotal sum summe gesamt gesamtsumme zwischensumme gesamtpreis insgesamt soma
-        المجموع الإجمالي
-        """
-    private static let besideTotals: Vocabulary = """
-        grand sub estimate estimated est approx cost price weight amount items eur euro usd kg g lb lbs oz r geral
-        """
+    private static let endings = WordList(imports: "titles.endings")
+    private static let articles = WordList(imports: "titles.articles")
+    private static let categories = WordList(imports: "headings.categories")
+    private static let linking = WordList(imports: "headings.besideCategories")
+    private static let shops = WordList(imports: "headings.shops")
+    private static let remarks = WordList(imports: "headings.remarks")
+    private static let nothing = WordList(imports: "lines.nothing")
+    private static let totals = WordList(imports: "lines.total")
+    private static let besideTotals = WordList(imports: "lines.besideTotal")
 
     /// The words without the numbers, signs and emoji between them.
     static func words(_ text: Text) -> [Text] {
@@ -63,8 +37,8 @@ enum ListWords {
                 index == all.count - 1 || all[index + 1] == "of"
                 || index > 0 && kindsOfLists.has(all[index - 1])
             if word == "list" && isNoun
-                || endings.contains(where: word.hasSuffix)
-                || index < 2 && (word == "lista" || word == "قائمه")
+                || endings.hasEnding(of: word)
+                || index < 2 && firstWords.has(word)
             {
                 return true
             }

@@ -1,3 +1,4 @@
+internal import ItemRules
 internal import PlainText
 
 /// Finds the titles and headings that have no sign.

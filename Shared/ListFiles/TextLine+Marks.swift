@@ -9,9 +9,7 @@ extension TextLine {
         "-->", "->", "=>", "-- ", "→", "➤", "►", "▶", "➡", "★", "◆", "🔹", "🔲", "o\t", "~ ", "_ ",
         "__ ", "___ ", "<li>",
     ]
-    static let ticks: Vocabulary = """
-        x ✓ ✔ ✔️ ✅ ☑ ☑️ ☒ √ done bought packed completed erledigt gekauft feito comprado تم
-        """
+    static let ticks = WordList(imports: "lines.done")
     private static let ornaments: [Unicode.Scalar] = [
         "=", "-", "*", "#", "~", "_", "+", "─", "═", "━", "—", "–", "¯", "‾", " ",
     ]

@@ -3,16 +3,16 @@
 `scripts/pictures --guide` runs this file. It is no test: pytest reads it only where it is named.
 """
 
+import json
 import subprocess
 
 import pytest
 from api import Person
-from home import WORDS
 from menus import texts
 from playwright.sync_api import Page, expect
 from stack import ROOT
 
-FOLDER = ROOT / "Services/WebApp/guide/pictures"
+FOLDER = ROOT / "Shared/Languages"
 WIDTH = 360
 PHONE = {"viewport": {"width": WIDTH, "height": 640}, "has_touch": True, "is_mobile": True}
 
@@ -22,20 +22,23 @@ def people(shared_stack) -> list[Person]:
     return [Person.register(shared_stack.url, name, is_unique=True) for name in ("anna", "ben")]
 
 
-@pytest.mark.parametrize("language", WORDS)
+@pytest.mark.parametrize("language", [path.parent.name for path in FOLDER.glob("*/guide.md")])
 def test_guide(people, open_device, language):
     (anna, ben), words = people, texts(language)
-    groceries = anna.create_list(WORDS[language].lists[0])
-    for place in 0, 2, 4:
-        name, _, _, target = WORDS[language].items[place]
-        anna.add(groceries, name, category=None, **({"target": target} if target else {}))
+    groceries = anna.create_list(words["kind.shopping"])
+    goods = json.loads((FOLDER / language / "groceries.json").read_text())["goods"]
+    for key, target in ("milk", 2), ("bread", None), ("apples", 6):
+        name = goods[key].split(",")[0].lstrip("-=").capitalize()
+        anna.add(groceries, name, category=None, target=target, language=language)
 
     phone = open_device(None, f"/join/{anna.invite(groceries)}", locale=language, **PHONE)
     page = phone.page
     expect(page.get_by_role("heading", level=1)).to_contain_text("anna")
     page.locator("[name=username]").fill(ben.username)
     page.locator("[name=password]").fill(ben.password)
-    take(page, f"{language}-joining", ".login-pitch", ".login-card [type=submit]", margin=12)
+    take(
+        page, f"{language}/pictures/joining", ".login-pitch", ".login-card [type=submit]", margin=12
+    )
 
     page.locator(".login-other button").click()
     page.locator("[name=username]").fill(ben.username)
@@ -43,7 +46,7 @@ def test_guide(people, open_device, language):
     page.keyboard.press("Enter")
     expect(page.locator(".item")).to_have_count(3)
     expect(page.locator(".sync-badge")).to_have_text(words["sync.synced"])
-    take(page, f"{language}-saved", ".top-bar", ".list-progress", margin=8)
+    take(page, f"{language}/pictures/saved", ".top-bar", ".list-progress", margin=8)
 
     phone.expects_no_server()
     phone.context.set_offline(True)
@@ -51,7 +54,7 @@ def test_guide(people, open_device, language):
     page.get_by_role("dialog").get_by_role("checkbox").last.tap()
     expect(page.locator("dialog .sync-offline")).to_contain_text("1")
     expect(page.locator("dialog [data-key=completed]")).to_be_visible()
-    take(page, f"{language}-shopping", ".dialog-head", ".shop-item", margin=0)
+    take(page, f"{language}/pictures/shopping", ".dialog-head", ".shop-item", margin=0)
 
 
 def take(page: Page, name: str, first: str, last: str, margin: int) -> None:

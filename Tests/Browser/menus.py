@@ -21,8 +21,13 @@ GROUPS = {
 @cache
 def texts(language: str) -> dict[str, str]:
     """All texts of the app, by key."""
-    files = (ROOT / "Services/WebApp/messages").rglob(f"{language}.json")
-    return {key: text for file in files for key, text in json.loads(file.read_text()).items()}
+    found = {}
+    for code in "en", language:
+        messages = json.loads((ROOT / f"Shared/Languages/{code}/messages.json").read_text())
+        for key, text in messages.items():
+            forms = text.items() if isinstance(text, dict) else []
+            found |= {f"{key}.{form}": each for form, each in forms} or {key: text}
+    return found
 
 
 def entry(page: Page, label: str, language: str = "en") -> Locator:

@@ -96,7 +96,7 @@ def test_the_log_in_form_works_after_120_kilobytes_and_the_rest_comes_while_some
     nevertheless."""
     device: Device = visit()
     page, html = device.page, (WEB_ROOT / "index.html").read_text()
-    texts = next(path for path in re.findall(r"/assets/[\w.-]+", html) if "/en-" in path)
+    texts = "/assets/" + next(WEB_ROOT.glob("assets/en-messages-*.json")).name
     needed = {path for path in re.findall(r"/assets/[\w.-]+", html) if not path.endswith(".json")} | {texts}
     rest = Held(page, re.compile(rf"/assets/(?!{'|'.join(path.rpartition('/')[2] for path in needed)})"))
     page.goto(device.url, wait_until="commit")

@@ -29,7 +29,7 @@ def test_it_opens_before_the_log_in_with_pictures_and_the_words_of_the_app(open_
     page, words = open_device(None, locale=language).page, texts(language)
     page.get_by_role("button", name=words["guide.help"]).click()
     guide = page.get_by_role("dialog")
-    source = (ROOT / f"Services/WebApp/guide/{language}.md").read_text()
+    source = (ROOT / f"Shared/Languages/{language}/guide.md").read_text()
     expect(guide.get_by_role("heading")).to_have_text(re.findall(r"^#+ (.*)", source, re.MULTILINE))
     assert not re.search(r"[*#\[\]]", guide.inner_text()), "Markdown that the build does not know"
     named = {words[key].replace("{count}", "1") for key in NAMED}

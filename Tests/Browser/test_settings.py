@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from stack import ROOT
 from waiting import equals, eventually
 
-MESSAGES = {language: json.loads((ROOT / f"Services/WebApp/messages/{language}.json").read_text()) for language in ("en", "de", "pt", "ar")}
+MESSAGES = {language: json.loads((ROOT / f"Shared/Languages/{language}/messages.json").read_text()) for language in ("en", "de", "pt", "ar")}
 
 # The name, checked, target, acquired, unit, category and note of each item.
 ITEMS = [

@@ -7,24 +7,24 @@ struct CatalogueTests {
     private func aisles(_ language: Language, _ names: Text) -> [String?] {
         let headings = Aisles.headings(language)
         return names.split(";").map {
-            Catalogue.of(language).find($0).map { headings[$0.aisle].string }
+            language.catalogue.find($0).map { headings[$0.aisle].string }
         }
     }
 
     @Test(
         "Every name means one good, in the aisle under which it stands",
-        arguments: Language.allCases)
+        arguments: Language.all)
     func names(language: Language) {
         var seen: Set<Text> = []
-        for (aisle, text) in Groceries.aisles.enumerated() {
-            for (index, line) in text.lines.enumerated() {
-                let names = Groceries.names(in: line, language)
-                #expect(line.split("|").count == 4 && !names.isEmpty, "\(line.string)")
-                for signed in names where index > 0 {
-                    let name = signed.trimming { !$0.isLetter || $0.value >= 0x2000 }
-                    #expect(seen.insert(name.caseless).inserted, "\(name.string) is there twice")
-                    #expect(Catalogue.of(language).find(name)?.aisle == aisle, "\(name.string)")
-                }
+        let file = language.groceries
+        for (aisle, (key, goods)) in Catalogue.aisles.enumerated() {
+            let lines =
+                (goods.members ?? []).map { file["goods"][$0.0] }
+                + (file["localGoods"][key].elements ?? [])
+            for signed in lines.flatMap(\.names) {
+                let name = signed.trimming { !$0.isLetter || $0.value >= 0x2000 }
+                #expect(seen.insert(name.caseless).inserted, "\(name.string) is there twice")
+                #expect(language.catalogue.find(name)?.aisle == aisle, "\(name.string)")
             }
         }
     }
@@ -67,7 +67,7 @@ struct CatalogueTests {
 
     @Test("Typing suggests the commonest good first, by the name that was begun")
     func suggestions() {
-        let english = Catalogue.of(.english)
+        let english = Language.english.catalogue
         #expect(english.suggestions(for: "tom").first == "tomatoes")
         #expect(english.suggestions(for: "courg").contains("courgettes"))
         #expect(english.suggestions(for: "zucc").contains("zucchini"))

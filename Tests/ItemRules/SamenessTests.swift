@@ -31,8 +31,8 @@ struct SamenessTests {
 
     @Test("Every plural is of a word that the catalogue has")
     func known() {
-        let words = Language.allCases.map { language in
-            let catalogue = Catalogue.of(language)
+        let words = Language.all.map { language in
+            let catalogue = language.catalogue
             return (catalogue, Set(catalogue.names.flatMap { catalogue.key($0.shown).words }))
         }
         for (plural, one) in Array(Plurals.goods.anywhere) + Array(Plurals.goods.alone) {
@@ -46,10 +46,10 @@ struct SamenessTests {
         }
     }
 
-    @Test("No two goods of the catalogue are one thing", arguments: Language.allCases)
+    @Test("No two goods of the catalogue are one thing", arguments: Language.all)
     func apart(language: Language) {
         var goods: [Text: Int] = [:]
-        for name in Catalogue.of(language).names {
+        for name in language.catalogue.names {
             let other = goods.updateValue(name.good, forKey: Sameness.thing(name.shown))
             #expect(other == nil || other == name.good, "\(name.shown.string)")
         }

@@ -63,7 +63,7 @@ enum Lint {
         ("Shared/ReplicaCore/", ["ListCRDT", "SyncProtocol"]),
         ("Shared/Ring/", ["ListCRDT"]),
         ("Shared/PlainText/", []),
-        ("Shared/ItemRules/", ["ListCRDT", "PlainText"]),
+        ("Shared/ItemRules/", ["ListCRDT", "PlainText", "Synchronization"]),
         ("Shared/ListCommands/", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
         ("Shared/ListFiles/", ["ItemRules", "ListCRDT", "PlainText"]),
         // Foundation for JSON and base64.

@@ -12,7 +12,7 @@ const sizes = new Map();
 for (const path of [...readdirSync(folder), ...readdirSync(join(folder, "assets")).map((name) => `assets/${name}`)]) {
     if (path === "assets" || /\.(png|gz|br)$/.test(path)) continue;
     const sent = [`${path}.gz`, path].map((name) => join(folder, name)).find(existsSync);
-    const part = path.replace(/\w\w-\w+\.json$/, "*.json");
+    const part = path.replace(/[\w-]+-(\w+)-\w+\.json$/, "$1.json");
     sizes.set(part, Math.max(sizes.get(part) ?? 0, statSync(sent).size));
 }
 
@@ -25,7 +25,7 @@ const budgets = [
     // It shows the log-in form by itself. A server sends this much before it waits for an answer.
     ["the page", ["index.html"], 10 * 1460],
     // What has to come before the form can be used: 0.6 s.
-    ["the log-in", ["index.html", ...linked, "assets/*.json"], 120 * KiB],
+    ["the log-in", ["index.html", ...linked, "assets/messages.json", "assets/forms.json"], 120 * KiB],
     // It comes while somebody types: 2.6 s.
     ["the app", all.filter((part) => !onDemand.includes(part) && part !== "sw.js"), 511 * KiB],
     // No screen waits for it. It cannot share the code for syncing with the page.

@@ -7,10 +7,11 @@ import test from "node:test";
 import { WasmModule } from "../../Services/WebApp/src/core/wasmModule";
 import { Files, formats } from "../../Services/WebApp/src/io/files";
 import { fileList, fileName, listDrafts } from "../../Services/WebApp/src/io/lists";
+import "./withPacks.mjs";
 
 const file = (...path) => readFileSync(join(process.env.LARDER_ROOT, ...path));
 const files = new Files(await WasmModule.load(file(".build/wasm/files.wasm"), "files"));
-const words = JSON.parse(file("Services/WebApp/messages/en.json"));
+const words = JSON.parse(file("Shared/Languages/en/messages.json"));
 const today = "2026-12-01";
 const pasted = (text) => files.read(new TextEncoder().encode(text), "", today);
 
@@ -26,7 +27,7 @@ function judged({ name, target, unit, checked, due, note, category }, wanted) {
     return Object.fromEntries(Object.keys(wanted).map((key) => [key, all[key]]));
 }
 
-const samples = ["Tests/Imports", "Tests/Imports/handmade"]
+const samples = ["Tests/Imports", "Tests/Imports/handmade", "Tests/Imports/outlines"]
     .flatMap((folder) => Object.entries(JSON.parse(file(folder, "expected.json"))).map((sample) => [folder, ...sample]));
 
 for (const [folder, name, { lists, refusal }] of samples) {

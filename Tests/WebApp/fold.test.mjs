@@ -9,13 +9,13 @@ const ranges = [
     [0x20, 0x700], [0x900, 0xF00], [0x1C90, 0x1CBB], [0x1E00, 0x20A0], [0x2100, 0x2180], [0x3040, 0x3100], [0xAC00, 0xD7A4], [0xFB00, 0xFC00],
     [0xFE60, 0xFF5F], [0xFF60, 0xFFA0],
 ];
-const alike = { "ß": "ss", "ς": "σ", "ة": "ه", "ى": "ي" };
+const alike = { "ß": "ss", "ł": "l", "œ": "oe", "ς": "σ", "ة": "ه", "ى": "ي" };
 
 test("every character loses its case and its marks", () => {
     for (const [start, end] of ranges) {
         for (let code = start; code < end; code++) {
             const text = `<${String.fromCharCode(code)}>`;
-            const wanted = text.normalize("NFKD").replace(/[\p{M}\u0640'’]/gu, "").toLowerCase().replace(/[ßςةى]/gu, (letter) => alike[letter]);
+            const wanted = text.normalize("NFKD").replace(/[\p{M}\u0640'’]/gu, "").toLowerCase().replace(/[ßłœςةى]/gu, (letter) => alike[letter]);
             if (!/\p{Cn}/u.test(text)) assert.equal(fold(text), wanted, code.toString(16));
         }
     }

@@ -5,8 +5,10 @@ import { Catalogue } from "../../Services/WebApp/src/groceries/catalogue";
 import { thingOf } from "../../Services/WebApp/src/core/things";
 import { ListProducts } from "../../Services/WebApp/src/model/products/listProducts";
 import * as suggestions from "../../Services/WebApp/src/model/products/suggestions";
+import { useLanguages } from "./withPacks.mjs";
 import "./withRules.mjs";
 
+useLanguages("en", "pt", "de", "ar");
 const [en, pt, de, ar] = ["en", "pt", "de", "ar"].map((language) => new Catalogue(language));
 const categoryFor = (catalogue, items, name, own) => catalogue.categoriser(items)(name, own);
 const items = (...pairs) => pairs.map(([name, category = null]) => ({ name, category }));

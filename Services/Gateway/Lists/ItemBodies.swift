@@ -8,6 +8,14 @@ internal import PlainText
 enum ItemKey: String, CodingKey {
     case name, checked, unit, note, category, assignee, due, `repeat`, target, acquire, after, today
     case text, quantity, wishes, seen, shops, weekdays, updatedAt, time, turns, now, recipe
+    case language
+}
+
+extension KeyedDecodingContainer<ItemKey> {
+    /// Like an unknown field, an unknown language is ignored: callers pass on whichever their user has.
+    fileprivate var language: Language? {
+        .named((try? decode(String.self, forKey: .language)).map { Text($0) })
+    }
 }
 
 /// The request body that creates items.
@@ -36,6 +44,7 @@ package struct NewItemBody: Decodable, Sendable {
     private let now: TimeOfDay?
     /// Null says that the text is none.
     private let recipe: Given<String>?
+    let language: Language?
     let plan: ItemPlan
     let shops: ItemShops?
     package let after: Given<String>?
@@ -54,7 +63,7 @@ package struct NewItemBody: Decodable, Sendable {
         unit = try fields.decodeIfPresent(String.self, forKey: .unit)
         note = try fields.decodeIfPresent(String.self, forKey: .note)
         category = try fields.decodeIfPresent(String.self, forKey: .category)
-        plan = try ItemPlan(fields)
+        (plan, language) = (try ItemPlan(fields), fields.language)
         shops = try ItemShops(fields)
         after = try fields.given(String.self, .after)
     }
@@ -68,7 +77,7 @@ package struct NewItemBody: Decodable, Sendable {
         let chosen = try shops?.chosen(in: list)
         return try lines.map { line in
             var draft = line
-            draft.shops = chosen
+            (draft.shops, draft.language) = (chosen, language?.itemTag)
             if text != nil, wanted != nil || unit != nil, let typed = line.said.amount {
                 draft.say(line.said.name, try typed.checked(number: wanted, unit: unit))
             } else {
@@ -105,8 +114,10 @@ package struct NewItemBody: Decodable, Sendable {
                 "The field `text` has at most \(GatewayLimits.textLinesMax) lines and \(GatewayLimits.textBytesMax) bytes."
             )
         }
-        let items = LineReader(for: list, today: today, now: now)
-            .items(words, isRecipe: recipe.map { $0.value != nil })
+        let items = Language.typing(in: language) {
+            LineReader(for: list, today: today, now: now)
+                .items(words, isRecipe: recipe.map { $0.value != nil })
+        }
         guard !items.drafts.isEmpty else {
             throw APIError(.invalidField, "The field `text` has no item.")
         }
@@ -125,6 +136,7 @@ package struct ItemChanges: Decodable, Sendable {
     /// The date where the person is.
     let today: String?
     let unit, note, category: Given<String>?
+    let language: Language?
     let plan: ItemPlan
     let shops: ItemShops?
     var target, acquire: Int64?
@@ -144,7 +156,7 @@ package struct ItemChanges: Decodable, Sendable {
         unit = try fields.given(String.self, .unit)
         note = try fields.given(String.self, .note)
         category = try fields.given(String.self, .category)
-        plan = try ItemPlan(fields)
+        (plan, language) = (try ItemPlan(fields), fields.language)
         shops = try ItemShops(fields)
         target = try fields.present(Int64.self, .target)
         acquire = try fields.present(Int64.self, .acquire)

@@ -29,6 +29,10 @@ extension ListEditor<RequestStore> {
     /// - Parameter ids: the item, and then the other wishes of its row that the caller has named.
     func change(_ ids: [EntryID], _ given: ItemChanges, in list: DocumentID) throws {
         let body = given.takingQuantity(of: document.item(ids[0]))
+        try Language.typing(in: body.language) { try apply(body, to: ids, in: list) }
+    }
+
+    private func apply(_ body: ItemChanges, to ids: [EntryID], in list: DocumentID) throws {
         let (seen, before, line) = (
             try body.seen?.checkedAmounts(), row(ids, in: list), try body.line()
         )

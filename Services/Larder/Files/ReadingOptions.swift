@@ -27,6 +27,7 @@ struct ReadingOptions: ParsableArguments {
     var decimal: FileOptions.DecimalMark?
     @Option(help: "The character set, unless it is UTF-16.") var encoding: FileEncoding?
     @Option(help: "What the lists are for. --dry-run proposes it.") var kind: ListKind?
+    @OptionGroup var language: LanguageOption
 
     func validate() throws {
         let all = try named()?.compactMap(\.self) ?? []
@@ -52,7 +53,7 @@ struct ReadingOptions: ParsableArguments {
         var options = FileOptions(today: .today)
         (options.layout, options.columns, options.headings) = (layout, try named(), headings)
         (options.dates, options.decimal, options.encoding) = (dates, decimal, encoding)
-        options.kind = kind
+        (options.kind, options.language) = (kind, language.chosen)
         options.clocksAheadSeconds = TimeZone.current.secondsFromGMT()
         let url = URL(fileURLWithPath: path)
         let file = try Self.orRefuse(path) { try FileHandle(forReadingFrom: url) }

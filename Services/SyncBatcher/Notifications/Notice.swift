@@ -50,7 +50,7 @@ package struct Notice: Encodable, Sendable {
             at: items.first?.time?.text)
         notification = Content(
             title: Self.name(list.name), body: Self.cut(body, to: Self.bodyMax),
-            navigate: "\(to.appURL)list/\(message.list)", lang: words.language.rawValue,
+            navigate: "\(to.appURL)list/\(message.list)", lang: words.code,
             dir: words.direction, tag: message.tag, mutable: to.wakesWorker)
         mutable = to.wakesWorker
     }
@@ -58,7 +58,7 @@ package struct Notice: Encodable, Sendable {
     init(testing to: Subscription) {
         let words = NoticeWords(language: to.language)
         notification = Content(
-            title: "Larder", body: words.test, navigate: to.appURL, lang: words.language.rawValue,
+            title: "Larder", body: words.test, navigate: to.appURL, lang: words.code,
             dir: words.direction, tag: "test")
     }
 

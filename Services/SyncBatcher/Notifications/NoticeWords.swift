@@ -1,56 +1,45 @@
+import ItemRules
+import PlainText
 import WebPush
 
-/// The sentences of notifications in the app's languages. They fit any number and gender.
+/// The sentences of a language's `notifications.json`. Those that it lacks are in English.
 struct NoticeWords {
-    enum Language: String { case en, de, pt, ar }
-
-    let language: Language
+    let code, direction: String
+    private let messages: JSON
 
     /// - Parameter tag: such as `de` or `pt-BR`. Other languages get English.
     init(language tag: String) {
-        language = Language(rawValue: tag.prefix { $0 != "-" }.lowercased()) ?? .en
+        let language = Language.named(Text(tag)) ?? .english
+        code = language.code.string
+        (messages, direction) = (
+            language.notifications, language.details["direction"].string ?? "ltr"
+        )
     }
 
-    var direction: String { language == .ar ? "rtl" : "ltr" }
-
-    var test: String {
-        switch language {
-        case .en: "Notifications reach this device."
-        case .de: "Benachrichtigungen erreichen dieses Gerät."
-        case .pt: "As notificações chegam a este dispositivo."
-        case .ar: "تصل الإشعارات إلى هذا الجهاز."
-        }
-    }
+    var test: String { message("test", [:]) }
 
     func sentence(_ occasion: Occasion, by authors: [String], items: [String], at time: String?)
         -> String
     {
-        let (who, what) = (joined(authors), joined(items))
-        if occasion == .due, let time { return "\(time) · \(what)" }
-        return switch (occasion, language) {
-        case (.added, .en): "\(who) added: \(what)"
-        case (.added, .de): "Neu von \(who): \(what)"
-        case (.added, .pt): "Novo de \(who): \(what)"
-        case (.added, .ar): "جديد من \(who): \(what)"
-        case (.shopping, .en): "\(who) is going shopping. Anything missing?"
-        case (.shopping, .de): "\(who) geht einkaufen. Fehlt noch etwas?"
-        case (.shopping, .pt): "\(who) vai às compras. Falta alguma coisa?"
-        case (.shopping, .ar): "حان وقت التسوق عند \(who). هل ينقص شيء؟"
-        case (.assigned, .en): "\(who) assigned to you: \(what)"
-        case (.assigned, .de): "Für dich, von \(who): \(what)"
-        case (.assigned, .pt): "Para si, de \(who): \(what)"
-        case (.assigned, .ar): "أُسند إليك من \(who): \(what)"
-        case (.due, .en): "Due today: \(what)"
-        case (.due, .de): "Heute fällig: \(what)"
-        case (.due, .pt): "Para hoje: \(what)"
-        case (.due, .ar): "مستحق اليوم: \(what)"
-        }
+        if occasion == .due, let time { return "\(time) · \(joined(items))" }
+        return message(
+            Text(occasion.rawValue), ["people": joined(authors), "items": joined(items)])
     }
 
-    /// In Arabic each name is isolated, so that Latin ones keep their order.
+    /// Fills in one pass, so that an item named “{people}” stays text.
+    private func message(_ key: Text, _ values: [Text: String]) -> String {
+        let parts = (messages[key].text?.nonEmpty ?? Language.english.notifications[key].text ?? "")
+            .split("{")
+        return parts.map { part in
+            part.cut(at: "}").map { (values[$0.head] ?? "") + $0.tail.string } ?? part.string
+        }.joined()
+    }
+
+    /// From right to left each name is isolated, so that Latin ones keep their order.
     private func joined(_ names: [String]) -> String {
-        language == .ar
-            ? names.map { "\u{2068}\($0)\u{2069}" }.joined(separator: "، ")
-            : names.joined(separator: ", ")
+        let all = names.map { direction == "rtl" ? "\u{2068}\($0)\u{2069}" : $0 }
+        return all.dropFirst().reduce(all.first ?? "") {
+            message("list", ["first": $0, "second": $1])
+        }
     }
 }

@@ -1,8 +1,8 @@
 // Runs within the page, before any other script has come. On a first visit it shows the log-in form
 // in the person's language: the build has drawn it with React, which takes it over (main.tsx). Who
 // was here before may be logged in, so they see nothing until that is known.
-import { addressOf, assetAddress, pathOf, prefix, throughProxy } from "./base";
-import { files, markLanguage, preferredLanguage } from "./i18n/languages";
+import { addressOf, pathOf, prefix, throughProxy } from "./base";
+import { fileAddress, markLanguage, preferredLanguage } from "./i18n/languages";
 import { remembered } from "./remember";
 
 const path = pathOf(location);
@@ -19,12 +19,17 @@ if (path && address.searchParams.has(throughProxy)) {
 const lang = preferredLanguage();
 document.documentElement.dataset.theme = remembered("theme") ?? "";
 markLanguage(lang);
-document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href: assetAddress(files[lang]) }));
+document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href: fileAddress(lang, "messages") }));
 
 const isFirstVisit = remembered("words") === null;
 if (path && isFirstVisit && !/^\/(enter|reset|join)$/.test(path)) {
     const isInvited = /^\/join\/|[?&]join=/.test(path + location.search);
-    document.getElementById("app")!.innerHTML = document.getElementById(`${isInvited ? "join" : "login"}-${lang}`)!.textContent!;
+    const page = document.getElementById("app")!;
+    const show = (forms: string[]): void => {
+        if (!page.dataset.started) page.innerHTML = forms[isInvited ? 1 : 0];
+    };
+    if (lang === "en") show([...document.querySelectorAll("script[type='text/html']")].map((form) => form.textContent!));
+    else fetch(fileAddress(lang, "forms")).then((response) => response.json()).then(show, console.warn);
 }
 // Without this, a press on Enter would send the password as a part of the address.
 addEventListener("submit", (event) => event.preventDefault());

@@ -23,6 +23,7 @@ async function start(): Promise<void> {
     if (typeof WebAssembly === "undefined") throw new Error("no WebAssembly");
     const accounts = new BrowserAccounts();
     await loadLanguage();
+    page.dataset.started = "yes";
     // The form was drawn for a browser without accounts, and one that has lost only its local
     // storage may find some at any moment. So the form is taken over at once, or not at all.
     const takesOver = page.hasChildNodes() && accounts.known.get().length === 0;

@@ -49,9 +49,7 @@ package enum ListKind: Int, CaseIterable, Sendable {
 
     @inline(never) package func has(_ trait: Trait) -> Bool { traits.contains(trait) }
 
-    private static let packingWords: Vocabulary = """
-        packing suitcase luggage camping travel trip packliste koffer reise mala viagem حقيبة السفر
-        """
+    private static let packingWords = WordList("lists.packing")
 
     /// A guess, which a person has to confirm.
     package init(proposedFor drafts: [ItemDraft], named name: Text) {

@@ -2,20 +2,10 @@ package import PlainText
 
 /// Reads a recipe as people copy it. What is no ingredient goes to the method, so no line is lost.
 extension Recipe {
-    private static let servingWords: Vocabulary = """
-        serves servings serving portions people persons yield yields makes feeds portionen personen ergibt porções
-        pessoas doses rende serve أشخاص حصص
-        """
-    private static let servingFillers: Vocabulary = """
-        for to about ingredients für zutaten para ingredientes تكفي يكفي
-        """
-    private static let methodWords: Vocabulary = """
-        method instructions directions preparation steps notes zubereitung anleitung preparação modo_de_preparo
-        الطريقة طريقة_التحضير
-        """
-    private static let timeWords: Vocabulary = """
-        prep cook time ready zubereitungszeit arbeitszeit kochzeit tempo
-        """
+    private static let servingWords = WordList("recipes.servings")
+    private static let servingFillers = WordList("recipes.besideServings")
+    private static let methodWords = WordList("recipes.method")
+    private static let timeWords = WordList("recipes.times")
     /// A line with more words, and no amount, is a sentence.
     private static let nameWordsMax = 9
 

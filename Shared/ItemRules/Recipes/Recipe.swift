@@ -28,6 +28,7 @@ package struct Recipe: Sendable {
             var draft = ItemDraft(
                 name: given.name, target: given.target, unit: given.unit, note: given.note,
                 category: given.category)
+            draft.language = given.language
             if let wanted, wanted != own, let amount = given.said.amount {
                 draft.say(given.said.name, amount.scaled(by: wanted, over: own))
             } else if let wanted, wanted != own, Self.firstNumber(in: Text(given.name)) != nil {
@@ -42,11 +43,8 @@ package struct Recipe: Sendable {
         }
     }
 
-    private static let water: Vocabulary = "water wasser água ماء الماء"
-    private static let fromTheTap: Vocabulary = """
-        cold cool warm hot lukewarm boiling ice iced tap pasta cooking kaltes warmes lauwarmes heißes kochendes
-        fria morna quente fervente بارد دافئ ساخن مغلي
-        """
+    private static let water = WordList("recipes.water")
+    private static let fromTheTap = WordList("recipes.tapWater")
 
     static func isTapWater(_ draft: ItemDraft) -> Bool {
         let words = Folding.words(draft.said.name.split(",")[0].split("(")[0]).filter {
@@ -64,7 +62,7 @@ extension Amount {
         // A fraction is stored in the name, where only a known unit is found again.
         let isWhole =
             given.high >= 20 * Self.parts || measure.one == "g"
-            || !unit.isEmpty && !Self.isUnit(unit)
+            || !unit.isEmpty && ItemUnit.named(unit) == nil
         func scale(_ parts: Int64) -> Int64 {
             let exact = max(1, parts.times(factor) / divisor)
             let step = Self.parts / (isWhole ? 1 : exact % (Self.parts / 3) == 0 ? 3 : 8)

@@ -6,7 +6,7 @@ extension ScheduleScanner {
     static let ordinals: Vocabulary = "st nd rd th"
     private static let notDates: Vocabulary = "24/7 1/2 1/3 1/4"
     /// Portuguese abbreviations of months.
-    private static let notMonths: Vocabulary = "out set ago"
+    private static let notMonths = WordList("tasks.notMonths")
 
     private var today: CivilDate { reader.today }
     private var nextMonday: CivilDate { today.adding(days: 7 - today.weekday) }
@@ -15,7 +15,7 @@ extension ScheduleScanner {
     /// Whether the word may be a part of a date.
     var isAtCalendarWord: Bool {
         month != nil || CalendarWords.weekly(word) != nil || CalendarWords.span(word) != nil
-            || Plan.near.contains { $0.has(word) } || number.value != nil && !number.suffix.isEmpty
+            || Plan.near.has(word) || number.value != nil && !number.suffix.isEmpty
     }
 
     /// “2nd Wednesday” and “last Friday”, which no repetition can hold.
@@ -39,7 +39,7 @@ extension ScheduleScanner {
         }
         let isShort = typedWord.count == 3
         for count in [4, 2, 1] {
-            guard let away = Plan.near.firstIndex(where: { $0.has(next(count)) }) else { continue }
+            guard let away = Plan.near.index(of: next(count)) else { continue }
             index += count
             return Schedule(date: today.adding(days: away), isCertain: !isShort)
         }

@@ -3,25 +3,10 @@ internal import PlainText
 
 /// Reads the phrases of a line one by one. A method that returns nil may have moved `index`.
 final class ScheduleScanner {
-    /// Other spellings, after the word that stands for them.
-    private static let synonyms: [Text: Text] = {
-        let table: Text = """
-            monday mon;tuesday tue tues;wednesday wed weds;thursday thu thur thurs;friday fri;saturday sat;sunday sun;\
-            today tod;tomorrow tom tmr tmrw;every each ev;daily everyday;yearly annually;1 one;2 two;3 three;4 four;5 five;\
-            6 six;7 seven;8 eight;9 nine;10 ten;11 eleven;12 twelve;15 fifteen;20 twenty;30 thirty;1st first;2nd second;\
-            3rd third;4th fourth;day d tagen;week w wk wks;month monaten;year yr yrs;at @;am a.m;pm p.m;\
-            hour hours hr hrs h stunde stunden hora horas;minute minutes min mins m minuten minutos;uhr o'clock o’clock;\
-            next nachsten nachste proxima proximo;this coming diesen;noon midday;evening abend abends;of de
-            """
-        var all: [Text: Text] = [:]
-        for words in table.split(";").map({ $0.words }) {
-            for word in words { all[word] = words[0] }
-        }
-        return all
-    }()
-    private static let prepositions: Vocabulary = """
-        on by due before for at around starting starts beginning am um bis ab na no em às até para يوم في الساعة
-        """
+    private static let synonyms = TypingWords.synonyms(WordList.values(of: "dates.synonyms")) {
+        $0.folded
+    }
+    private static let prepositions = WordList("tasks.prepositions")
     private static let partsOfDay: Vocabulary = "morning afternoon evening night"
 
     let reader: LineReader
@@ -181,17 +166,25 @@ final class ScheduleScanner {
         let (isLed, hasZero) = (
             ["at", "um", "by", "around"].contains(preposition), word.first == "0"
         )
+        // “à 18h” and “om 7 uur” are times, but “at 2 hours” is none.
+        let saysHours = preposition == "at" && Language.typingWords != nil
         var (minute, mark) = (0, suffix.first)
         if var rest = suffix.after(any: [":", ".", "h"]) {
             let digits = rest.pop { $0.digit != nil }
-            guard digits.count == 2 || mark == "h" && preposition == "as" else { return nil }
+            guard digits.count == 2 || mark == "h" && (preposition == "as" || saysHours) else {
+                return nil
+            }
             (minute, suffix) = (Int(clamping: digits.integer ?? 0), rest)
         } else if hour >= 100 {
             (hour, minute, mark) = (hour / 100, hour % 100, nil)
         }
         index += 1
         suffix = Self.plain(suffix)
-        for marker in ["am", "pm", "uhr"] as [Text] where suffix.isEmpty && take(marker) {
+        if saysHours, suffix.isEmpty, take("hour") {
+            if word.count == 2 { minute = take(meaning: number.value) ?? minute }
+            if word != "am", word != "pm" { suffix = "o'clock" }
+        }
+        for marker in ["am", "pm", "o'clock"] as [Text] where suffix.isEmpty && take(marker) {
             suffix = marker
         }
         if suffix == "am" || suffix == "pm" || isLed && (suffix == "a" || suffix == "p") {
@@ -200,13 +193,13 @@ final class ScheduleScanner {
                 Schedule(time: $0)
             }
         }
-        guard suffix == "uhr" || suffix.isEmpty && (isLed || mark == ":" || mark == "h"),
+        guard suffix == "o'clock" || suffix.isEmpty && (isLed || mark == ":" || mark == "h"),
             let time = TimeOfDay(hour: hour, minute: minute)
         else { return nil }
         let isBare = hour < 12 && !hasZero && mark != "h" && preposition != "um"
         return Schedule(
             time: time, bareHour: isBare ? hour : nil,
-            isCertain: suffix == "uhr" || !preposition.isEmpty && mark != nil)
+            isCertain: suffix == "o'clock" || !preposition.isEmpty && mark != nil)
     }
 
     private func partOfDay(isLed: Bool) -> Schedule? {

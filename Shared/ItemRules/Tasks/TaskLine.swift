@@ -8,12 +8,10 @@ internal import PlainText
 enum TaskLine {
     private static let wordsMax = 60
     /// What follows these names a thing: “sit in the sun”, “photos from Monday”.
-    private static let naming: Vocabulary = """
-        the a my our some of from since last about not except and or than black good von vom guten nicht außer und oder do da
-        """
-    private static let continuing: Vocabulary = "to with at in for about that mit com"
-    private static let unsupported: Vocabulary = "every until ending except twice"
-    private static let inTurns: Vocabulary = "in_turns in_turn taking_turns im_wechsel à_vez"
+    private static let naming = WordList("tasks.notAfter")
+    private static let continuing = WordList("tasks.continuing")
+    private static let unsupported = WordList("tasks.unsupported")
+    private static let inTurns = WordList("tasks.inTurns")
 
     static func read(_ line: Text, _ reader: LineReader) -> ItemDraft {
         var (draft, words, people) = (ItemDraft(name: line.squeezed.string), [Text](), [UserID]())
@@ -23,10 +21,17 @@ enum TaskLine {
                 words.append(word)
                 continue
             }
-            if !people.isEmpty, CalendarWords.and.has(words.last ?? "") { words.removeLast() }
+            if !people.isEmpty,
+                CalendarWords.and.has(TypingWords.translateDates(in: words.last ?? ""))
+            {
+                words.removeLast()
+            }
             if !people.contains(user) { people.append(user) }
         }
-        if people.count > 1, inTurns.has(Array(words.suffix(2)).phrase) { words.removeLast(2) }
+        for count in 2...4 where people.count > 1 && inTurns.has(Array(words.suffix(count)).phrase)
+        {
+            words.removeLast(min(count, words.count))
+        }
         guard !words.isEmpty, words.count <= wordsMax else { return draft }
         if let (schedule, rest) = schedule(in: words, reader) {
             schedule.apply(to: &draft, reader)
@@ -37,9 +42,10 @@ enum TaskLine {
         return draft
     }
 
-    private static func schedule(in words: [Text], _ reader: LineReader) -> (
+    private static func schedule(in line: [Text], _ reader: LineReader) -> (
         Schedule, rest: [Text]
     )? {
+        let (words, typed) = TypingWords.translateDates(in: line)
         let scanner = ScheduleScanner(words, reader)
         let found = Schedule()
         var (rest, hasCalendarWords, hasUnsupported) = ([Text](), false, false)
@@ -52,7 +58,8 @@ enum TaskLine {
             }
             let isHeading =
                 start == 0 && count > 0
-                && (words[0] == words[0].caseless && words[0].count > 3 && run.repetition == nil
+                && (words[0] == words[0].caseless && !(0x41...0x5A ~= typed[0].bytes.first ?? 0)
+                    && words[0].count > 3 && run.repetition == nil
                     || words[scanner.index - 1].hasSuffix(":"))
             let stands =
                 run.isCertain || isHeading || count > 1 || scanner.word.isEmpty
@@ -73,7 +80,7 @@ enum TaskLine {
                 || found.repetition != nil && scanner.word == "for"
                     && CalendarWords.span(scanner.next(3).words.last ?? "") != nil
             hasCalendarWords = hasCalendarWords || scanner.isAtCalendarWord
-            rest.append(words[start])
+            rest.append(typed[start])
             scanner.index += 1
         }
         let isDoubtful =

@@ -26,6 +26,7 @@ extension JSON {
         (draft.time, draft.recipe) = (TimeOfDay(self["time"].string ?? ""), self["recipe"].string)
         draft.turns = self["turns"].string.flatMap { Turns($0, on: draft.due, draft.repetition) }
         (draft.isCategoryGuessed, draft.isPasted) = (self["guessed"].isTrue, self["pasted"].isTrue)
+        draft.language = self["language"].string
         return draft
     }
 
@@ -42,7 +43,7 @@ extension JSON {
             ("time", JSON(draft.time?.text)), ("turns", JSON(draft.turns?.text(on: draft.due))),
             ("recipe", JSON(draft.recipe)),
             ("guessed", JSON(flag: draft.isCategoryGuessed)),
-            ("pasted", JSON(flag: draft.isPasted)),
+            ("pasted", JSON(flag: draft.isPasted)), ("language", JSON(draft.language)),
         ]
         self.init(members: members + more)
     }

@@ -112,6 +112,7 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
     async def async_create_todo_item(self, item: TodoItem) -> None:
         """Add what was typed, as the app's add box does."""
         body = {"text": item.summary, "today": today(), "now": f"{dt_util.now():%H:%M}"}
+        body["language"] = self.hass.config.language
         if item.description:
             body["note"] = item.description
         if item.due:
@@ -125,6 +126,7 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         body: dict[str, Any] = {}
         if item.summary and item.summary != shown.summary:
             body["text"] = item.summary
+            body["language"] = self.hass.config.language
         if item.status != shown.status:
             body["checked"] = item.status == TodoItemStatus.COMPLETED
         if (item.description or None) != (shown.description or None):

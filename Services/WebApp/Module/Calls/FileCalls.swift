@@ -5,6 +5,7 @@ import PlainText
 
 func fileAnswer(to request: JSON, _ bytes: [UInt8]) -> JSON? {
     switch request["call"].text ?? "" {
+    case "languages": return loadLanguages(request)
     case "bytesMax": return JSON(count: FileReader.bytesMax)
     case "exportPart":
         return .array([
@@ -60,6 +61,7 @@ private func read(_ request: JSON, _ bytes: [UInt8], today: CivilDate) -> JSON {
         ("notices", .array(reader.notices.map { JSON(remark: $0, $0.code.rawValue) })),
         ("problem", reader.problem.map { JSON(remark: $0, $0.code.rawValue) } ?? .null),
         ("layout", JSON(reader.layout?.rawValue)), ("table", table ?? .null),
+        ("languages", .array(reader.languages.map { .string($0.code) })),
     ])
 }
 

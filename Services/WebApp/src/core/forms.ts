@@ -13,7 +13,7 @@ export const fields = {
 } as const;
 
 /** Fields that only the rules read; see Field.swift. */
-export const bookkeeping = { within: 15, author: 22, amendedBy: 23, scale: 27, reconciled: 28, amountUndone: 39, guessedCategory: 88, pasted: 89, laterGuess: 90 } as const;
+export const bookkeeping = { within: 15, author: 22, amendedBy: 23, scale: 27, reconciled: 28, amountUndone: 39, guessedCategory: 88, pasted: 89, laterGuess: 90, language: 91 } as const;
 /** Whether a collection holds traces of items that have left. */
 export const isBookkeeping = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
 

@@ -27,6 +27,8 @@ export interface Draft {
     recipe?: string | null;
     /** Whether nobody has chosen its category. */
     guessed?: boolean;
+    /** That of its name, unless it is English or unknown. */
+    language?: string;
     /** Only the rules read these four. */
     pasted?: boolean;
     series?: string | null;

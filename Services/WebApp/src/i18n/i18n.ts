@@ -1,22 +1,24 @@
 // The app's texts in the chosen language, and numbers and dates as that language writes them.
-import { assetAddress } from "../base";
 import { ModelError } from "../model/types";
 import type { Store } from "../model/types";
 import { remember, remembered } from "../remember";
 import { createStore } from "../store";
-import { files, markLanguage, preferredLanguage } from "./languages";
+import { directionOf, fileAddress, markLanguage, preferredLanguage } from "./languages";
 import type { Lang } from "./languages";
 
 export type { Lang };
 export type Params = Record<string, string | number>;
 
-/** The languages, each under its own name. */
-export const languages: readonly { value: Lang; label: string }[] = [
-    { value: "en", label: "English" },
-    { value: "pt", label: "Português" },
-    { value: "de", label: "Deutsch" },
-    { value: "ar", label: "العربية" },
-];
+export interface GuideBlock {
+    kind: "title" | "heading" | "paragraph" | "list" | "picture";
+    /** A list has a line for each entry. Between `**` it is bold. */
+    text: string;
+    /** The file of a picture, and its size in pixels. */
+    picture?: { file: string; width: number; height: number };
+}
+
+/** The guide for the household. Empty if only the texts of a release up to 0.4.0 are at hand. */
+export let guide: readonly GuideBlock[] = [];
 
 const chosen = createStore<Lang>("en");
 let messages: Record<string, string> = {};
@@ -26,8 +28,8 @@ let numbers: Intl.NumberFormat, plurals: Intl.PluralRules, names: Intl.Collator;
 export const language: Store<Lang> = chosen;
 
 /**
- * The text for `key`, or the key itself if there is none. Numbers in `params` are formatted
- * for the language.
+ * The text for `key`; the build has put English where a language has none. Numbers in `params` are
+ * formatted for the language.
  */
 export function t(key: string, params: Params = {}): string {
     return (messages[key] ?? key).replace(/\{(\w+)\}/g, (whole, name: string) => {
@@ -55,8 +57,18 @@ export function has(key: string): boolean {
     return key in messages;
 }
 
+/** A stored unit in the reader's words, if it is an English one. `number` is as in `Said`: "2", "1½" or "2–3". */
+export function unitWord(unit: string, number: string | number): string {
+    const key = [unit, unit.replace(/s$/, ""), unit.replace(/es$/, "")].find((name) => has(`unit.${name}.other`));
+    if (!key || chosen.get() === "en") return unit;
+    const last = String(number).split("–").pop()!;
+    const count = Number(last) || (parseInt(last) || 0) + 0.5;
+    // Half a cup is singular, unless the language has more forms than those two.
+    return plural(`unit.${key}`, count < 1 && plurals.select(3) !== "few" ? 1 : count);
+}
+
 export function direction(): "ltr" | "rtl" {
-    return chosen.get() === "ar" ? "rtl" : "ltr";
+    return directionOf(chosen.get());
 }
 
 /**
@@ -77,16 +89,18 @@ export async function loadLanguage(): Promise<void> {
  * does not keep the texts yet.
  */
 function useStoredWords(): void {
-    const { lang, words } = JSON.parse(remembered("words") ?? "{}") as { lang?: Lang; words?: Record<string, string> };
+    const { lang, words, blocks = [] } = JSON.parse(remembered("words") ?? "{}") as { lang?: Lang; words?: Record<string, string>; blocks?: GuideBlock[] };
+    guide = blocks;
     if (lang && words) useWords(lang, words);
 }
 
 async function switchTo(lang: Lang): Promise<void> {
-    const response = await fetch(assetAddress(files[lang])).catch(() => null);
+    const response = await fetch(fileAddress(lang, "messages")).catch(() => null);
     if (!response?.ok) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
-    const [keys, words] = await response.json() as [string[], string[]];
+    const [keys, words, blocks] = await response.json() as [string[], string[], GuideBlock[]];
+    guide = blocks;
     useWords(lang, Object.fromEntries(keys.map((key, index) => [key, words[index]])));
-    remember("words", JSON.stringify({ lang, words: messages }));
+    remember("words", JSON.stringify({ lang, words: messages, blocks }));
 }
 
 export function useWords(lang: Lang, words: Record<string, string>): void {

@@ -1,23 +1,25 @@
 // The languages of the app, and which one it begins with. The page needs this before React comes.
+import { assetAddress } from "../base";
 import { remembered } from "../remember";
-import ar from "./words/ar.json";
-import de from "./words/de.json";
-import en from "./words/en.json";
-import pt from "./words/pt.json";
+import { rightToLeft, versions } from "./index";
 
-/** The files with the texts. */
-export const files = { en, pt, de, ar };
+/** The name of a folder in Shared/Languages, such as "de" or "pt-BR". */
+export type Lang = string;
 
-export type Lang = keyof typeof files;
+export const fileAddress = (lang: Lang, name: "messages" | "forms" | "pack"): string => assetAddress(`${lang}-${name}-${versions[lang]}.json`);
 
-/** The language chosen before, else the browser's, else English. */
+/** The language chosen before, else the browser's, else English. Another region's will do. */
 export function preferredLanguage(): Lang {
-    const candidates = [remembered("language") ?? "", ...navigator.languages].map((tag) => tag.slice(0, 2));
-    return candidates.find((tag): tag is Lang => tag in files) ?? "en";
+    const [codes, base] = [Object.keys(versions), (tag: string): string => tag.split("-")[0]];
+    return [remembered("language") ?? "", ...navigator.languages]
+        .map((tag) => codes.find((code) => code.toLowerCase() === tag.toLowerCase()) ?? codes.find((code) => base(code) === base(tag)))
+        .find(Boolean) ?? "en";
 }
+
+export const directionOf = (lang: Lang): "ltr" | "rtl" => rightToLeft.includes(lang) ? "rtl" : "ltr";
 
 /** Says in which language the page is, and in which direction it runs. */
 export function markLanguage(lang: Lang): void {
     document.documentElement.lang = lang;
-    document.documentElement.dir = lang === "ar" ? "rtl" : "ltr";
+    document.documentElement.dir = directionOf(lang);
 }

@@ -3,6 +3,7 @@ import type { WasmModule } from "../core/wasmModule";
 import type { Kind, ListSettings } from "../core/kinds";
 import type { Product } from "../core/products";
 import type { Draft } from "../core/rules";
+import { packs } from "../groceries/packs";
 
 export const formats = ["json", "csv", "text", "markdown"] as const;
 export type Format = typeof formats[number];
@@ -41,7 +42,7 @@ export interface Options {
     headings?: boolean;
     dates?: "dmy" | "mdy";
     decimal?: "comma" | "point";
-    encoding?: "utf-8" | "windows-1252" | "windows-1256" | "macintosh";
+    encoding?: "utf-8" | "windows-1252" | "windows-1250" | "windows-1256" | "macintosh";
 }
 
 /** What a remark is about: the first such place, and how many there are. See Shared/ListFiles/Remark.swift. */
@@ -95,6 +96,8 @@ export interface Reading {
     lists: FileList[];
     notices: Notice[];
     problem?: Problem;
+    /** Those that the file seems to be in, unless they are built in. */
+    languages: string[];
     /** How a text file was read, if another layout is possible. */
     layout?: Options["layout"];
     /** Of a single table, also with a problem: its first rows from the headings on, and how they were taken. */
@@ -141,7 +144,14 @@ export class Files {
         for (const part of this.module.json<Packed[]>("packed", {}, bytes)) parts.push(await inflated(bytes, part));
         const all = new Uint8Array(await new Blob([bytes, ...parts]).arrayBuffer());
         const clocksAheadSeconds = -60 * new Date().getTimezoneOffset();
-        return this.module.json("read", { ...options, name, today, clocksAheadSeconds, inflated: parts.map(({ length }) => length) }, all);
+        const read = (): Reading => {
+            packs.giveTo(this.module);
+            return this.module.json("read", { ...options, name, today, clocksAheadSeconds, inflated: parts.map(({ length }) => length) }, all);
+        };
+        const first = read();
+        const missing = first.languages.filter((code) => !packs.loaded.has(code));
+        await Promise.all(missing.map(packs.request));
+        return missing.some((code) => packs.loaded.has(code)) ? read() : first;
     }
 }
 

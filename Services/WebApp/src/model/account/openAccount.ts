@@ -3,7 +3,8 @@ import Sha256 from "hash.js/lib/hash/sha/256";
 import { assetAddress } from "../../base";
 import { fromHex } from "../../core/bytes";
 import wasmFile from "../../core/larder.wasm";
-import { loadModule } from "../../core/listModule";
+import { loadModule, wasm } from "../../core/listModule";
+import { packs } from "../../groceries/packs";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "../storage/database";
 import { Gateway, type SessionAnswer } from "./gateway";
 import { removeSent } from "./leaving";
@@ -35,7 +36,7 @@ const dayCheckMilliseconds = 30_000;
 let fetched: Promise<void> | null = null;
 
 export function fetchModule(): Promise<void> {
-    fetched ??= fetch(assetAddress(wasmFile)).then(loadModule);
+    fetched ??= fetch(assetAddress(wasmFile)).then(loadModule).then(() => packs.giveTo(wasm));
     return fetched.catch((error: unknown) => {
         fetched = null;
         throw error instanceof TypeError ? new ModelError("offline", String(error)) : error;

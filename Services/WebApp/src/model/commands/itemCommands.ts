@@ -2,7 +2,9 @@
 // had when it was called, and on none that arrive later.
 import type { RowCommand } from "../../core/commands";
 import { fields } from "../../core/forms";
+import { traitsOf } from "../../core/kinds";
 import { learnThings, shownName, thingOf } from "../../core/things";
+import { groceries } from "../../groceries/catalogue";
 import { categoriser } from "../products/suggestions";
 import type { ReplicaWriter } from "../storage/replicaWriter";
 import { isClearable, type ID, type Item, type ItemDraft, type ListSettings, type Model } from "../types";
@@ -90,7 +92,11 @@ async function add(steps: Steps, list: ID, given: readonly ItemDraft[], photos?:
     const listed = library.wishesFor(list, given.map(({ name }) => thingOf(name)));
     const categories = new Map(listed.flatMap(({ name, category }) => category ? [[thingOf(name), category]] : []));
     const guess = categoriser(library, list);
-    const drafts = given.map(checkedTexts).map((draft) => draft.category !== undefined ? draft
+    const tagged = (draft: ItemDraft): ItemDraft => {
+        const { language } = groceries.get().find(shownName(draft)) ?? groceries.get();
+        return language === "en" || !traitsOf(library.settings(list)).pictures ? draft : { language, ...draft };
+    };
+    const drafts = given.map(checkedTexts).map(tagged).map((draft) => draft.category !== undefined ? draft
         : { ...draft, guessed: true, category: categories.get(thingOf(draft.name)) ?? guess(shownName(draft)) });
     const params = { count: drafts.length, name: drafts[0] ? shownName(drafts[0]) : "" };
     const { servings, note }: ListSettings = !library.device.guest && recipe || {};

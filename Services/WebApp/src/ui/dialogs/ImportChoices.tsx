@@ -5,7 +5,7 @@ import type { Options, Problem, Reading } from "../../io/files";
 import { Select } from "../kit/Field";
 
 const answers = {
-    encoding: ["utf-8", "windows-1252", "windows-1256", "macintosh"],
+    encoding: ["utf-8", "windows-1252", "windows-1250", "windows-1256", "macintosh"],
     layout: ["lines", "table", "lists"],
     dates: ["dmy", "mdy"],
     decimal: ["comma", "point"],

@@ -2,27 +2,25 @@
 import { useEffect, useRef, useState } from "react";
 import type { ReactElement } from "react";
 import { assetAddress } from "../../base";
-import { language } from "../../i18n/i18n";
-import { Dialog, useStore } from "../kit";
+import { guide, type GuideBlock, t } from "../../i18n/i18n";
+import { Dialog } from "../kit";
 import { closeOverlay } from "../overlay";
-import pages from "./pages";
-import type { Block } from "./pages";
 
 /** `atPassword` opens it at its last section, which is about a forgotten password. */
 export function Guide({ atPassword }: { atPassword?: boolean }): ReactElement {
-    const [title, ...blocks] = pages[useStore(language)];
+    const [title, ...blocks] = guide;
     const page = useRef<HTMLDivElement>(null);
     useEffect(() => {
         if (atPassword) page.current?.querySelector<HTMLElement>("h3:last-of-type")?.focus();
     }, []);
     return (
-        <Dialog title={title.text} onClose={closeOverlay}>
+        <Dialog title={title?.text ?? t("error.offline")} onClose={closeOverlay}>
             <div ref={page} className="guide">{blocks.map((block, place) => <Part key={place} {...block} />)}</div>
         </Dialog>
     );
 }
 
-function Part({ kind, text, picture }: Block): ReactElement | null {
+function Part({ kind, text, picture }: GuideBlock): ReactElement | null {
     const [isMissing, setMissing] = useState(false);
     if (picture) {
         const { file, width, height } = picture;

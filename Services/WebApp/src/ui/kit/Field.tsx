@@ -37,7 +37,7 @@ export interface SelectProps extends Omit<SelectHTMLAttributes<HTMLSelectElement
     onChange: (value: string) => void;
 }
 
-export function Select({ label, hideLabel, hint, options, onChange, ...rest }: SelectProps) {
+export function Select({ label, hideLabel, hint, options, children, onChange, ...rest }: SelectProps) {
     const id = useId();
     return (
         <div className="field">
@@ -45,6 +45,7 @@ export function Select({ label, hideLabel, hint, options, onChange, ...rest }: S
             <select id={id} className="input select" aria-describedby={hint ? `${id}-say` : undefined}
                 onChange={(event) => onChange(event.target.value)} {...rest}>
                 {options.map((option) => <option key={option.value} value={option.value}>{option.label}</option>)}
+                {children}
             </select>
             {hint && <p id={`${id}-say`} className="field-hint">{hint}</p>}
         </div>

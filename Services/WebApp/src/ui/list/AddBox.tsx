@@ -50,11 +50,12 @@ export function AddBox({ model, content, section, onSection, shop, shops, inputR
     const [previewed, setPreviewed] = useState<string | null>(null);
     const catalogue = useStore(groceries);
     const form = useRef<HTMLFormElement>(null);
-    const draft: ItemDraft = useMemo(() => (literal || text.trim() === "" ? { name: text.trim() } : rules.line(text, today(), readerOf(content))), [text, literal, kind]);
+    const draft: ItemDraft = useMemo(() => (literal || text.trim() === "" ? { name: text.trim() } : rules.line(text, today(), readerOf(content))), [text, literal, kind, catalogue]);
     const said = useMemo(() => rules.said(draft), [draft]);
     const sought = useDeferredValue(said.name ?? "");
     const suggestions = useMemo(() => (sought === "" ? [] : model.suggest(list, sought, suggestionsMax)), [model, list, sought, catalogue]);
     const category = useMemo(() => (sought === "" ? null : model.categoryOf(list, sought)), [model, list, sought, catalogue]);
+    const listedAs = useMemo(() => shops && sought && catalogue.listedAs(sought, items), [shops, sought, items, catalogue]);
 
     /** A second press takes the first one back, also while that is being written. */
     const forget = (name: string) => {
@@ -125,7 +126,7 @@ export function AddBox({ model, content, section, onSection, shop, shops, inputR
     const plan = [planWords(draft), ...people].filter(Boolean).join(", ");
     const understood = [said.amount && formatTyped(said.amount), plan].filter(Boolean).join(" · ");
     return (
-        <form ref={form} className="add" onSubmit={submit} onKeyDown={press}>
+        <form ref={form} className={listedAs ? "add add-with-note" : "add"} onSubmit={submit} onKeyDown={press}>
             {again && <BuyAgain model={model} list={list} items={items} place={place} focused={again === "keyboard"} onAdded={onAdded} onClose={close} />}
             {shops
                 ? <IconButton icon="basket" label={t("again.title")} data-again aria-expanded={again !== null}
@@ -161,6 +162,7 @@ export function AddBox({ model, content, section, onSection, shop, shops, inputR
                 </button>
             ) : category && <span className="chip add-category"><Category name={category} /></span>}
             <IconButton icon="check" label={t("list.add")} type="submit" className="add-button" disabled={draft.name === ""} onMouseDown={keepFocus} />
+            {listedAs && <p className="add-listed" role="status">{t("add.listedAs", { name: listedAs })}</p>}
             {previewed && <PastedText model={model} list={content} text={previewed} onAdd={addPreviewed} onClose={() => setPreviewed(null)} />}
         </form>
     );

@@ -4,7 +4,7 @@ import { useEffect, useId, useRef, useState } from "react";
 import type { KeyboardEvent } from "react";
 import { fold } from "../../core/fold";
 import { traitsOf } from "../../core/kinds";
-import { formatNumber, t } from "../../i18n/i18n";
+import { formatNumber, t, unitWord } from "../../i18n/i18n";
 import type { ID, Item, ItemDraft, ListContent, Plan, RowPatch } from "../../model/types";
 import { Button, Dialog, Field, IconButton, toast, useMedia } from "../kit";
 import type { Photos } from "../photos/Photo";
@@ -145,9 +145,12 @@ const offeredMax = 8;
 
 function AmountFields({ item, typed, units, isUnderstood, onType }: AmountFieldsProps) {
     const say = useId();
-    const unit = shownValue(item, typed, "unit");
+    const [spelled, setSpelled] = useState<string>();
+    const stored = shownValue(item, typed, "unit");
+    // What the person is typing is not translated.
+    const unit = stored === spelled ? stored : unitWord(stored, shownValue(item, typed, "quantity"));
     const sought = fold(typed.unit ?? "");
-    const options = units.filter((text) => fold(text).includes(sought) && text !== unit).slice(0, offeredMax).map((text) => ({ key: text, text }));
+    const options = units.map((key) => ({ key, text: unitWord(key, 2) })).filter(({ key, text }) => fold(text).includes(sought) && key !== stored).slice(0, offeredMax);
     const amount = shownValue(item, typed, "quantity");
     const steps = typedWhole(item, typed) !== null;
     const step = (by: 1 | -1) => onType(typedStep(item, typed, by));
@@ -161,7 +164,7 @@ function AmountFields({ item, typed, units, isUnderstood, onType }: AmountFields
             <label className="field">
                 <span>{t("list.field.unit")}</span>
                 <Combobox label={t("list.field.unit")} className="input" maxLength={40} opensOnFocus value={unit} options={options}
-                    onChange={(unit) => onType({ unit })} onPick={(option) => onType({ unit: option.text })} />
+                    onChange={(unit) => { setSpelled(unit); onType({ unit }); }} onPick={(option) => onType({ unit: option.key })} />
             </label>
             {!isUnderstood && <p id={say} className="field-error">{t("list.amountUnclear")}</p>}
         </div>

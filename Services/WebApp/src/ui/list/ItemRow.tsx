@@ -100,7 +100,7 @@ function Face(props: ItemRowProps) {
                     </button>
                 )}
             {item.pending && <span className="item-pending" role="img" aria-label={t("list.pending")} title={t("list.pending")} />}
-            {item.photo && !selecting ? <PhotoButton photos={actions.editor.photos} id={item.photo} name={item.name} tabIndex={tabIndex} /> : <Picture name={item.name} />}
+            {item.photo && !selecting ? <PhotoButton photos={actions.editor.photos} id={item.photo} name={item.name} tabIndex={tabIndex} /> : <Picture name={item.name} item={item} />}
             <div className="item-main">
                 <div className="item-words">
                     {readOnly ? <span className="item-name" dir="auto">{item.name}</span> : (

@@ -31,7 +31,7 @@ export function ShopRow({ item, position, count, current, live, elsewhere, pictu
             <button type="button" role="checkbox" aria-checked={item.checked} data-col="check" tabIndex={current ? 0 : -1} onClick={onTick}
                 aria-label={[item.name, quantity].filter(Boolean).join(", ")} aria-description={[elsewhere, item.note].filter(Boolean).join(", ") || undefined}>
                 <Mark />
-                {pictured && <Picture name={item.name} />}
+                {pictured && <Picture name={item.name} item={item} />}
                 <span className="shop-words">
                     <span className="item-name" dir="auto">{item.name}</span>
                     {recipeWords(item) && <span className="item-recipes">{recipeWords(item)}</span>}

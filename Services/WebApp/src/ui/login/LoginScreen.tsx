@@ -2,11 +2,11 @@
 // form to log in or register, which needs one.
 import { useEffect, useState } from "react";
 import { addressOf } from "../../base";
-import { language, languages, setLanguage, t } from "../../i18n/i18n";
-import type { Lang } from "../../i18n/i18n";
+import { language, setLanguage, t } from "../../i18n/i18n";
+import { details } from "../../i18n/index";
+import { languageOptions } from "../languageOptions";
 import type { Account, Accounts, ModelError } from "../../model/types";
 import { Icon } from "../kit/Icon";
-import { Menu } from "../kit/Menu";
 import { Avatar } from "../kit/Show";
 import { useStore } from "../kit/store";
 import { showOverlay } from "../overlay";
@@ -101,10 +101,10 @@ function KnownAccounts({ accounts, known }: { accounts: Accounts; known: readonl
 
 function LanguageMenu() {
     const lang = useStore(language);
-    const items = languages.map(({ value, label }) => ({ label, checked: value === lang, onSelect: () => void run(setLanguage(value as Lang)) }));
     return (
-        <Menu label={t("settings.language")} className="button button-ghost" items={items}>
-            <Icon name="globe" size={20} /><span>{languages.find(({ value }) => value === lang)?.label}</span>
-        </Menu>
+        <span className="button button-ghost login-language">
+            <Icon name="globe" size={20} /><span aria-hidden="true">{details[lang]?.[0]}</span>
+            <select aria-label={t("settings.language")} value={lang} onChange={(event) => void run(setLanguage(event.target.value))}>{languageOptions()}</select>
+        </span>
     );
 }

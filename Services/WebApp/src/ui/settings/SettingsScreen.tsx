@@ -1,6 +1,6 @@
 // The settings of this device and this account.
-import { formatBytes, language, languages, setLanguage, t } from "../../i18n/i18n";
-import type { Lang } from "../../i18n/i18n";
+import { formatBytes, language, setLanguage, t } from "../../i18n/i18n";
+import { languageOptions, reviewNote } from "../languageOptions";
 import type { Accounts, Model } from "../../model/types";
 import { PolicySelect } from "../dialogs/PolicySelect";
 import { Button } from "../kit/Button";
@@ -83,8 +83,8 @@ function Looks() {
         <Section icon="sun" title={t("settings.looks")}>
             <Segmented label={t("settings.theme")} value={useStore(theme)} onChange={setTheme}
                 options={themes.map((value) => ({ value, label: t(`theme.${value}`) }))} />
-            <Select label={t("settings.language")} value={useStore(language)} options={languages}
-                onChange={(lang) => void run(setLanguage(lang as Lang))} />
+            <Select label={t("settings.language")} value={useStore(language)} options={[]} hint={reviewNote(language.get())}
+                onChange={(lang) => void run(setLanguage(lang))}>{languageOptions()}</Select>
         </Section>
     );
 }

@@ -1,0 +1,40 @@
+// Reads the folders of the languages, for the web app's build and for the checks.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+/** @typedef {Record<string, string | Record<string, string>>} Messages */
+
+/** @type {(root: string) => string[]} English is first. */
+export const codesIn = (root) => ["en", ...readdirSync(root).filter((code) => code !== "en" && existsSync(join(root, code, "language.json"))).sort()];
+
+/** @type {(root: string) => string[]} */
+export const builtInOf = (root) => readFileSync(join(root, "embed"), "utf8").match(/^built_in="(.*)"$/m)[1].split(" ");
+
+/** @type {(root: string, code: string, name: string) => Record<string, any>} Empty if there is no such file. */
+export function readFile(root, code, name) {
+    const path = join(root, code, `${name}.json`);
+    try {
+        return existsSync(path) ? JSON.parse(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(readFileSync(path))) : {};
+    } catch (error) {
+        throw new Error(`${code}/${name}.json: ${error.message}`);
+    }
+}
+
+/** @type {(message: Messages[string] | undefined) => boolean} Weblate writes empty strings for what is not. */
+export const isTranslated = (message) => Object.values(message ?? "").some(Boolean);
+
+/**
+ * A language's messages, with English for the missing ones. Each plural form that differs from `other` has a key, such as `items.one`.
+ * @type {(root: string, code: string) => Record<string, string>}
+ */
+export function messagesOf(root, code) {
+    const own = readFile(root, code, "messages");
+    return Object.fromEntries(Object.entries(readFile(root, "en", "messages")).flatMap(([key, english]) => {
+        const message = isTranslated(own[key]) ? own[key] : english;
+        if (typeof english === "string") return [[key, message]];
+        const forms = Object.entries(typeof message === "string" ? { other: message } : message).filter(([, text]) => text);
+        // Weblate has no form for the fractions of Polish.
+        const other = message.other || forms.at(-1)[1];
+        return [["other", other], ...forms.filter(([, text]) => text !== other)].map(([form, text]) => [`${key}.${form}`, text]);
+    }));
+}

@@ -1,0 +1,51 @@
+"""A household with several languages. Tests/WebApp checks each language without a browser."""
+
+import re
+
+from menus import texts
+from playwright.sync_api import expect
+
+
+def test_members_see_each_others_items_in_their_own_words_also_offline(open_device, person, other):
+    family = person.create_list("Family", kind="shopping")
+    other.join(person.invite(family))
+    person.call("POST", f"/lists/{family}/items", {"text": "milk\nraisins for cake"})
+    english, french = open_device(person), open_device(other)
+    packs = []
+    english.page.on("request", lambda sent: packs.extend(re.findall(r"(\w+)-pack-", sent.url)))
+    english.open_list(family)
+    page, words = french.open("/settings").page, texts("fr")
+    chooser = page.get_by_label("Language", exact=True)
+    expect(chooser.locator("optgroup:has([value=fr])")).to_have_attribute(
+        "label", re.compile("model")
+    )
+    chooser.select_option("fr")
+    expect(page.get_by_role("heading", level=1)).to_have_text(words["settings.title"])
+    french.wait_settled()
+    french.open(f"/list/{family}")
+
+    box = page.get_by_role("combobox", name=words["list.addLabel"])
+    box.fill("lait")
+    expect(page.locator(".add-listed")).to_contain_text("milk")
+    assert packs == []
+    box.fill("2 poignées de raisins")
+    box.press("Enter")
+    expect(page.locator(".item", has_text="🍇")).to_contain_text("2 poignées")
+    expect(english.page.locator(".item", has_text="🍇")).to_contain_text("2 handfuls")
+
+    body = {"text": "3 ząbki czosnku", "language": "pl-PL"}
+    rows = person.call("POST", f"/lists/{family}/items", body)["rows"]
+    assert [row["text"] for row in rows] == ["3 cloves czosnku"]
+    expect(page.locator(".item", has_text="🧄")).to_contain_text("3 gousses")
+    expect(english.page.locator(".item", has_text="🧄")).to_contain_text("3 cloves")
+    page.evaluate("dispatchEvent(new Event('beforeprint'))")
+    expect(page.locator(".print-sheet section").first).to_contain_text(
+        re.compile("légumes.*3 gousses")
+    )
+
+    english.wait_installed()
+    english.go_offline()
+    english.page.reload()
+    for picture in "🍇🧄":
+        expect(english.page.locator(".item", has_text=picture)).to_have_count(1)
+    assert packs == ["fr", "pl"]
