@@ -85,13 +85,16 @@ function aisles(file, context) {
 function groceries(file, context) {
     const { read, expect } = context;
     const shared = read(".", "goods");
+    const keys = Object.assign({}, ...Object.values(shared));
+    if (!expect(!Object.keys(file).some((key) => key in keys), "the names go inside “goods”")) return;
     if (!hasShape(file, { ...read("en", "groceries"), localGoods: {} }, context)) return;
-    if (!hasShape(file.goods ?? {}, Object.assign({}, ...Object.values(shared)), context)) return;
+    hasShape(file.goods ?? {}, keys, context);
     hasShape(file.localGoods ?? {}, Object.fromEntries(Object.keys(shared).map((key) => [key, []])), context);
     for (const rule of file.suffixes?.match(/\S+/g) ?? []) expect(/^[^/]+\/[^/]*$/.test(rule), `“${rule}” is not of the form ending/replacement`);
     const seen = new Map();
     for (const [key, line] of goodsIn(file)) {
-        for (const name of namesIn(line)) {
+        expect(!/[;|]/.test(line), `“${key}”: commas separate the names`);
+        for (const name of namesIn(String(line))) {
             expect(!seen.has(name), `“${name}” is a name of ${seen.get(name)} and of ${key}`);
             seen.set(name, key);
         }

@@ -13,10 +13,13 @@ export const builtInOf = (root) => readFileSync(join(root, "embed"), "utf8").mat
 /** @type {(root: string, code: string, name: string) => Record<string, any>} Empty if there is no such file. */
 export function readFile(root, code, name) {
     const path = join(root, code, `${name}.json`);
+    let text = "{}";
     try {
-        return existsSync(path) ? JSON.parse(new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(readFileSync(path))) : {};
+        if (existsSync(path)) text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(readFileSync(path));
+        return JSON.parse(text);
     } catch (error) {
-        throw new Error(`${code}/${name}.json: ${error.message}`);
+        const reason = error.message.replace(/position (\d+).*/, (_, at) => `line ${text.slice(0, at).split("\n").length}`);
+        throw new Error(`${code}/${name}.json: ${text.startsWith("\uFEFF") ? "save it without a byte order mark" : reason}`);
     }
 }
 

@@ -9,9 +9,11 @@ extension FileReader {
     mutating func withLanguage(of text: Text, _ read: (inout FileReader) throws(Unreadable) -> Void)
         throws(Unreadable)
     {
-        let (chosen, first) = (options.language ?? Self.language(of: text), lists.count)
+        let (found, first) = (Self.language(of: text), lists.count)
+        // A built-in language is always read, but a browser may lack its groceries.
+        let chosen = options.language ?? (found?.isBuiltIn == true ? nil : found)
         var problem: Unreadable?
-        if let chosen { languages.append(chosen) }
+        if let found { languages.append(found) }
         Language.typing(in: chosen ?? .typist) {
             do throws(Unreadable) { try read(&self) } catch { problem = error }
         }
@@ -29,7 +31,7 @@ extension FileReader {
         var sample = Text(bytes: text.bytes.prefix(sampleBytes))
         let words = ListWords.words(sample) + ListWords.words(sample.popLine() ?? "")
         var (best, most): (Language?, Int) = (nil, 1)
-        for language in Language.all where !language.isBuiltIn {
+        for language in Language.all {
             let count = words.count(where: Vocabulary(language.details["markers"].text ?? "").has)
             if count > most { (best, most) = (language, count) }
         }

@@ -56,7 +56,12 @@ package enum ListKind: Int, CaseIterable, Sendable {
         var (groceries, measured, spooned, dated) = (0, 0, 0, 0)
         let sample = drafts.prefix(Aisles.latestMax)
         for draft in sample {
-            if Catalogue.first({ $0.find(draft.said.name) }) != nil { groceries += 1 }
+            let name = draft.said.name
+            if Language.named(draft.language.words)?.catalogue.find(name)
+                ?? Catalogue.first({ $0.find(name) }) != nil
+            {
+                groceries += 1
+            }
             if draft.said.amount != nil { measured += 1 }
             if draft.storedUnit.isKitchenMeasure { spooned += 1 }
             if draft.due != nil { dated += 1 }

@@ -87,6 +87,11 @@ export class Catalogue {
         return this.named([category])[0].headingIn !== undefined;
     }
 
+    /** A heading of the catalogue in the reader's language, and any other category as it is. */
+    translate(category: string): string {
+        return this.isHeading(category) ? this.aisles[this.aisleNamed(category)!] : category;
+    }
+
     /** Sorts by the order of the shop. Categories that it does not have come behind, by `compare`. */
     inShop(compare: (a: string, b: string) => number): (a: string, b: string) => number {
         const place = (category: string) => this.aisleNamed(category) ?? Infinity;

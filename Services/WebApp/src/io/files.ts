@@ -96,7 +96,7 @@ export interface Reading {
     lists: FileList[];
     notices: Notice[];
     problem?: Problem;
-    /** Those that the file seems to be in, unless they are built in. */
+    /** Those that the file seems to be in. */
     languages: string[];
     /** How a text file was read, if another layout is possible. */
     layout?: Options["layout"];

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import type { ReactNode } from "react";
 import { rules } from "../../core/rules";
+import { groceries } from "../../groceries/catalogue";
 import { formatDate, plural, t } from "../../i18n/i18n";
 import type { ItemDraft, ListDraft } from "../../model/types";
 import { Button } from "../kit/Button";
@@ -44,7 +45,7 @@ function Line({ item }: { item: ItemDraft }) {
     const { name, amount } = rules.said(item);
     // The whole date, so that day and month can be checked.
     const due = item.due && formatDate(Date.parse(item.due), { dateStyle: "long", timeZone: "UTC" });
-    const details = [item.category, due, item.time, item.repeat && repeatWords(item.repeat), item.note].filter(Boolean);
+    const details = [item.category && groceries.get().translate(item.category), due, item.time, item.repeat && repeatWords(item.repeat), item.note].filter(Boolean);
     return (
         <div className="import-item">
             <Icon name={item.checked ? "select" : "square"} size={16} />

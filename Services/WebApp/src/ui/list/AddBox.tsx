@@ -142,7 +142,7 @@ export function AddBox({ model, content, section, onSection, shop, shops, inputR
                     setAgain("keyboard");
                 }}
                 options={suggestions.map(({ name, category, isForgettable }) => ({
-                    key: name, text: name, hint: category, picture: shops ? catalogue.find(name)?.picture ?? "" : undefined,
+                    key: name, text: name, hint: category && catalogue.translate(category), picture: shops ? catalogue.find(name)?.picture ?? "" : undefined,
                     isRemoved: isForgettable ? forgotten.includes(name) : undefined,
                 }))}
                 onRemove={(option) => forget(option.text)}
@@ -156,7 +156,7 @@ export function AddBox({ model, content, section, onSection, shop, shops, inputR
                 </button>
             )}
             {section ? (
-                <button type="button" className="chip chip-quantity add-section" aria-label={t("list.leaveSection", { name: section })} onMouseDown={keepFocus}
+                <button type="button" className="chip chip-quantity add-section" aria-label={t("list.leaveSection", { name: catalogue.translate(section) })} onMouseDown={keepFocus}
                     onClick={() => { focus(); onSection?.(null); }}>
                     <Category name={section} /><Icon name="close" size={14} />
                 </button>

@@ -4,7 +4,5 @@ import { groceries } from "../../groceries/catalogue";
 import { useStore } from "../kit";
 
 export function Category({ name }: { name: string }) {
-    const catalogue = useStore(groceries);
-    const aisle = catalogue.isHeading(name) ? catalogue.aisleNamed(name) : null;
-    return <bdi>{aisle === null ? name : catalogue.aisles[aisle]}</bdi>;
+    return <bdi>{useStore(groceries).translate(name)}</bdi>;
 }

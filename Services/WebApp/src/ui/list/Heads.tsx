@@ -1,5 +1,6 @@
 // The headings among the items: one for each category, and one for the completed items with a
 // button that shows or hides them.
+import { groceries } from "../../groceries/catalogue";
 import { formatNumber, plural, t } from "../../i18n/i18n";
 import { Button, Icon, IconButton } from "../kit";
 import { Category } from "./Category";
@@ -24,7 +25,7 @@ export function GroupHead({ row, position, count, onArrange, arrangeTitle, onAdd
         <div role="listitem" className="group-head" data-key={row.key} aria-posinset={position} aria-setsize={count}>
             <h2>{onArrange ? <button type="button" tabIndex={-1} title={arrangeTitle} onClick={onArrange}>{name}</button> : name}</h2>
             <span className="count" aria-label={plural("items", row.count)}>{formatNumber(row.count)}</span>
-            {onAdd && row.category && <IconButton icon="plus" tabIndex={-1} label={t("list.addUnder", { name: row.category })} onClick={() => onAdd(row.category!)} />}
+            {onAdd && row.category && <IconButton icon="plus" tabIndex={-1} label={t("list.addUnder", { name: groceries.get().translate(row.category) })} onClick={() => onAdd(row.category!)} />}
         </div>
     );
 }
