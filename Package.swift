@@ -242,13 +242,23 @@ let package = Package(
             gateway(
                 "GatewayAccounts", folders: ["Accounts", "Guests", "SignOn"],
                 ["GatewayDocuments", argumentParser, asyncHTTPClient]),
+            .systemLibrary(
+                name: "CExpat", path: "Services/Gateway/CExpat",
+                providers: [.apt(["libexpat1-dev"])]),
+            gateway(
+                "CalDAVTasks", folders: ["CalDAVTasks"], ["ListCommands", "ListFiles", crypto]),
+            gateway(
+                "GatewayCalDAV", folders: ["CalDAV"], ["CExpat", "CalDAVTasks", "GatewayLists"]),
             .target(name: "COpenAPI", path: "Services/Gateway/COpenAPI"),
             gateway(
                 "Gateway",
                 folders: [
                     "Checks", "Live", "Notifications", "Routing", "Server", "Sharing", "Upkeep",
                 ],
-                ["COpenAPI", "GatewayAccounts", "GatewayLists", "GatewaySync", nioPosix]),
+                [
+                    "COpenAPI", "GatewayAccounts", "GatewayCalDAV", "GatewayLists", "GatewaySync",
+                    nioPosix,
+                ]),
             part(
                 "RingRouter",
                 [
@@ -317,7 +327,7 @@ let package = Package(
             .target(name: "RowLaws", path: "Tests/Rows/Laws", swiftSettings: settings),
             .target(
                 name: "RowChecker",
-                dependencies: ["MemoryStorage", "RowLaws"],
+                dependencies: ["CalDAVTasks", "MemoryStorage", "RowLaws"],
                 path: "Tests/Rows/Checker", swiftSettings: settings),
             tests("Rows", ["RowChecker", "RowLaws", "TestSupport"], in: "Rows/Checks"),
             tests("SocketIO", ["SocketIO"]),

@@ -21,7 +21,7 @@ SERVICE_PROGRAMS=(gateway ring-router storage-replica sync-batcher bridge)
 PROGRAMS=(larderd larder "${SERVICE_PROGRAMS[@]}")
 
 # The Debian packages that building and running need.
-BUILD_PACKAGES=(libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)
+BUILD_PACKAGES=(libexpat1-dev libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)
 RUN_PACKAGES=(redis-server postgresql curl openssl)
 # What the tests need besides.
 TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell webkit2gtk-driver firefox-esr xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji faketime glewlwyd prometheus shellcheck caddy nginx pgbouncer)

@@ -89,14 +89,8 @@ struct AddCommand: AsyncParsableCommand {
         }
         let read = try reader.checkedItems(
             text, isRecipe: text.contains(where: \.isNewline) ? recipe.map { !$0.isEmpty } : nil)
-        // With a date from the options, words such as “tomorrow” are part of the name.
-        let isLiteral =
-            plan.due != nil && read.drafts.count == 1 && read.drafts[0].due != nil
-
-        return isLiteral
-            ? PastedItems([
-                reader.kind.has(.amounts) ? ItemDraft(line: Text(text)) : ItemDraft(name: text)
-            ]) : read
+        let hasTwoDates = plan.due != nil && read.drafts.count == 1 && read.drafts[0].due != nil
+        return hasTwoDates ? PastedItems([reader.item(Text(text), hasOwnDate: true)]) : read
     }
 
     /// Options go before what a line says.

@@ -6,8 +6,13 @@ package struct TokenScope: Hashable, Sendable {
     package let isReadOnly: Bool
     /// Sorted. Nil for all lists, also those that come later.
     package let lists: [DocumentID]?
+    /// For CalDAV clients, whose requests tell neither.
+    package let timeZone, language: String?
 
-    package init(isReadOnly: Bool, lists: [DocumentID]?) {
+    package init(
+        isReadOnly: Bool, lists: [DocumentID]?, timeZone: String? = nil, language: String? = nil
+    ) {
+        (self.timeZone, self.language) = (timeZone, language)
         self.isReadOnly = isReadOnly
         self.lists = lists.map { Set($0).sorted() }
     }
@@ -52,6 +57,8 @@ package struct PersonalToken: Hashable, Sendable {
     package let expiresMilliseconds: UInt64?
     package var usedMilliseconds: UInt64?
 
+    package static func isWellFormed(_ text: String) -> Bool { TokenSecret(text) != nil }
+
     static func key(_ id: Identifier) -> EntryKey { EntryKey(.items, id) }
 
     static func keyOfUse(_ id: Identifier) -> EntryKey {
@@ -62,6 +69,8 @@ package struct PersonalToken: Hashable, Sendable {
         [
             (.name, .string(name)), (.readOnly, .bool(scope.isReadOnly)),
             (.lists, scope.lists.map { .bytes($0.flatMap(\.bytes)) } ?? .null),
+            (.timeZone, scope.timeZone.map(Value.string) ?? .null),
+            (.language, scope.language.map(Value.string) ?? .null),
             (.createdMilliseconds, .int(Int64(clamping: createdMilliseconds))),
             (.expiresMilliseconds, expiresMilliseconds.map { .int(Int64(clamping: $0)) } ?? .null),
         ]
@@ -82,7 +91,10 @@ extension PersonalToken {
         }
         let uses = document.entries[Self.keyOfUse(id)]?.versions ?? []
         self.init(
-            id: id, name: name, scope: TokenScope(isReadOnly: isReadOnly, lists: lists),
+            id: id, name: name,
+            scope: TokenScope(
+                isReadOnly: isReadOnly, lists: lists, timeZone: fields[.timeZone]?.text,
+                language: fields[.language]?.text),
             createdMilliseconds: created, expiresMilliseconds: time(fields[.expiresMilliseconds]),
             usedMilliseconds: uses.compactMap { time($0.fields[.seenMilliseconds]) }.max())
     }

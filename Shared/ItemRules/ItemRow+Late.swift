@@ -1,4 +1,5 @@
-internal import PlainText
+package import ListCRDT
+package import PlainText
 
 /// A request of the JSON API, or what was typed into an editor, is carried out after the edits that
 /// its author has missed, and is not merged with them. These give it the outcome of the merge.
@@ -7,6 +8,26 @@ extension ItemRow {
     package func ticking(having seen: [Amount], by author: Author) -> [EntryEdit] {
         if wishes.allSatisfy({ $0.draft.checked }) { return [] }
         return settling(seen) ?? edits(.tick, by: author)
+    }
+
+    /// Whether it repeats, and a tick has taken it past the occurrence that somebody saw.
+    package func hasPassed(_ occurrence: CivilDate?) -> Bool {
+        guard details.repetition != nil, details.series != nil, let due = details.due else {
+            return false
+        }
+        return occurrence.map { $0 < due } ?? true
+    }
+
+    /// What a rewritten line changes, for somebody who saw this name and these amounts.
+    package func reading(_ line: Text, having amounts: [Amount], named name: Text) -> RowAction {
+        var seen = ItemRow(Wish(ItemDraft(name: name.string)), named: name, state, on: listKind)
+        for amount in amounts {
+            var draft = ItemDraft(name: "")
+            draft.say(name, amount)
+            seen.join(
+                Wish(id: EntryID(high: 0, low: UInt64(seen.wishes.count)), draft), named: name)
+        }
+        return seen.reading(line)
     }
 
     /// Opens the ticked wishes that somebody has raised without seeing the tick.

@@ -104,6 +104,12 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let pasted = Field(rawValue: 89)
     /// The code of the language of an item's name.
     package static let language = Field(rawValue: 91)
+    /// Set on an item that a CalDAV client has added: its file name, its UID and a digest, one a line.
+    package static let calendarResource = Field(rawValue: 92)
+    /// The lines of iCalendar that have no field, such as alarms.
+    package static let calendarProperties = Field(rawValue: 93)
+    /// Set on a personal token, which may also have a `language`.
+    package static let timeZone = Field(rawValue: 94)
     /// Set in the head of a list, like the next one: the name of a `ListKind` of ItemRules. On a
     /// shelf: true once the person has declined to choose one.
     package static let kind = Field(rawValue: 84)
@@ -220,7 +226,8 @@ extension Field {
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
-            || Field.tickedTarget ... .link ~= self || Field.guessedCategory ... .language ~= self
+            || Field.tickedTarget ... .link ~= self
+            || Field.guessedCategory ... .calendarProperties ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

@@ -4,11 +4,11 @@ internal import PlainText
 
 /// Reads the tasks of an iCalendar file (RFC 5545).
 extension FileReader {
-    private typealias Property = (name: Text, value: Text, row: Int)
+    private typealias Property = ICalendar.Property
 
     mutating func read(calendar text: Text) throws(Unreadable) {
         var (list, open, task): (FileList, [Text], [Property]) = (FileList(name: nil), [], [])
-        for property in Self.properties(text) {
+        for property in ICalendar.properties(text) {
             switch property.name {
             case "begin":
                 open.append(property.value.trimmed.folded)
@@ -20,7 +20,7 @@ extension FileReader {
                     list = FileList(name: nil)
                 } else if open.count == 1, ended != "vtimezone", let row = task.first?.row {
                     let summary = task.first { $0.name == "summary" }.map {
-                        Self.unescaped($0.value)
+                        ICalendar.unescaped($0.value)
                     }
                     if ended == "vtodo", let name = summary?.trimmed.nonEmpty {
                         list.wishes.append(try wish(draft(name, task), row: row))
@@ -28,7 +28,8 @@ extension FileReader {
                         notice(.rowLeftOut, row: row, summary ?? ended)
                     }
                 }
-            case "x-wr-calname": list.name = Self.unescaped(property.value).trimmed.nonEmpty?.string
+            case "x-wr-calname":
+                list.name = ICalendar.unescaped(property.value).trimmed.nonEmpty?.string
             default: if open.count == 2 { task.append(property) }
             }
         }
@@ -38,24 +39,21 @@ extension FileReader {
     private mutating func draft(_ name: Text, _ properties: [Property]) -> ItemDraft {
         var draft = ItemDraft(line: name)
         let value = { (name: Text) in properties.first { $0.name == name }?.value.trimmed.nonEmpty }
-        let status = value("status")?.folded
-        draft.checked =
-            status.map { $0 == "completed" || $0 == "cancelled" }
-            ?? (value("completed") != nil || value("percent-complete") == "100")
-        if status == "cancelled" {
+        draft.checked = ICalendar.isDone(value)
+        if value("status")?.folded == "cancelled" {
             keep("CANCELLED", under: "STATUS", in: &draft, row: properties[0].row)
         }
         for name in ["description", "location", "url"] as [Text] {
-            if let words = value(name) { draft.add(note: Self.unescaped(words).trimmed) }
+            if let words = value(name) { draft.add(note: ICalendar.unescaped(words).trimmed) }
         }
-        draft.category = value("categories").map { Self.unescaped($0).string }
+        draft.category = value("categories").map { ICalendar.unescaped($0).string }
         if let due = value("due") ?? value("dtstart") {
             (draft.due, draft.time) = moment(due)
             if draft.due == nil { keep(due, under: "DUE", in: &draft, row: properties[0].row) }
         }
         if let rule = value("rrule") {
             var isWhole = true
-            draft.repetition = Self.repetition(rule, isWhole: &isWhole)
+            draft.repetition = ICalendar.repetition(rule, isWhole: &isWhole)
             if !isWhole { keep(rule, under: "RRULE", in: &draft, row: properties[0].row) }
         }
         return draft
@@ -76,65 +74,5 @@ extension FileReader {
             date?.adding(days: minutes < 0 ? -1 : minutes / 1_440),
             options.kind?.has(.tasks) == true ? TimeOfDay(minutes: minutes) : nil
         )
-    }
-
-    /// - Parameter isWhole: false afterwards if the rule says more than the result does.
-    private static func repetition(_ rule: Text, isWhole: inout Bool) -> Repetition? {
-        var (once, count): (Repetition?, Int64?) = (nil, 1)
-        var days: [Text] = []
-        for part in rule.folded.split(";") {
-            let (key, value) = part.cut(at: "=") ?? (part, "")
-            switch key {
-            case "freq": once = Repetition(typed: value.string)
-            case "interval": count = value.integer
-            case "wkst", "": break
-            case "byday": days = value.split(",")
-            case "bymonthday", "bymonth": isWhole = isWhole && value.integer ?? 0 > 0
-            default: isWhole = false
-            }
-        }
-        let found = once.flatMap { Repetition(every: Int(clamping: count ?? 0), $0.unit) }
-        if days.count > 1, found?.count == 1, found?.unit == .week || found?.unit == .day,
-            let named = Repetition(dayCodes: days.map(Self.capitals))
-        {
-            return named
-        }
-        if found == nil || days.count > 1 || days.contains(where: { $0.count != 2 }) {
-            isWhole = false
-        }
-        return found
-    }
-
-    private static func capitals(_ code: Text) -> String {
-        Repetition.dayCodes.first { Text($0).folded == code } ?? ""
-    }
-
-    /// A line that begins with white space goes on with the one before.
-    private static func properties(_ text: Text) -> [Property] {
-        var lines: [(text: Text, row: Int)] = []
-        for (index, line) in text.lines.enumerated() {
-            if let more = line.after(any: [" ", "\t"]), !lines.isEmpty {
-                lines[lines.count - 1].text += more
-            } else {
-                lines.append((line, index + 1))
-            }
-        }
-        return lines.map { line, row in
-            var (rest, isQuoted) = (line, false)
-            let head = rest.pop { scalar in
-                if scalar == "\"" { isQuoted.toggle() }
-                return isQuoted || scalar != ":"
-            }
-            return ((head.cut(at: ";")?.head ?? head).trimmed.folded, rest.dropFirst(), row)
-        }
-    }
-
-    private static func unescaped(_ value: Text) -> Text {
-        value.split("\\\\").map { part in
-            part.replacing("\\n", with: "\n").replacing("\\N", with: "\n").replacing(
-                "\\,", with: ","
-            )
-            .replacing("\\;", with: ";")
-        }.joined("\\")
     }
 }

@@ -1,6 +1,6 @@
 internal import ItemRules
-internal import ListCRDT
-internal import PlainText
+package import ListCRDT
+package import PlainText
 
 /// Makes an item of a row.
 extension FileReader {
@@ -98,7 +98,7 @@ extension FileReader {
 
 extension CivilDate {
     /// “20270216”
-    init?(compact text: Text) {
+    package init?(compact text: Text) {
         guard text.count == 8, let number = text.integer.map({ Int($0) }) else { return nil }
         self.init(checkingYear: number / 10_000, month: number / 100 % 100, day: number % 100)
     }

@@ -82,7 +82,7 @@ enum Lint {
     /// C libraries, each with the only module that may import it.
     static let owners = [
         "CHiredis": "Redis", "CLibPQ": "Postgres", "CLibZMQ": "ZeroMQ", "CMimalloc": "Launch",
-        "CZlib": "Larder",
+        "CZlib": "Larder", "CExpat": "Gateway",
     ]
 
     static func findings(in file: SourceFile) -> [Finding] {

@@ -23,5 +23,6 @@ extension Guest {
 }
 
 extension APIError {
+    package static let readOnly = APIError(.forbidden, "This token may only read.")
     package static let otherList = APIError(.forbidden, "This token is for other lists.")
 }

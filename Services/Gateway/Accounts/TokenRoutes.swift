@@ -1,10 +1,13 @@
 internal import Accounts
 internal import Bus
+internal import Foundation
 internal import GatewayDocuments
 package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
+internal import ItemRules
 internal import ListCRDT
+internal import PlainText
 internal import Ring
 
 /// The routes by which people make, list and revoke personal tokens.
@@ -23,6 +26,7 @@ package struct TokenRoutes: Sendable {
         var createdAt: String
         @Nullable var expiresAt: String?
         @Nullable var usedAt: String?
+        var timeZone, language: String?
         /// Only when it is made.
         var token: String?
         /// Only to the token itself.
@@ -30,6 +34,7 @@ package struct TokenRoutes: Sendable {
 
         init(_ token: PersonalToken) {
             (id, name, readOnly) = (token.id.hex, token.name, token.scope.isReadOnly)
+            (timeZone, language) = (token.scope.timeZone, token.scope.language)
             createdAt = timeText(token.createdMilliseconds)
             lists = token.scope.lists?.map(\.hex)
             expiresAt = token.expiresMilliseconds.map(timeText)
@@ -114,7 +119,7 @@ private struct NewToken: Decodable {
     private static let seconds: ClosedRange<Int64> = 1...(10 * 366 * 24 * 3_600)
 
     private enum Key: String, CodingKey, CaseIterable {
-        case name, readOnly, lists, expiresInSeconds
+        case name, readOnly, lists, expiresInSeconds, timeZone, language
     }
 
     private struct AnyKey: CodingKey {
@@ -144,9 +149,19 @@ private struct NewToken: Decodable {
             throw APIError(
                 .limitExceeded, "A token's name has at most \(Self.nameCharactersMax) characters.")
         }
+        let zone = try fields.decodeIfPresent(String.self, forKey: .timeZone)
+        if let zone,
+            zone.utf8.count > 100 || zone.contains(".") || TimeZone(identifier: zone) == nil
+        {
+            throw APIError(.invalidField, "The field `timeZone` is a zone such as Europe/Berlin.")
+        }
+        let language = try fields.decodeIfPresent(String.self, forKey: .language).flatMap {
+            Language.named(Text($0))
+        }
         scope = TokenScope(
             isReadOnly: try fields.present(Bool.self, .readOnly) ?? false,
-            lists: try fields.decodeIfPresent([String].self, forKey: .lists).map(Self.lists))
+            lists: try fields.decodeIfPresent([String].self, forKey: .lists).map(Self.lists),
+            timeZone: zone, language: language?.code.string)
         seconds = try fields.decodeIfPresent(Int64.self, forKey: .expiresInSeconds).map {
             guard Self.seconds.contains($0) else {
                 throw APIError(

@@ -1,7 +1,7 @@
 internal import Accounts
 internal import Crypto
 internal import Foundation
-internal import GatewayHTTP
+package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 package import ListCRDT
@@ -23,12 +23,18 @@ package struct KeyedRequest: Sendable {
         guard let key = Self.header.flatMap({ request.headers[$0] }), !key.isEmpty else {
             return nil
         }
+        self.init(
+            key: key, content: Array("\(request.method) \(request.uri.path)\n".utf8) + body,
+            by: caller)
+    }
+
+    package init(key: String, content: [UInt8], by caller: Caller) {
         name = "larder:claim:request:\(caller.user.hex):\(Self.digest(Data(key.utf8)))"
         // The guests of a link share a document.
         document = .requestsDocument(of: caller.rated)
         let own = (caller.guest == nil ? "" : caller.user.hex) + key
         id = EntryID(bytes: Array(SHA256.hash(data: Data(own.utf8)).prefix(16))) ?? .zero
-        fingerprint = Self.digest(Data("\(request.method) \(request.uri.path)\n".utf8) + body)
+        fingerprint = Self.digest(Data(content))
     }
 
     /// Throws unless the request that had this key before was the same.

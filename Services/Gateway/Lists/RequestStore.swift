@@ -1,47 +1,49 @@
-internal import GatewayDocuments
+package import GatewayDocuments
 internal import GatewayHTTP
-internal import ItemRules
-internal import ListCRDT
-internal import ListCommands
-internal import PlainText
-internal import ReplicaCore
+package import ItemRules
+package import ListCRDT
+package import ListCommands
+package import PlainText
+package import ReplicaCore
 
 /// What a request has read, as `ListEditor` uses it. Only the list of `edit` is written.
-struct RequestStore: InMemoryListStore {
+package struct RequestStore: InMemoryListStore {
     var edit: DocumentEdit
     /// The id of a gateway's entry does not tell who has added it, so a field does.
     let author: ReplicaID
-    var outline: ListOutline?
+    package var outline: ListOutline?
     /// The other list of a transfer.
     var other = Document(kind: .list)
     /// If set, new items get the ids that follow it.
-    var lastID: EntryID?
-    var pendingMoves: [PendingMove] = []
+    package var lastID: EntryID?
+    package var pendingMoves: [PendingMove] = []
 
-    func document(_ list: DocumentID) -> Document { list == edit.id ? edit.document : other }
+    package func document(_ list: DocumentID) -> Document {
+        list == edit.id ? edit.document : other
+    }
 
-    func syncState(of list: DocumentID) -> StoredDocument? { nil }
+    package func syncState(of list: DocumentID) -> StoredDocument? { nil }
 
     /// What is written must be later than all that it depends on.
-    mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
+    package mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
         let entry = document(list).entries[key]
         if list != edit.id { edit.observe(entry?.shown.latestStamp) }
         return entry
     }
 
-    func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
+    package func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
         things.flatMap { outline?.ids(for: $0) } ?? document(list).list.items.map(\.id)
     }
 
-    func products(for things: [Text]?, in list: DocumentID) -> Products {
+    package func products(for things: [Text]?, in list: DocumentID) -> Products {
         outline?.products ?? Products(of: document(list))
     }
 
-    func lastPosition(in list: DocumentID) -> [UInt8] {
+    package func lastPosition(in list: DocumentID) -> [UInt8] {
         outline?.lastPosition ?? document(list).lastPosition
     }
 
-    mutating func perform(_ given: EntryWrite) -> (key: EntryKey, dot: Dot)? {
+    package mutating func perform(_ given: EntryWrite) -> (key: EntryKey, dot: Dot)? {
         var write = given
         if let id = write.key?.id {
             for collection in [DocumentCollection.items, .moved] {
@@ -64,7 +66,7 @@ struct RequestStore: InMemoryListStore {
 
     /// As much as one push has room for. On a full account a product may still let go of its photo, or
     /// that would never be deleted.
-    func accepts(optional change: EntryEdit) -> Bool {
+    package func accepts(optional change: EntryEdit) -> Bool {
         guard edit.hasProducts,
             edit.delta.operationCount(of: edit.life.replica) < ListLimits.operationsInPush
         else { return false }
@@ -83,7 +85,7 @@ extension DocumentEdit {
     /// Runs list commands on this list.
     ///
     /// - Parameter today: as the request gives it.
-    mutating func run<Found>(
+    package mutating func run<Found>(
         by user: UserID, today: String? = nil,
         _ commands: (ListEditor<RequestStore>, DocumentID) throws -> Found
     ) throws -> Found {

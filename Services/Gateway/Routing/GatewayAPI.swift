@@ -1,6 +1,7 @@
 package import Accounts
 package import Bus
 package import GatewayAccounts
+internal import GatewayCalDAV
 package import GatewayDocuments
 package import GatewayHTTP
 internal import GatewayLists
@@ -89,7 +90,7 @@ package struct GatewayAPI: Sendable {
     package let shelves: ShelfKeeper
     package let trash: TrashKeeper
     package let accounts: AccountKeeper
-    package let table: RouteTable
+    package private(set) var table: RouteTable
     private let photos: PhotoStore
     private let historyDays: Int
     private let app: WebApp?
@@ -144,6 +145,7 @@ package struct GatewayAPI: Sendable {
             historyDays: parts.historyDays)
         (photos, historyDays) = (PhotoStore(library: library), parts.historyDays)
         table = await Self.table(parts, accounts, self.accounts, lists, links, photos)
+        table.davRoutes = CalDAVRoutes(handler: lists, authenticator: authenticator).routes
     }
 
     private static func table(

@@ -7,6 +7,8 @@ internal import Observability
 /// All operations of the API. Builds the router that finds the right one for a request.
 package struct RouteTable: Sendable {
     package let routes: [Route]
+    /// Those of CalDAV, which OpenAPI cannot describe.
+    var davRoutes: [Route] = []
     private let startup: StartupGate?
 
     package init(_ routes: [Route], startup: StartupGate? = nil) {
@@ -34,7 +36,7 @@ package struct RouteTable: Sendable {
         router.add(middleware: RequestObservation(secretsBehind: ["/v1/invitations/", "/join/"]))
         router.add(middleware: ErrorResponses(table: self, app: app))
         if let app { router.add(middleware: WebAppAnswers(app: app, at: address)) }
-        for route in routes {
+        for route in routes + davRoutes {
             guard let handler = route.handler else { continue }
             router.on(RouterPath(route.path), method: route.method) { request, context in
                 try await startup?.pass(route)

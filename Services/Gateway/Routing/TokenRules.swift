@@ -16,7 +16,7 @@ internal import ListCRDT
 /// | other methods of or below a list | no | its lists | yes |
 /// | making a list, joining one | no | no | yes |
 ///
-/// Syncs are judged for each document, by `SyncHandler` and `PushRules`.
+/// Syncs are judged for each document, by `SyncHandler` and `PushRules`. `CalDAVRoutes` checks its own requests.
 extension Caller {
     /// Throws if the caller has a personal or a guest's token that is not good for this request.
     func requireScope(for route: Route, _ call: Call) throws {
@@ -36,7 +36,6 @@ extension Caller {
 }
 
 extension APIError {
-    fileprivate static let readOnly = APIError(.forbidden, "This token may only read.")
     fileprivate static let needsSession = APIError(
         .forbidden, "A personal token is good for lists only. Log in to do this.")
 }

@@ -33,6 +33,13 @@ package struct LineReader: Sendable {
         return kind.has(.tasks) ? TaskLine.read(line, self) : ItemDraft(line: line).named(for: kind)
     }
 
+    /// With a date from elsewhere, words such as “tomorrow” are part of the name.
+    package func item(_ line: Text, hasOwnDate: Bool) -> ItemDraft {
+        let draft = item(line)
+        guard hasOwnDate, draft.due != nil else { return draft }
+        return kind.has(.amounts) ? ItemDraft(line: line) : ItemDraft(name: line.string)
+    }
+
     /// - Parameter isRecipe: nil if the person has not said.
     package func items(_ text: Text, isRecipe: Bool? = nil) -> PastedItems {
         if kind.has(.guesses) { return PastedItems(ItemDraft.all(typed: text, today: today)) }

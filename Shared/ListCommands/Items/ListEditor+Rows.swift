@@ -83,7 +83,7 @@ extension ListEditor {
     }
 
     /// Sets those of the fields that have another value.
-    func update(
+    package func update(
         _ id: EntryID, _ details: [FieldChange], after others: [FieldChange] = [],
         in list: DocumentID
     ) {

@@ -27,7 +27,7 @@ const TokensDialog = onDemand("TokensDialog");
 export function Sessions({ model, provider }: { model: Model; provider: Provider }) {
     const [sessions, setSessions] = useState<readonly Session[]>([]);
     const [trouble, setTrouble] = useState("");
-    const [showsTokens, setShowsTokens] = useState(false);
+    const [dialog, setDialog] = useState<"tokens" | "caldav" | null>(null);
     const load = () => model.ask<{ sessions: Session[] }>("GET", "/v1/sessions").then((told) => {
         setSessions(told.sessions);
         setTrouble("");
@@ -41,8 +41,11 @@ export function Sessions({ model, provider }: { model: Model; provider: Provider
         <Section icon="device" title={t("sessions.title")}>
             {!provider.only && <Password model={model} onChanged={() => void load()} />}
             {provider.name && <ProviderLink model={model} name={provider.name} linked={provider.linked} />}
-            <div className="row"><Button label={t("tokens.title")} onClick={() => setShowsTokens(true)} /></div>
-            {showsTokens && <TokensDialog model={model} onClose={() => setShowsTokens(false)} />}
+            <div className="row">
+                <Button label={t("tokens.title")} onClick={() => setDialog("tokens")} />
+                <Button label={t("caldav.title")} onClick={() => setDialog("caldav")} />
+            </div>
+            {dialog && <TokensDialog model={model} forTaskApp={dialog === "caldav"} onClose={() => setDialog(null)} />}
             {trouble && <p className="field-hint">{trouble}</p>}
             <ul className="people">
                 {sessions.map(({ id, device, address, seenAt, current }) => (

@@ -1,7 +1,8 @@
 // The personal tokens of this account, and the form for a new one.
 import { useEffect, useState } from "react";
 import type { FormEvent } from "react";
-import { formatDate, formatDuration, formatRelative, t } from "../../i18n/i18n";
+import { addressOf } from "../../base";
+import { formatDate, formatDuration, formatRelative, language, t } from "../../i18n/i18n";
 import type { ListSummary, Model } from "../../model/types";
 import { copyText } from "../clipboard";
 import { Button } from "../kit/Button";
@@ -22,7 +23,8 @@ interface Token {
 
 const path = "/v1/tokens";
 
-export function TokensDialog({ model, onClose }: { model: Model; onClose: () => void }) {
+/** With `forTaskApp` it also shows what to enter into a CalDAV client. */
+export function TokensDialog({ model, forTaskApp, onClose }: { model: Model; forTaskApp: boolean; onClose: () => void }) {
     const lists = useStore(model.lists);
     const [tokens, setTokens] = useState<readonly Token[]>([]);
     const [made, setMade] = useState("");
@@ -39,9 +41,11 @@ export function TokensDialog({ model, onClose }: { model: Model; onClose: () => 
         await load();
     };
     return (
-        <Dialog title={t("tokens.title")} onClose={onClose}>
+        <Dialog title={t(forTaskApp ? "caldav.title" : "tokens.title")} onClose={onClose}>
             <div className="stack">
-                {made ? <Made token={made} onDone={() => setMade("")} /> : <NewToken model={model} lists={lists} onMade={setMade} />}
+                <p className="field-hint">{t(forTaskApp ? "caldav.text" : "tokens.text")}</p>
+                {forTaskApp && <Field label={t("caldav.address")} value={addressOf("/v1/caldav/")} readOnly dir="ltr" onFocus={(event) => event.target.select()} />}
+                {made ? <Made token={made} onDone={() => setMade("")} /> : <NewToken model={model} lists={lists} forTaskApp={forTaskApp} onMade={setMade} />}
                 {trouble && <p className="field-hint">{trouble}</p>}
                 <ul className="people">
                     {tokens.map((token) => (
@@ -66,7 +70,7 @@ function facts({ readOnly, lists, expiresAt, usedAt }: Token, known: readonly Li
     ];
 }
 
-function NewToken({ model, lists, onMade }: { model: Model; lists: readonly ListSummary[]; onMade: (token: string) => void }) {
+function NewToken({ model, lists, forTaskApp, onMade }: { model: Model; lists: readonly ListSummary[]; forTaskApp: boolean; onMade: (token: string) => void }) {
     const [name, setName] = useState("");
     const [readOnly, setReadOnly] = useState(false);
     const [chosen, setChosen] = useState<readonly string[] | null>(null);
@@ -77,7 +81,8 @@ function NewToken({ model, lists, onMade }: { model: Model; lists: readonly List
         event.preventDefault();
         setBusy(true);
         try {
-            const wanted = { name, readOnly, lists: chosen, expiresInSeconds: Number(days) * 86_400 || null };
+            const locale = forTaskApp && { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone, language: language.get() };
+            const wanted = { ...locale, name, readOnly, lists: chosen, expiresInSeconds: Number(days) * 86_400 || null };
             onMade((await model.ask<{ token: string }>("POST", path, wanted)).token);
         } catch (error) {
             setWrong(errorText(error));
@@ -87,7 +92,6 @@ function NewToken({ model, lists, onMade }: { model: Model; lists: readonly List
     const ends = [[0, t("share.noEnd")], [7, t("share.expiry.week")], [30, t("share.expiry.month")], [365, formatDuration(1, "year")]] as const;
     return (
         <form className="stack" onSubmit={(event) => void submit(event)}>
-            <p className="field-hint">{t("tokens.text")}</p>
             <Field label={t("tokens.name")} value={name} required maxLength={100} onChange={(event) => setName(event.target.value)} />
             <Select label={t("share.expiry")} value={days} onChange={setDays} options={ends.map(([value, label]) => ({ value: `${value}`, label }))} />
             <div>

@@ -1,0 +1,114 @@
+internal import CalDAVTasks
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import HTTPTypes
+internal import Hummingbird
+internal import ListCRDT
+internal import Observability
+internal import PlainText
+
+extension CalDAVRoutes {
+    static let unsupportedReport = DAVError(
+        .forbidden, "Lists have calendar-query, calendar-multiget and sync-collection.",
+        .dav("supported-report"))
+
+    private func find(_ list: DocumentID, _ request: DAVRequest) async throws -> Calendars.Found {
+        try request.caller.requireScope(covering: list)
+        guard let found = try await calendars.find(list, for: request) else {
+            throw TodoError.notFound
+        }
+        return found
+    }
+
+    private func find(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws
+        -> TaskResource
+    {
+        guard let task = try await find(list, request).calendar.resource(file) else {
+            throw TodoError.notFound
+        }
+        return task
+    }
+
+    func get(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
+        let task = try await find(file, of: list, request)
+        var answer = Answer(Array(task.text.bytes), DAVRequest.taskType)
+        answer.headers[.eTag] = task.etag
+        return answer.response
+    }
+
+    func findProperties(of path: DAVPath, _ request: DAVRequest) async throws -> Response {
+        var answer = try Multistatus(for: await request.xml())
+        switch path {
+        case .task(let list, let file):
+            try answer.add(
+                request.href(path), request.properties(of: await find(file, of: list, request)))
+        case .list(let id):
+            let list = try await find(id, request)
+            try answer.add(request.href(path), request.properties(of: list))
+            if request.includesMembers { try await addTasks(of: list, to: &answer, request) }
+        case .entrance, .root, .principal, .home:
+            try answer.add(request.href(path), request.properties(of: path))
+            guard path == .home, request.includesMembers else { break }
+            try await calendars.forEach(for: request) {
+                try answer.add(request.href(.list($0.id)), request.properties(of: $0))
+            }
+        }
+        return answer.response
+    }
+
+    /// Clients set colours and orders, and give up if PROPPATCH itself fails.
+    func refuseProperties(of path: DAVPath, _ request: DAVRequest) async throws -> Response {
+        var answer = try Multistatus(for: await request.xml())
+        try answer.add(request.href(path), [], otherwise: "403 Forbidden")
+        return answer.response
+    }
+
+    func report(on id: DocumentID, _ request: DAVRequest) async throws -> Response {
+        guard let body = try await request.xml() else {
+            throw DAVError(.badRequest, "A REPORT needs a body.")
+        }
+        var answer = try Multistatus(for: body)
+        let list = try await find(id, request)
+        switch body.name {
+        case .caldav("calendar-query"):
+            try await addTasks(
+                of: list, to: &answer, request,
+                where: QueryFilter(body[.caldav("filter")], zone: request.zone).matches)
+        case .caldav("calendar-multiget"):
+            await RequestExecutor.add(weight: body.children.count << 12)
+            for href in body.children.filter({ $0.name == .dav("href") }).map({
+                Text($0.text).trimmed.string
+            }) {
+                if case .task(id, let file) = DAVPath(href), let task = list.calendar.resource(file)
+                {
+                    try answer.add(href, request.properties(of: task))
+                } else {
+                    answer.add(missing: href)
+                }
+            }
+        case .dav("sync-collection"):
+            switch Text(body[.dav("sync-token")]?.text ?? "").trimmed.string {
+            case list.calendar.syncToken: break
+            case "": try await addTasks(of: list, to: &answer, request)
+            default:
+                throw DAVError(
+                    .forbidden, "The list has changed. Ask again without a token.",
+                    .dav("valid-sync-token"))
+            }
+            answer.add(syncToken: list.calendar.syncToken)
+        default: throw Self.unsupportedReport
+        }
+        return answer.response
+    }
+
+    private func addTasks(
+        of list: Calendars.Found, to answer: inout Multistatus, _ request: DAVRequest,
+        where isWanted: (TaskResource) -> Bool = { _ in true }
+    ) async throws {
+        await RequestExecutor.add(weight: list.calendar.bytes)
+        for task in list.calendar.resources where isWanted(task) {
+            try answer.add(
+                request.href(.task(list.id, file: task.file)), request.properties(of: task))
+        }
+    }
+}

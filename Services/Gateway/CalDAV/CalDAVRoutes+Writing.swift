@@ -1,0 +1,92 @@
+internal import Accounts
+internal import CalDAVTasks
+internal import GatewayDocuments
+internal import GatewayHTTP
+internal import GatewayLists
+internal import HTTPTypes
+internal import Hummingbird
+internal import ItemRules
+internal import ListCRDT
+internal import ListCommands
+internal import PlainText
+internal import Ring
+
+extension CalDAVRoutes {
+    /// The answer has no ETag, because the task is served as another text (RFC 4791, 5.3.4).
+    func put(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
+        let body = try await request.body(upTo: Todo.bytesMax)
+        let wish = try await editableWish(named: file, of: list, request)
+        let todo = try Todo(parsing: Text(bytes: Bytes(body)), in: request.zone)
+        let newID = TaskList.entry(for: todo.uid, in: list)
+        // So that a late repeat does not bring back what somebody has removed. The UID is in the body.
+        let once =
+            wish == nil
+            ? KeyedRequest(
+                key: list.hex + file.string + String(decoding: body, as: UTF8.self), content: [],
+                by: request.caller) : nil
+        let edited = try await edit(list, at: wish ?? newID, once: once, request) {
+            tasks, editor, outline in
+            if editor.wishes([newID], in: list).isEmpty {
+                editor.store.lastID = EntryID(high: newID.high, low: newID.low - 1)
+            }
+            return try Language.typing(in: .named(request.caller.scope?.language.map { Text($0) }))
+            {
+                try tasks.put(
+                    todo, as: file, if: request.conditions, now: request.now,
+                    sorting: outline.sorting)
+            }
+        }
+        guard edited.key.collection == .items else { return .noContent }
+        guard edited.reading.document.entries[edited.key] != nil else { throw TodoError.gone }
+        return Response(status: .created)
+    }
+
+    func delete(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
+        guard let wish = try await editableWish(named: file, of: list, request) else {
+            throw TodoError.notFound
+        }
+        _ = try await edit(list, at: wish, once: nil, request) { tasks, _, _ in
+            try tasks.delete(file, if: request.conditions)
+            return nil
+        }
+        return .noContent
+    }
+
+    /// Throws unless the caller may edit the list.
+    private func editableWish(named file: Text, of list: DocumentID, _ request: DAVRequest)
+        async throws -> EntryID?
+    {
+        try request.caller.requireScope(covering: list)
+        guard !request.caller.isReadOnly else { throw APIError.readOnly }
+        let reading = try await handler.library.whole(list, trace: request.caller.trace)
+        try Require.editor(request.caller, in: reading)
+        guard reading.document.entries[.head]?.shown[.trashed]?.truth != true else {
+            throw TodoError.notFound
+        }
+        return TaskList(list, reading.document, zone: nil).wish(named: file)
+    }
+
+    /// - Parameter commands: returns the wish that it has added, which is then the result's `key`.
+    private func edit(
+        _ list: DocumentID, at wish: EntryID, once: KeyedRequest?, _ request: DAVRequest,
+        _ commands: (TaskEditor<RequestStore>, ListEditor<RequestStore>, ListOutline) throws ->
+            EntryID?
+    ) async throws -> ListHandler.Edited {
+        try await handler.edit(
+            once: once, list, at: EntryKey(.items, wish), reading: .whole, by: request.caller
+        ) { edit in
+            try Require.editor(request.caller, in: edit.reading)
+            let (tasks, outline) = (
+                TaskList(list, edit.document, zone: request.zone),
+                handler.library.outline(of: edit.document, list)
+            )
+            return try edit.run(by: request.caller.user, today: request.now.date.text) {
+                editor, _ in
+                editor.store.outline = outline
+                return try commands(TaskEditor(tasks, editor), editor, outline).map {
+                    EntryKey(.items, $0)
+                } ?? .head
+            }
+        }
+    }
+}
