@@ -171,6 +171,10 @@ class Tour:
         expect(self.page.locator("dialog .people li")).to_be_visible()
         yield "token that was made"
         self.close()
+        self.button("caldav.title").click()
+        expect(self.page.locator("dialog .people li")).to_be_visible()
+        yield "task apps"
+        self.close()
         self.page.locator(".sync-badge").click()
         yield "sync"
         self.close()

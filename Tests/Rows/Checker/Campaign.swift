@@ -123,11 +123,12 @@ package struct Campaign: Sendable {
 
     /// Three people whose clocks differ a little, with 8 to 16 actions.
     package mutating func draw(
-        using random: inout some RandomNumberGenerator, among actions: [Action] = Action.allCases
+        using random: inout some RandomNumberGenerator, among actions: [Action] = Action.allCases,
+        withCalDAV: Bool = false
     ) {
         func below(_ count: Int) -> Int { Int.random(in: 0..<count, using: &random) }
         var story = Story(
-            Self.starts[below(Self.starts.count)].moves + [.meet],
+            Self.starts[below(Self.starts.count)].moves + [.meet] + (withCalDAV ? [.fetch] : []),
             clocks: (0..<3).map { _ in UInt64(1_000 + below(60)) }, fault: fault)
         count += 1
         do {
@@ -139,6 +140,9 @@ package struct Campaign: Sendable {
                     left = -1
                 } else if below(10) >= syncs {
                     (move, left) = (household.randomAct(of: who, among: actions, below), left - 1)
+                }
+                if withCalDAV, who == 2, move != .meet {
+                    move = move == .sync(who) ? .fetch : household.randomRequest(below)
                 }
                 story.moves.append(move)
                 try household.play(move)

@@ -10,6 +10,9 @@ package enum Move: Equatable, Sendable {
     case sync(Int)
     /// All are online, and mend at the same time.
     case meet
+    /// These two are those of a CalDAV client, which is the last person.
+    case fetch
+    case request(Action, row: Int = 0, sendsETag: Bool = false)
 }
 
 /// People with a device each, their server, and the history by which they are judged.
@@ -43,10 +46,11 @@ package struct Household {
 
     private static let roundsMax = 12
 
-    private(set) var people: [Person]
+    var people: [Person]
     private(set) var stored: History.Knowledge = 0
     private var server = [Document(kind: .list), Document(kind: .list)]
-    private(set) var history = History()
+    var history = History()
+    var client = CalDAVClient()
 
     /// - Parameter clocks: what each device's clock says at first. An action takes 10 ms of it.
     package init(clocks: [UInt64], fault: Fault? = nil) {
@@ -84,6 +88,9 @@ package struct Household {
             }
         case .sync(let who): try sync(who..<who + 1)
         case .meet: try sync(people.indices)
+        case .fetch: try fetch()
+        case .request(let action, let row, let sendsETag):
+            try request(action, row: row, sendsETag: sendsETag)
         }
     }
 

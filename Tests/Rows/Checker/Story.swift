@@ -49,6 +49,12 @@ package struct Story: Sendable {
                     (who, "\(action)" + (action.needsRow ? " row \(row + 1)" : ""))
                 case .sync(let who): (who, "syncs")
                 case .meet: (0, "syncs with all")
+                case .fetch: (clocks.count - 1, "fetches")
+                case .request(let action, let row, let sendsETag):
+                    (
+                        clocks.count - 1,
+                        "requests \(action) row \(row + 1)" + (sendsETag ? " with If-Match" : "")
+                    )
                 }
             let outcome = Result { () throws(Violation) in try household.play(move) }
             lines.append(

@@ -15,6 +15,7 @@ struct CheckRowsCommand: ParsableCommand {
     @Option(help: "That of the first long history. The others count on.") var seed: UInt64 = 1
     @Option(help: "A mistake for devices to make, to see it found.") var broken: Fault?
     @Flag(help: "Long histories have no photos, and change no products.") var basic = false
+    @Flag(help: "The third person of long histories has a CalDAV client.") var caldav = false
 
     func validate() throws {
         guard 0...Campaign.actionsMax ~= actions else {
@@ -34,7 +35,8 @@ struct CheckRowsCommand: ParsableCommand {
         }
         for number in 0..<UInt64(histories) {
             var random = SeededRandom(seed: seed &+ number)
-            campaign.draw(using: &random, among: basic ? Action.basic : Action.allCases)
+            campaign.draw(
+                using: &random, among: basic ? Action.basic : Action.allCases, withCalDAV: caldav)
         }
         campaign.repeatRoutines()
         print(campaign.report)

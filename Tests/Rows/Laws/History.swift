@@ -56,6 +56,8 @@ package struct History: Sendable {
         package let action: Action
         package let row: SeenRow?
         package let saw, turned: Knowledge
+        /// Whether `row` is from an earlier fetch, or the server cannot tell that it is not.
+        package var isStaleRequest = false
 
         package init(
             _ action: Action, on row: SeenRow?, by person: Int, day: Int, saw: Knowledge,
@@ -107,10 +109,15 @@ package struct History: Sendable {
         if let row = step.row, step.action.amends {
             for wish in row.wishes.compactMap(number) { wishes[wish].isCovered = true }
             if let count = step.action.typed {
-                typings.append(Typed(bit: bit, row: row.wishes, count: count))
+                let reached = old.filter { wish in row.wishes.contains { $0.key == wish.key } }
+                typings.append(Typed(bit: bit, row: reached, count: count))
             }
         }
-        try checkEffect(of: step, deeds[start...], before: before, after: after)
+        if step.isStaleRequest, let row = step.row {
+            try checkRequest(step, on: row, deeds[start...], before: before, after: after)
+        } else {
+            try checkEffect(of: step, deeds[start...], before: before, after: after)
+        }
         if step.action == .nextDay { deeds.removeSubrange(start...) }
         try checkRows(after)
         return bit

@@ -1,0 +1,194 @@
+"""The CalDAV protocol, without a browser. Tests/Rows has the races."""
+
+import re
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
+import photos
+import pytest
+from dav import HOME, SPACES, Collection, make_token, ticked, todo
+
+ALARM = ["BEGIN:VALARM", "ACTION:DISPLAY", "TRIGGER;RELATED=END:-PT5M", "END:VALARM"]
+
+
+@pytest.fixture
+def market(person) -> str:
+    return person.create_list("<Market> & co", kind="shopping")
+
+
+@pytest.fixture
+def dav(person, market) -> Collection:
+    return Collection.of(person, market, timeZone="Europe/Berlin", language="fr")
+
+
+def test_a_new_task_is_typed_text_and_is_added_once(person, market, dav):
+    body = todo("a", "SUMMARY:2 kg apples")
+    status, headers, _ = dav.ask("PUT", "a.ics", body, If_None_Match="*")
+    assert status == 201 and "etag" not in headers
+    assert [dav.put("a.ics", body), dav.put("a.ics", body, If_None_Match="*")] == [204, 412]
+    assert [dav.put("b.ics", body), dav.put("a.ics", todo("b", "SUMMARY:x"))] == [409, 409]
+    assert dav.put("a.ics", todo("a", "SUMMARY:pears")) == 409
+    (item,) = person.items(market)
+    assert (item["name"], item["unit"], item["category"]) == ("apples", "kg", "Fruits et légumes")
+
+    assert dav.put("b.ics", todo("b", "SUMMARY:1 kilogramme d'apples")) == 201
+    assert list(dav.tasks()) == ["a.ics"] and "SUMMARY:3 kg apples" in dav.tasks()["a.ics"]
+    assert dav.ask("DELETE", "a.ics")[0] == 204
+    assert dav.put("a.ics", body) == 409
+    assert list(dav.tasks()) == ["b.ics"] and "SUMMARY:1 kg apples" in dav.tasks()["b.ics"]
+
+
+def test_a_stale_tick_leaves_ten_eggs_and_all_that_it_does_not_know(person, market, dav):
+    eggs = person.add(market, "eggs", target=2)["id"]
+    ((file, seen),) = dav.tasks().items()
+    etag = dav.ask("GET", file)[1]["etag"]
+    shop = person.call("POST", f"/lists/{market}/shops", {"name": "Farm"})["id"]
+    person.edit(market, eggs, target=12, note="brown", assignee=person.user, shops=[shop])
+    photos.request(person, "PUT", market, eggs, photos.noise(1, (40, 40)))
+    before = person.item(market, "eggs")
+    assert dav.put(file, ticked(seen), If_Match=etag) == 412
+    assert dav.put(file, ticked(seen)) == 204
+    assert person.item(market, "eggs")["quantity"]["remaining"] == 10
+    assert dav.put(file, dav.tasks()[file].replace("12 eggs (✓ 2)", "14 eggs (✓ 2)")) == 204
+    after = person.item(market, "eggs")
+    assert after["quantity"]["remaining"] == 12
+    for field in "note", "assignee", "shops", "photo":
+        assert after[field] and after[field] == before[field]
+
+
+@pytest.mark.parametrize("zone", ["Pacific/Kiritimati", "Pacific/Pago_Pago"])
+def test_a_chore_keeps_its_time_and_alarm_and_rests_by_the_date_of_the_token(person, zone):
+    chores = person.create_list("Chores", kind="tasks")
+    dav, today = Collection.of(person, chores, timeZone=zone), datetime.now(ZoneInfo(zone))
+    due = today.replace(hour=19, minute=0, second=0)
+    dav.put(
+        "a",
+        todo(
+            "a",
+            "SUMMARY:bins",
+            f"DUE;TZID={zone}:{due:%Y%m%dT%H%M%S}",
+            "RRULE:FREQ=WEEKLY",
+            "PRIORITY:1",
+            *ALARM,
+        ),
+    )
+    seen = dav.tasks()["a"]
+    assert f"DUE:{due.astimezone(ZoneInfo('UTC')):%Y%m%dT%H%M%SZ}" in seen
+    assert "RRULE" not in seen and "\n".join(["PRIORITY:1", *ALARM]) in seen
+    assert [dav.put("a", ticked(seen)), dav.put("a", ticked(seen)), dav.ask("DELETE", "a")[0]] == [
+        204
+    ] * 3
+    item = person.item(chores, "bins")
+    assert (item["due"], item["time"], item["repeat"]) == (
+        f"{due + timedelta(7):%F}",
+        "19:00",
+        "P1W",
+    )
+    assert "STATUS:COMPLETED" in dav.tasks()["a"]
+    dav.put("a", re.sub("DUE:.*\n", "", dav.tasks()["a"]))
+    assert person.item(chores, "bins")["repeat"] is None
+
+
+def test_any_text_is_served_as_text_and_putting_it_back_writes_nothing(person, market, dav):
+    for name in "a,b;c\\n", "]]><x>&amp;", "é🍎" * 90, "x\r\nEND:VTODO", "\x01\uffff", "½ l (✓ 1)":
+        # The clocks skip this time.
+        person.add(
+            market, name, note=f" {name}\n", category=name[:50], due="2027-03-28", time="02:30"
+        )
+    before, tasks = person.read(market), dav.tasks()
+    assert len(tasks) == 6
+    for file in tasks:
+        _, headers, text = dav.ask("GET", file)
+        assert max(map(len, text.split(b"\r\n"))) <= 75
+        assert [
+            dav.put(file, text.decode()),
+            dav.put(file, text.decode(), If_Match=headers["etag"]),
+        ] == [204] * 2
+    assert person.read(market) == before
+
+
+def test_a_stale_address_makes_no_copy_of_a_moved_or_cleared_item(person, market, dav):
+    for name in "tea", "jam":
+        dav.put(name, todo(name, f"SUMMARY:{name}"))
+    seen, party = dav.tasks(), person.create_list("Party")
+    person.call(
+        "POST",
+        f"/lists/{market}/transfer",
+        {"to": party, "items": [person.item(market, "tea")["id"]]},
+    )
+    dav.put("jam", ticked(seen["jam"]))
+    dav.ask("DELETE", "jam")
+    for name, text in seen.items():
+        assert [dav.put(name, text), dav.put(name, todo(name, "SUMMARY:x"))] == [409] * 2
+    assert person.names(market) == []
+    assert list(Collection.of(person, party).tasks()) == ["tea"]
+
+
+def test_only_an_editor_with_a_writing_token_for_the_list_writes(person, other, market, dav):
+    dav.put("a", todo("a", "SUMMARY:tea"))
+    party = person.create_list("Party")
+    stranger, elsewhere = Collection.of(other, market), Collection.of(person, market, lists=[party])
+    assert [stranger.ask("GET", "a")[0], elsewhere.ask("GET", "a")[0]] == [404, 403]
+    other.join(person.invite(market, "viewer"))
+    readers = [stranger, Collection.of(person, market, readOnly=True)]
+    for reader in readers:
+        assert list(reader.tasks()) == ["a"] and reader.xml("PROPFIND").find(".//{*}write") is None
+    for reader in *readers, elsewhere:
+        assert [reader.put("b", todo("b", "SUMMARY:x")), reader.ask("DELETE", "a")[0]] == [403] * 2
+    assert [dav.ask(method)[0] for method in ("DELETE", "MKCALENDAR", "MKCOL")] == [403] * 3
+    for password in person.password, person.token:
+        status, headers, _ = Collection(person.url, HOME, password).ask("PROPFIND")
+        assert status == 401 and headers["www-authenticate"].startswith("Basic")
+    home = Collection(person.url, HOME, make_token(person, lists=[market])).xml("PROPFIND")
+    assert [name.text for name in home.findall(".//{*}displayname")] == ["Larder", "<Market> & co"]
+    assert person.names(market) == ["tea"]
+
+
+def test_reports_and_properties(dav):
+    def sync(token):
+        return f"""<sync-collection {SPACES}>
+            <sync-token>{token}</sync-token><prop><getetag/><x/></prop></sync-collection>"""
+
+    dav.put("a", todo("a", "SUMMARY:tea", "DUE;VALUE=DATE:20270301"))
+    first = dav.xml("REPORT", sync(""))
+    assert [status.text[9:12] for status in first.findall(".//{*}status")] == ["200", "404"]
+    token = first.findtext("{*}sync-token")
+    assert dav.xml("REPORT", sync(token)).find("{*}response") is None
+    dav.put("b", todo("b", "SUMMARY:jam", "DUE:20270401T100000Z"))
+    status, _, body = dav.ask("REPORT", "", sync(token))
+    assert status == 403 and b"valid-sync-token" in body
+    assert list(dav.tasks('<c:time-range start="20270315T000000Z"/>')) == ["b"]
+    assert list(
+        dav.tasks('<c:prop-filter name="SUMMARY"><c:text-match>TE</c:text-match></c:prop-filter>')
+    ) == ["a"]
+    patch = f"""<propertyupdate {SPACES}>
+        <set><prop><displayname>x</displayname></prop></set></propertyupdate>"""
+    assert "403" in dav.xml("PROPPATCH", patch).findtext(".//{*}status")
+
+
+def test_bad_bodies_are_refused_and_change_nothing(dav):
+    before = dav.ctag()
+    for body, reason in [
+        ('<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', b"DTD"),
+        ("<a>" * 10_000, b"levels"),
+        ("<a>" + "<b/>" * 30_000 + "</a>", b"elements"),
+        (f'<a xmlns:b="{"c" * 300}"/>', b"namespace"),
+        (f"<a>{'b' * 9_000}</a>", b"from one tag"),
+        ("<a>", b"not XML"),
+    ]:
+        for method in "PROPFIND", "PROPPATCH", "REPORT":
+            status, _, answer = dav.ask(method, "", body)
+            assert status == 400 and reason in answer
+    for body, status in [
+        ("tea", 400),
+        (todo("a"), 400),
+        (todo("a", "SUMMARY:a", "DUE:20270230"), 400),
+        (todo("a", "SUMMARY:a", *["BEGIN:A"] * 9_000), 400),
+        (todo("a", "SUMMARY:a").replace("VTODO", "VEVENT"), 403),
+        (todo("a", "SUMMARY:a", "ATTACH:" + "a" * 9_000), 413),
+        (todo("a", "SUMMARY:" + "a" * 501), 422),
+    ]:
+        assert dav.put("a", body) == status, body[:99]
+    for method, file in ("PUT", "a"), ("REPORT", ""):
+        assert dav.ask(method, file, Content_Length=str(5 << 20))[0] == 413
+    assert dav.ctag() == before

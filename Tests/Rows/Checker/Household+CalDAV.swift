@@ -1,0 +1,149 @@
+import CalDAVTasks
+import ItemRules
+import ListCRDT
+import ListCommands
+import MemoryStorage
+import PlainText
+import RowLaws
+
+/// A task app. It keeps the texts that it has fetched, and sends them back with its edits.
+struct CalDAVClient {
+    static let actions: [Action] = [
+        .addPlain, .addSix, .typeFour, .typeTwenty, .tick, .untick, .rename, .note, .repeatDaily,
+        .remove,
+    ]
+
+    var fetched: [(task: TaskResource, row: SeenRow)] = []
+    var uids: [Text: Text] = [:]
+    var addedCount = 0
+
+    static func edit(_ text: Text, _ action: Action, _ line: Line, on device: Device) -> Text {
+        let new: [String] =
+            switch action {
+            case .tick: ["STATUS:COMPLETED"]
+            case .untick: ["STATUS:NEEDS-ACTION"]
+            case .rename:
+                [
+                    "SUMMARY:"
+                        + (text.cut(at: "SUMMARY:")?.tail.lines[0] ?? "").words.map {
+                            $0.folded.after(any: ["egg", "pepper"]) == nil
+                                ? $0 : Text(line.thing.renamed.rawValue)
+                        }.phrase.string
+                ]
+            case .note: ["DESCRIPTION:\(device.person)"]
+            case .repeatDaily:
+                ["RRULE:FREQ=DAILY", "DUE;VALUE=DATE:" + device.today.text.filter { $0 != "-" }]
+            default: ["SUMMARY:\(action.typed ?? 0)"]
+            }
+        let lines = new.map { Text($0) }
+        return text.lines.filter { $0.after(any: lines.map { $0.split(":")[0] + ":" }) == nil }
+            .joined("\r\n")
+            .replacing("END:VTODO", with: (lines + ["END:VTODO"]).joined("\r\n"))
+    }
+}
+
+/// The last person's device is the gateway: it syncs before and after each request.
+extension Household {
+    private var gateway: Int { people.count - 1 }
+
+    mutating func fetch() throws(Violation) {
+        try play(.sync(gateway))
+        let person = people[gateway]
+        client.fetched = zip(person.rows, person.sight).map {
+            (person.device.tasks($0.list).resource(for: $0.row), $1)
+        }
+        for (task, _) in client.fetched {
+            let uid = task.text.cut(at: "UID:")?.tail.lines[0] ?? ""
+            try Law.clientsAgree.require(
+                client.uids.updateValue(uid, forKey: task.file) ?? uid == uid,
+                "a resource has changed its UID")
+        }
+    }
+
+    /// Does nothing for an action that is not possible.
+    mutating func request(_ action: Action, row: Int, sendsETag: Bool) throws(Violation) {
+        let old = action.needsRow ? client.fetched.dropFirst(row).first : nil
+        guard old.map({ action.applies(to: $0.row.line) }) ?? !action.needsRow else { return }
+        // The same note again is no edit of the text.
+        if action == .note, old?.row.line.note == gateway { return }
+        try play(.sync(gateway))
+        var (device, before) = (people[gateway].device, people[gateway].sight)
+        device.store.wallClock += 10
+        client.addedCount += 1
+        let (list, file) = (
+            old?.row.line.list ?? 0, old?.task.file ?? Text("\(client.addedCount).ics")
+        )
+        let conditions = Preconditions(ifMatch: sendsETag ? old?.task.etag : nil)
+        var body: Text? = Text(
+            "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:\(client.addedCount)\nSUMMARY:\(action == .addSix ? "6 " : "")eggs\nEND:VTODO\nEND:VCALENDAR"
+        )
+        if let old {
+            try Law.nothingIsInvented.require(
+                device.send(old.task.text, file, list, conditions) != true,
+                "an unchanged task was written")
+            body =
+                action == .remove
+                ? nil : CalDAVClient.edit(old.task.text, action, old.row.line, on: device)
+        }
+        let isCurrent = old.map { before.contains($0.row) } ?? true
+        guard let hasWritten = try device.send(body, file, list, conditions) else {
+            return try Law.nothingDisappears.require(
+                !isCurrent || old != nil && sendsETag, "a request is refused")
+        }
+        // A repeat arrives on the next day, when a chore is due again.
+        var later = device
+        later.day += action == .tick ? 1 : 0
+        try Law.nothingIsInvented.require(
+            later.send(body, file, list, conditions) != true, "a repeated request was written")
+
+        self[gateway] = device
+        var step = History.Step(
+            action, on: old?.row, by: gateway, day: device.day, saw: people[gateway].known,
+            turned: 0)
+        step.isStaleRequest =
+            !isCurrent || action == .remove && (!sendsETag || old?.row.line.state == .resting)
+        var judged = history
+        let bit = try judged.record(step, before: before, after: people[gateway].sight)
+        guard hasWritten else { return }
+        history = judged
+        people[gateway].known |= bit
+        try play(.sync(gateway))
+    }
+
+    func randomRequest(_ below: (Int) -> Int) -> Move {
+        let row = below(2) * below(max(1, client.fetched.count))
+        let actions = CalDAVClient.actions.filter {
+            !$0.needsRow
+                || row < client.fetched.count && $0.applies(to: client.fetched[row].row.line)
+        }
+        return .request(actions[below(actions.count)], row: row, sendsETag: below(3) == 0)
+    }
+}
+
+extension Device {
+    fileprivate func tasks(_ list: Int) -> TaskList { TaskList(id(list), lists[list], zone: nil) }
+
+    /// A PUT, or without a body a DELETE. Returns whether it has written anything, or nil if it came too late.
+    fileprivate mutating func send(
+        _ body: Text?, _ file: Text, _ list: Int, _ conditions: Preconditions
+    ) throws(Violation) -> Bool? {
+        let (editor, before) = (editor(), lists[list].context)
+        do {
+            let adapter = TaskEditor(tasks(list), editor)
+            if let body {
+                try adapter.put(
+                    Todo(parsing: body, in: nil), as: file, if: conditions, now: Moment(today, nil)
+                ) { $0 }
+            } else {
+                try adapter.delete(file, if: conditions)
+            }
+        } catch {
+            try Law.nothingDisappears.require(
+                [.preconditionFailed, .gone, .notFound].contains(error as? TodoError),
+                "a request has failed: \(error)")
+            return nil
+        }
+        commit(editor)
+        return lists[list].context != before
+    }
+}

@@ -1,0 +1,29 @@
+import RowChecker
+import RowLaws
+import TestSupport
+import Testing
+
+@Suite("The laws of rows, with a CalDAV client")
+struct CalDAVLawTests {
+    @Test("They hold in long histories, with and without If-Match")
+    func long() {
+        var (campaign, random) = (Campaign(), SeededRandom(seed: SeededRandom.testSeed))
+        for _ in 1...2_000 { campaign.draw(using: &random, withCalDAV: true) }
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+    }
+
+    @Test(
+        "A stale request changes only what its sender saw and changed",
+        arguments: [
+            (.typeTwenty, .tick, ["20 eggs (6 taken)"]), (.typeTwenty, .rename, ["20 pepper"]),
+            (.rename, .typeFour, ["4 pepper"]), (.photo, .note, ["6 eggs (note 2, photo 0)"]),
+            (.addSix, .remove, ["6 eggs"]), (.addSix, .tick, ["✓ 6 eggs", "6 eggs"]),
+            (.tick, .typeTwenty, ["20 eggs (6 taken)"]), (.move, .note, ["6 eggs (other list)"]),
+        ] as [(Action, Action, [String])])
+    func stale(missed: Action, sent: Action, rows: [String]) throws {
+        let moves: [Move] = [
+            .act(0, .addSix), .meet, .fetch, .act(0, missed), .meet, .request(sent), .meet,
+        ]
+        #expect(try Story(moves, clocks: [1_000, 1_000, 1_000]).ending() == rows)
+    }
+}
