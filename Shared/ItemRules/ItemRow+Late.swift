@@ -12,10 +12,11 @@ extension ItemRow {
 
     /// Whether it repeats, and a tick has taken it past the occurrence that somebody saw.
     package func hasPassed(_ occurrence: CivilDate?) -> Bool {
-        guard details.repetition != nil, details.series != nil, let due = details.due else {
-            return false
+        wishes.contains { wish in
+            guard wish.draft.repetition != nil, wish.draft.series != nil, let due = wish.draft.due
+            else { return false }
+            return occurrence.map { $0 < due } ?? true
         }
-        return occurrence.map { $0 < due } ?? true
     }
 
     /// What a rewritten line changes, for somebody who saw this name and these amounts.

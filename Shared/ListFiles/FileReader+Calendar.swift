@@ -53,7 +53,7 @@ extension FileReader {
         }
         if let rule = value("rrule") {
             var isWhole = true
-            draft.repetition = ICalendar.repetition(rule, isWhole: &isWhole)
+            draft.repetition = ICalendar.repetition(rule, due: draft.due, isWhole: &isWhole)
             if !isWhole { keep(rule, under: "RRULE", in: &draft, row: properties[0].row) }
         }
         return draft

@@ -14,7 +14,9 @@ package enum ICalendar {
     }
 
     /// - Parameter isWhole: false afterwards if the rule says more than the result does.
-    package static func repetition(_ rule: Text, isWhole: inout Bool) -> Repetition? {
+    package static func repetition(_ rule: Text, due: CivilDate?, isWhole: inout Bool)
+        -> Repetition?
+    {
         var (once, count): (Repetition?, Int64?) = (nil, 1)
         var days: [Text] = []
         for part in rule.folded.split(";") {
@@ -24,17 +26,21 @@ package enum ICalendar {
             case "interval": count = value.integer
             case "wkst", "": break
             case "byday": days = value.split(",")
-            case "bymonthday", "bymonth": isWhole = isWhole && value.integer ?? 0 > 0
+            case "bymonthday": isWhole = isWhole && value == Text(number: Int64(due?.day ?? 0))
+            case "bymonth": isWhole = isWhole && value == Text(number: Int64(due?.month ?? 0))
             default: isWhole = false
             }
         }
         let found = once.flatMap { Repetition(every: Int(clamping: count ?? 0), $0.unit) }
-        if days.count > 1, found?.count == 1, found?.unit == .week || found?.unit == .day,
+        let namesOtherDays = days.contains {
+            $0 != due.map { Text(Repetition.dayCodes[$0.weekday]).folded }
+        }
+        if namesOtherDays, found?.count == 1, found?.unit == .week || found?.unit == .day,
             let named = Repetition(dayCodes: days.map(Self.capitals))
         {
             return named
         }
-        if found == nil || days.count > 1 || days.contains(where: { $0.count != 2 }) {
+        if found == nil || namesOtherDays {
             isWhole = false
         }
         return found

@@ -37,6 +37,11 @@ def test_a_new_task_is_typed_text_and_is_added_once(person, market, dav):
     assert dav.put("a.ics", body) == 409
     assert list(dav.tasks()) == ["b.ics"] and "SUMMARY:1 kg apples" in dav.tasks()["b.ics"]
 
+    # Before the task is fetched, only a tick is taken.
+    tea = todo("c", "SUMMARY:tea", "STATUS:NEEDS-ACTION")
+    assert [dav.put("c.ics", text) for text in (tea, ticked(tea), tea)] == [201, 204, 409]
+    assert person.item(market, "tea")["checked"]
+
 
 def test_a_stale_tick_leaves_ten_eggs_and_all_that_it_does_not_know(person, market, dav):
     eggs = person.add(market, "eggs", target=2)["id"]
@@ -57,7 +62,7 @@ def test_a_stale_tick_leaves_ten_eggs_and_all_that_it_does_not_know(person, mark
 
 
 @pytest.mark.parametrize("zone", ["Pacific/Kiritimati", "Pacific/Pago_Pago"])
-def test_a_chore_keeps_its_time_and_alarm_and_rests_by_the_date_of_the_token(person, zone):
+def test_a_chore_keeps_its_time_and_alarm_in_the_zone_of_the_token(person, zone):
     chores = person.create_list("Chores", kind="tasks")
     dav, today = Collection.of(person, chores, timeZone=zone), datetime.now(ZoneInfo(zone))
     due = today.replace(hour=19, minute=0, second=0)
@@ -67,6 +72,7 @@ def test_a_chore_keeps_its_time_and_alarm_and_rests_by_the_date_of_the_token(per
             "a",
             "SUMMARY:bins",
             f"DUE;TZID={zone}:{due:%Y%m%dT%H%M%S}",
+            f"DTSTART;TZID={zone}:{due:%Y%m%dT%H%M%S}",
             "RRULE:FREQ=WEEKLY",
             "PRIORITY:1",
             *ALARM,
@@ -85,8 +91,21 @@ def test_a_chore_keeps_its_time_and_alarm_and_rests_by_the_date_of_the_token(per
         "P1W",
     )
     assert "STATUS:COMPLETED" in dav.tasks()["a"]
+    end, start = re.findall("(?:DUE|DTSTART):(.*)", dav.tasks()["a"])
+    assert start == end
+    garden = person.create_list("Garden", kind="tasks")
+    assert Collection.of(person, garden).put("a", seen) == 201
+    assert person.item(garden, "bins")["repeat"] == "P1W"
     dav.put("a", re.sub("DUE:.*\n", "", dav.tasks()["a"]))
     assert person.item(chores, "bins")["repeat"] is None
+
+
+def test_a_rule_that_names_another_day_than_the_date_is_followed_or_noted(person, market, dav):
+    saturday = "DUE;VALUE=DATE:20270102"
+    dav.put("a", todo("a", "SUMMARY:bins", saturday, "RRULE:FREQ=WEEKLY;BYDAY=TU"))
+    dav.put("b", todo("b", "SUMMARY:rent", saturday, "RRULE:FREQ=MONTHLY;BYMONTHDAY=15"))
+    assert person.item(market, "bins")["weekdays"] == ["TU"]
+    assert "BYMONTHDAY=15" in person.item(market, "rent")["note"]
 
 
 def test_any_text_is_served_as_text_and_putting_it_back_writes_nothing(person, market, dav):

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import redis
 from api import PASSWORD, Person, Refused, ask
+from dav import Collection, todo
 from notifying import Jobs, show, shown, subscribing_at, zone_at
 from playwright.sync_api import expect
 from push_service import Inbox, decoded
@@ -378,3 +379,12 @@ def test_a_time_of_day_is_told_once_to_the_member_whose_turn_it_is(
     jobs.round()
     assert (bodies(own, person), bodies(theirs, other)) == ([], [f"{soon:%H:%M} · bins"])
     assert jobs.reminders(family) == {}
+
+
+def test_an_item_from_a_task_app_is_told_in_the_language_of_the_reader(
+    stack, jobs, person, other, family
+):
+    inbox = subscribe(stack, other, family, language="nl-BE")
+    assert Collection.of(person, family).put("a", todo("a", "SUMMARY:{people}")) == 201
+    jobs.join(family, deeds=1)
+    assert bodies(inbox, other) == [f"Toegevoegd door {person.username}: {{people}}"]

@@ -89,7 +89,16 @@ extension CalDAVRoutes {
         case .dav("sync-collection"):
             switch Text(body[.dav("sync-token")]?.text ?? "").trimmed.string {
             case list.calendar.syncToken: break
-            case "": try await addTasks(of: list, to: &answer, request)
+            case "":
+                let limit = body[.dav("limit")]?[.dav("nresults")].flatMap {
+                    Text($0.text).trimmed.integer
+                }
+                guard list.calendar.resources.count <= limit ?? .max else {
+                    throw DAVError(
+                        .init(code: 507), "A list is not sent in parts. Ask without a limit.",
+                        .dav("number-of-matches-within-limits"))
+                }
+                try await addTasks(of: list, to: &answer, request)
             default:
                 throw DAVError(
                     .forbidden, "The list has changed. Ask again without a token.",

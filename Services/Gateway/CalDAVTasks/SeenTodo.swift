@@ -15,11 +15,14 @@ struct SeenTodo {
     let amounts: [Amount]
     let isDone: Bool
     let due: CivilDate?
+    /// For a task that its client moves to another list.
+    let repetition: Repetition?
     private let digests: [Text]
 
     init(_ todo: Todo, of row: ItemRow, in list: DocumentID) {
         (self.list, wishes, name, amounts) = (list, row.ids, row.name, row.amounts)
         (isDone, due, digests) = (todo.isDone, row.details.due, todo.digests)
+        repetition = row.details.repetition
     }
 
     func changedParts(of todo: Todo) -> Set<Part> {
@@ -32,7 +35,7 @@ struct SeenTodo {
         let array = JSON.array([
             JSON(([list] + wishes).map(\.hex).joined(separator: " ")), .string(name),
             .array(amounts.map { .string($0.said.number + "|" + $0.said.unit) }), .bool(isDone),
-            JSON(due?.text), .string(digests.joined(" ")),
+            JSON(due?.text), .string(digests.joined(" ")), JSON(repetition?.rule),
         ])
         return Text(array.written().bytes.withBuffer { Data($0) }.base64EncodedString())
     }
@@ -41,7 +44,7 @@ struct SeenTodo {
     init?(encoded text: Text) {
         guard let data = Data(base64Encoded: text.string),
             let parts = try? JSON(parsing: Text(bytes: Bytes(Array(data)))).elements,
-            parts.count >= 6
+            parts.count >= 7
         else { return nil }
         let ids = (parts[0].text ?? "").words.compactMap { Identifier(hex: $0.string) }
         digests = (parts[5].text ?? "").split(" ")
@@ -50,6 +53,7 @@ struct SeenTodo {
         else { return nil }
         (list, wishes, name) = (first, Array(ids.dropFirst()), parts[1].text ?? "")
         (isDone, due) = (parts[3].isTrue, parts[4].string.flatMap { CivilDate($0) })
+        repetition = parts[6].string.flatMap { Repetition(rule: $0) }
         amounts = (parts[2].elements ?? []).prefix(200).compactMap { $0.text?.cut(at: "|") }
             .compactMap { Amount(field: $0.head, unit: $0.tail) }
     }

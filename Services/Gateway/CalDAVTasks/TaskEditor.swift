@@ -36,8 +36,9 @@ package struct TaskEditor<Store: ListStore> {
                 try update(to: todo, from: seen, namedBy: wish)
             } else if todo.isDone {
                 tickOnly(wish, of: row, as: todo)
-            } else if digest(of: todo) != tasks.names[wish].digest,
-                current.isDone || !current.changedParts(of: todo).isSubset(of: [.category])
+            } else if current.isDone
+                || digest(of: todo) != tasks.names[wish].digest
+                    && !current.changedParts(of: todo).isSubset(of: [.category])
             {
                 throw TodoError.unknownVersion
             }
@@ -92,7 +93,8 @@ package struct TaskEditor<Store: ListStore> {
         (draft.checked, draft.note, draft.category) = (
             todo.isDone, note.nonEmpty?.string, todo.category.nonEmpty?.string
         )
-        draft.repetition = repetition ?? draft.repetition
+        draft.repetition =
+            repetition ?? draft.repetition ?? (todo.isDone ? nil : todo.seen?.repetition)
         draft.due = todo.due?.date ?? draft.due ?? repetition?.first(from: today)
         (draft.time, draft.language) = (todo.due?.time ?? draft.time, Language.typist?.itemTag)
         return draft
@@ -102,7 +104,7 @@ package struct TaskEditor<Store: ListStore> {
     private func repetition(of todo: Todo, note: Text) -> (Repetition?, note: Text) {
         guard let rule = todo.rule else { return (nil, note) }
         var isWhole = true
-        let found = ICalendar.repetition(rule, isWhole: &isWhole)
+        let found = ICalendar.repetition(rule, due: todo.due?.date, isWhole: &isWhole)
         return (found, isWhole || note.contains(rule) ? note : (note + "\nRRULE: " + rule).trimmed)
     }
 

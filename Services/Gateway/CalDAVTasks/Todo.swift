@@ -88,7 +88,8 @@ package struct Todo {
         if let stored, stored.utf8.count <= Self.extraBytesMax,
             let task = Component.parse(Text(stored))
         {
-            extras = extras(of: task, in: zone)
+            extras = extras(
+                of: task, in: zone, hasRepeated: details.series != nil && details.repetition != nil)
         }
         seen = SeenTodo(self, of: row, in: list)
     }
@@ -104,7 +105,8 @@ package struct Todo {
         return head + rest
     }
 
-    private func extras(of task: Component, in zone: TimeZone?) -> [Text] {
+    private func extras(of task: Component, in zone: TimeZone?, hasRepeated: Bool = false) -> [Text]
+    {
         var kept = task
         kept.children.removeAll { $0.name != "valarm" }
         kept.properties = task.properties.compactMap { property in
@@ -115,7 +117,11 @@ package struct Todo {
                     (start.time == nil) == (end.time == nil),
                     start.seconds(in: nil) <= end.seconds(in: nil)
                 else { return nil }
-                return start.property("DTSTART", in: zone)
+                // Alarms count from the start, so it follows a chore to its next date.
+                let next =
+                    start.time?.minutes ?? 0 < end.time?.minutes ?? 0
+                    ? Moment(end.date, start.time) : end
+                return (hasRepeated ? next : start).property("DTSTART", in: zone)
             case "duration": return due == nil ? property : nil
             case "percent-complete":
                 return !isDone && 1...99 ~= property.value.integer ?? 0 ? property : nil

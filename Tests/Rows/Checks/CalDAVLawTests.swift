@@ -12,6 +12,17 @@ struct CalDAVLawTests {
         #expect(campaign.findings.isEmpty, "\(campaign.report)")
     }
 
+    @Test("A repeated tick advances no chore again, even beside a ticked wish of its row")
+    func repeated() throws {
+        let moves: [Move] = [
+            .act(0, .addSix), .act(1, .addSix), .meet, .fetch, .request(.typeTwenty),
+            .act(0, .tick), .meet, .request(.repeatDaily), .request(.tick), .meet,
+        ]
+        #expect(
+            try Story(moves, clocks: [1_021, 1_037, 1_010]).ending().last
+                == "✓ 14 eggs (daily, day 1)")
+    }
+
     @Test(
         "A stale request changes only what its sender saw and changed",
         arguments: [

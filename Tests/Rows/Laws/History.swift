@@ -99,7 +99,7 @@ package struct History: Sendable {
             // These may edit a wish that looks the same afterwards.
             let isReached =
                 wish.line.amount.isPlain && step.action.amends
-                && step.row?.wishes.contains(wish) == true
+                && was == wish && step.row?.wishes.contains { $0.key == wish.key } == true
                 || deeds.contains { $0.bit == step.turned && $0.wish == number }
             if was?.line != wish.line || isReached {
                 deeds.append(deed(number, was?.line, wish.line))
