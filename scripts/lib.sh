@@ -59,7 +59,7 @@ need_test_packages() {
 }
 
 need_test_python() {
-  "$ROOT/scripts/install-python" "$TEST_PYTHON" Tests/requirements.txt --no-deps Tests/SocketServer/Clients/bundles.txt
+  "$ROOT/scripts/install-python" "$TEST_PYTHON" Tests/requirements.txt --no-deps Tests/SocketServer/Clients/bundles.txt Tests/Browser/caldav.txt
 }
 
 need_test_tools() {

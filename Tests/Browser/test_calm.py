@@ -124,7 +124,8 @@ def test_no_menu_of_a_stranger_a_guest_or_nine_accounts_has_more_than_eight_entr
     open_device, register, person, groceries
 ):
     device = open_device(None)
-    assert "Deutsch" in all_commands(device)
+    expect(device.page.get_by_role("combobox", name="Language")).to_contain_text("Deutsch")
+    expect(device.page.locator("[aria-haspopup=menu]")).to_have_count(0)
     people = [register() for _ in range(9)]
     for device.person in people:
         device.page.evaluate(GO, "/login")

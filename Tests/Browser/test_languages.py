@@ -27,7 +27,7 @@ def test_members_see_each_others_items_in_their_own_words_also_offline(open_devi
     box = page.get_by_role("combobox", name=words["list.addLabel"])
     box.fill("lait")
     expect(page.locator(".add-listed")).to_contain_text("milk")
-    expect(page.locator(".combobox-hint").first).to_contain_text("œufs")
+    expect(page.locator(".combobox-option", has_text="🥛").first).to_contain_text("œufs")
     assert packs == []
     box.fill("2 poignées de raisins")
     box.press("Enter")
