@@ -15,7 +15,8 @@ struct LanguageTests {
     private let today = CivilDate(daysSince1970: 20_820)
 
     private func read(_ code: Text, _ line: Text, _ kind: ListKind) throws -> PastedItems {
-        Language.typing(in: try #require(Language.named(code))) {
+        let language = try #require(Language.named(code))
+        return Language.typing(in: language) {
             LineReader(kind, today: today).items(line)
         }
     }

@@ -1,7 +1,7 @@
 package import Foundation
 package import ListCRDT
 package import ListFiles
-package import PlainText
+internal import PlainText
 
 /// A date, and perhaps a time on the household's clock. Without a time zone, times are floating (RFC 5545, 3.3.5).
 package struct Moment: Hashable, Sendable {
