@@ -2,6 +2,7 @@
 
 import re
 
+from conftest import PHONE
 from menus import texts
 from playwright.sync_api import expect
 
@@ -50,3 +51,20 @@ def test_members_see_each_others_items_in_their_own_words_also_offline(open_devi
     for picture in "🍇🧄":
         expect(english.page.locator(".item", has_text=picture)).to_have_count(1)
     assert packs == ["fr", "pl"]
+
+
+def test_the_progress_is_whole_on_a_phone_beside_others_who_have_the_list_open(
+    open_device, register, person, groceries
+):
+    page = open_device(person, f"/list/{groceries}", viewport=PHONE, locale="de-DE").page
+    header = page.locator(".list-progress")
+    expect(header).to_contain_text("0 von 3 erledigt")
+    height = header.bounding_box()["height"]
+    for member in register("bert"), register("cara"):
+        member.join(person.invite(groceries))
+        open_device(member).open_list(groceries)
+        expect(header.get_by_role("img", name=member.username)).to_be_visible()
+        assert header.get_by_text("erledigt").evaluate(
+            "text => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight"
+        )
+        assert header.bounding_box()["height"] == height

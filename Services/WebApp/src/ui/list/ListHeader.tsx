@@ -67,7 +67,7 @@ function ListState({ model, content, readOnly, filter, onFilter, view, onView, o
             {!traits.servings && <Progress value={done} max={trip.length} label={words} />}
             <span aria-hidden={!traits.servings}>{traits.servings ? content.servings && t("recipe.serves", { count: content.servings }) : words}</span>
             <ListAge model={model} />
-            <Presence names={present} />
+            <Presence names={present} avatarsMax={wide ? 3 : 1} />
             {!wide && !traits.servings && filter === null && <FilterButton onFilter={onFilter} />}
             {wide
                 ? <Segmented label={t("list.order")} value={view} onChange={onView}
@@ -86,15 +86,13 @@ function Title({ name, onRename }: { name: string; onRename: (() => void) | null
     );
 }
 
-const presentShown = 3;
-
-function Presence({ names }: { names: readonly string[] }) {
+function Presence({ names, avatarsMax }: { names: readonly string[]; avatarsMax: number }) {
     if (names.length === 0) return null;
     const words = plural("list.present", names.length, { names: names.join(", ") });
     return (
         <div className="presence" role="img" aria-label={words} title={words}>
-            {names.slice(0, presentShown).map((name) => <Avatar key={name} name={name} size={28} />)}
-            {names.length > presentShown && <span className="presence-more">+{names.length - presentShown}</span>}
+            {names.slice(0, avatarsMax).map((name) => <Avatar key={name} name={name} size={28} />)}
+            {names.length > avatarsMax && <span className="presence-more">+{names.length - avatarsMax}</span>}
         </div>
     );
 }
