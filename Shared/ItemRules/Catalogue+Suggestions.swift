@@ -9,13 +9,14 @@ extension Catalogue {
         var places = [Int](repeating: -1, count: goods.count)
         var ranks = places
         for (place, name) in names.enumerated() where name.words.contains(sought) {
-            var rank = begins(name.shown, as: typed.trimmed) ? 4 : 0
-            if name.words.hasPrefix(sought) { rank += 2 }
-            if goods[name.good].isCommon { rank += 1 }
+            var rank = begins(name.shown, as: typed.trimmed) ? 8 : 0
+            if name.words.hasPrefix(sought) { rank += 4 }
+            if goods[name.good].isCommon { rank += 2 }
+            if name.words == sought { rank += 1 }
             if rank > ranks[name.good] { (places[name.good], ranks[name.good]) = (place, rank) }
         }
         var best: [Text] = []
-        for rank in (0..<8).reversed() {
+        for rank in (0..<16).reversed() {
             for good in goods.indices where ranks[good] == rank {
                 best.append(names[places[good]].shown)
             }

@@ -10,13 +10,28 @@ export const codesIn = (root) => ["en", ...readdirSync(root).filter((code) => co
 /** @type {(root: string) => string[]} */
 export const builtInOf = (root) => readFileSync(join(root, "embed"), "utf8").match(/^built_in="(.*)"$/m)[1].split(" ");
 
+/** @type {(json: string) => void} `JSON.parse` silently keeps the last of them. */
+function refuseDuplicateKeys(json) {
+    const open = [];
+    for (const { 0: token, 1: string, 2: colon, index } of json.matchAll(/("(?:[^"\\]|\\.)*")(\s*:)?|[{}]/g)) {
+        if (token === "{") open.push(new Set());
+        if (token === "}") open.pop();
+        if (!colon) continue;
+        const key = JSON.parse(string);
+        if (open.at(-1).has(key)) throw new Error(`“${key}” is there twice, again at position ${index}`);
+        open.at(-1).add(key);
+    }
+}
+
 /** @type {(root: string, code: string, name: string) => Record<string, any>} Empty if there is no such file. */
 export function readFile(root, code, name) {
     const path = join(root, code, `${name}.json`);
     let text = "{}";
     try {
         if (existsSync(path)) text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(readFileSync(path));
-        return JSON.parse(text);
+        const content = JSON.parse(text);
+        refuseDuplicateKeys(text);
+        return content;
     } catch (error) {
         const reason = error.message.replace(/position (\d+).*/, (_, at) => `line ${text.slice(0, at).split("\n").length}`);
         throw new Error(`${code}/${name}.json: ${text.startsWith("\uFEFF") ? "save it without a byte order mark" : reason}`);

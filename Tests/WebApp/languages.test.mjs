@@ -40,6 +40,8 @@ test("a partial translation passes, and falls back to English", (context) => {
 
 for (const [files, problem] of [
     [{ messages: "{" }, /pl-ZZ.messages.json/],
+    [{ messages: '{"common.save": "a", "items": {}, "common.save" : "b"}' }, /“common.save” is there twice/],
+    [{ groceries: '{"goods": {"apples": "}", "\\u0061pples": "b"}}' }, /“apples” is there twice/],
     [{ message: {} }, /the files are/],
     [{ messages: { "add.listedAs": "{nazwa}" } }, /placeholders of English: {name}/],
     [{ messages: { items: { one: "a", many: "{count}" } } }, /lacks the plural form “few”/],
@@ -113,4 +115,12 @@ test("a good is listed if it is open in another language, and the names say no m
     useLanguages("de");
     const items = [listed("milk"), listed("eggs", undefined, true), listed("apples for the horse")];
     assert.deepEqual(["Milch", "milk", "Eier", "Äpfel"].map((name) => new Catalogue("de").listedAs(name, items)), ["milk", undefined, undefined, undefined]);
+});
+
+test("a common good's whole name suggests that name first", () => {
+    for (const code of codes) {
+        useLanguages(code);
+        const catalogue = new Catalogue(code);
+        assert.deepEqual(catalogue.common.map((name) => catalogue.suggest(name)[0]), catalogue.common, code);
+    }
 });
