@@ -1,5 +1,6 @@
 import ItemRules
 import ListCRDT
+import ListCommands
 import ReplicaStore
 import SyncProtocol
 import Testing
@@ -48,6 +49,35 @@ struct TransferTests {
         #expect(report.outcome == .complete && report.pending == 0 && report.stayed.isEmpty)
         #expect(stored == [["bread"], ["milk", "milk"]])
         #expect(server.document(party)?.list.rows.map(\.counted?.target) == [5])
+    }
+
+    @Test(
+        "A live update that follows a missed one is no late edit, and a real one is still merged",
+        arguments: [false, true], [false, true])
+    func missedUpdate(isMoved: Bool, hasLateEdit: Bool) async throws {
+        let other = try await Device(server, seed: 2)
+        try await other.sync()
+        if hasLateEdit { try await other.change(milk, of: home, .text(.note, "oat")) }
+        try await device.change(milk, of: home, .set(.checked, .bool(true)))
+        try await device.sync()
+        let missedCount = device.transport.requests.count
+        if isMoved {
+            try await device.transfer("milk", from: home, to: party)
+        } else {
+            try await device.store.edit { [home, milk] writer in
+                try writer.run(editing: [home]) { $0.clearTicked(among: [milk], in: home) }
+            }
+        }
+        try await device.sync()
+        for part in device.transport.requests.dropFirst(missedCount).flatMap(\.documents) {
+            guard let delta = part.delta else { continue }
+            #expect(try await other.store.join(delta, into: part.id).isEmpty)
+        }
+        try await other.sync()
+        #expect(stored[0] == (hasLateEdit && !isMoved ? ["milk", "bread"] : ["bread"]))
+        let kept = server.document(isMoved ? party : home)?.list.items.first { $0.name == "milk" }
+        #expect(kept?.checked == (isMoved || hasLateEdit ? true : nil))
+        #expect(kept?.note == (hasLateEdit ? "oat" : nil))
     }
 
     @Test("A copy leaves the item, and a failed move changes neither list")

@@ -40,7 +40,7 @@ extension ListEditor {
         let list = address.list
         var trail = [trace(address)]
         while let step = Mending(trail) {
-            guard isRepairable(list) else { return false }
+            guard isRepairable(list), !lacksOperations(address) else { return false }
             switch step {
             case .look(let other, let id):
                 trail.append(
@@ -66,6 +66,13 @@ extension ListEditor {
 
     private func isRepairable(_ list: DocumentID) -> Bool {
         store.syncState(of: list)?.isMendable == true
+    }
+
+    /// After a missed live update, a version that it has replaced looks like a late edit.
+    private func lacksOperations(_ address: ItemAddress) -> Bool {
+        [DocumentCollection.items, .retired, .moved].contains {
+            store.entry(EntryKey($0, address.id), in: address.list)?.replaced.isEmpty == false
+        }
     }
 
     private func trace(_ address: ItemAddress) -> Mending.Trace {
