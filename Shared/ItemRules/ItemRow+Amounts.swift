@@ -6,6 +6,8 @@ package enum NewAmount: Sendable {
     case typed(Amount)
     /// The same for a rewritten line, whose unit programs expect to read back.
     case written(Amount)
+    /// Replaces some amounts of a row such as “1 kg + 2 tbsp”, and leaves the others.
+    case replaced([(old: Amount, new: Amount)])
     /// The fields as programs set them. Nil leaves one as it is, and a target counts anew.
     case stored(target: Int64?, unit: String??)
 
@@ -29,6 +31,7 @@ extension ItemRow {
             else { return drafts(amount) }
             return drafts(Amount(fine.target, fine.unit))
         case .written(let amount): return drafts(amount)
+        case .replaced(let pairs): return drafts(replacing: pairs)
         case .stored(let target, let unit):
             guard wishes.count == 1 else {
                 return drafts(
@@ -89,6 +92,22 @@ extension ItemRow {
         return drafts
     }
 
+    private func drafts(replacing pairs: [(old: Amount, new: Amount)]) -> [ItemDraft] {
+        var drafts = wishes.map { $0.draft }
+        for sum in sums {
+            guard let new = pairs.first(where: { $0.old.converts(to: sum.amount) })?.new,
+                let part = ItemRow(seen: sum.members.map { wishes[$0] })
+            else { continue }
+            for (member, draft) in zip(sum.members, part.drafts(new)) { drafts[member] = draft }
+        }
+        guard let host = drafts.firstIndex(where: { $0.said.amount != nil }) else { return drafts }
+        for index in drafts.indices
+        where drafts[index].said.amount == nil && wishes[index].draft.said.amount != nil {
+            drafts[index].within = wishes[host].identity
+        }
+        return drafts
+    }
+
     /// The wish that gets the first amount of a row. It has to have the row's note and dates.
     private var plainTerm: Sum {
         let complete = wishes.indices.filter {
@@ -99,5 +118,11 @@ extension ItemRow {
         var term = Sum(Amount(0, nil))
         term.members = [complete.first ?? 0]
         return term
+    }
+}
+
+extension Amount {
+    func converts(to other: Amount) -> Bool {
+        ItemUnit(stored: unit).dimension == ItemUnit(stored: other.unit).dimension
     }
 }

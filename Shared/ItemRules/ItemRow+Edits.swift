@@ -113,30 +113,4 @@ extension ItemRow {
         }
         return edits
     }
-
-    /// The change that a rewritten line stands for.
-    package func reading(_ line: Text) -> RowAction {
-        let text = line.squeezed
-        func named(_ words: Text, _ amount: Amount? = nil) -> RowAction {
-            .change(name: words == name ? nil : words, amount: amount.map { .written($0) })
-        }
-        if amounts.isEmpty, !listKind.has(.amounts) { return named(text) }
-        // The amounts as they were shown, perhaps with a decimal comma.
-        let shown = amounts.map({ $0.words }).joined(" + ") + " "
-        if let rest = text.after(any: [shown, shown.replacing(".", with: ",")]) {
-            return named(rest)
-        }
-        // A unit that only this row has: “4 small tins beans”.
-        if let unit = amounts.first?.unit.nonEmpty,
-            let (number, rest) = text.cut(at: " " + unit + " "),
-            let amount = Amount(field: number + " " + unit)
-        {
-            return named(rest, amount)
-        }
-        if let amount = Amount(field: text), amount.unit.isEmpty || Amount.isUnit(amount.unit) {
-            return named(name, amount)
-        }
-        if let typed = TypedItem(text), typed.isStorable { return named(typed.name, typed.amount) }
-        return named(text, text == name ? Amount(0, nil) : nil)
-    }
 }

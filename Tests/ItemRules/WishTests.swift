@@ -181,6 +181,24 @@ struct WishTests {
     }
 
     @Test(
+        "Each amount of a rewritten line changes its own wishes, and stays out of the name",
+        arguments: [
+            ("2 kg + 2 tbsp flour", "2 kg + 2 tbsp", "flour"),
+            ("1 kg + 3 tbsp rye", "1 kg + 3 tbsp", "rye"),
+            ("2 tbsp + 300 g flour", "300 g + 2 tbsp", "flour"),
+            ("2 packs + 3 kg flour", "3 kg + 2 packs", "flour"),
+            ("2 kg + 1 kg flour", "3 kg", "flour"),
+            ("0 kg + 2 tbsp flour", "2 tbsp", "flour"),
+            ("2 kg rye + spelt", "2 kg", "rye + spelt"),
+        ] as [(Text, Text, Text)])
+    mutating func severalAmounts(typed: Text, amounts: Text, name: Text) {
+        anna.add("400 g flour\n2 tbsp flour\n600 g flour")
+        anna.act(.retype(typed))
+        #expect(anna.shown == [(amounts + " " + name).string])
+        #expect(anna.wishes.map(\.draft.said.name) == [name, name, name])
+    }
+
+    @Test(
         "A program that adds the same every hour piles nothing up",
         arguments: ["milk", "2 l milk", "milk every monday"])
     mutating func hourly(first: String) {
