@@ -143,6 +143,30 @@ def test_a_stale_address_makes_no_copy_of_a_moved_or_cleared_item(person, market
     assert list(Collection.of(person, party).tasks()) == ["tea"]
 
 
+def test_a_task_that_its_client_moves_back_is_a_new_item(person, market, dav):
+    dav.put("a", todo("a", "SUMMARY:3 limes"))
+    party, first = person.create_list("Party"), person.item(market, "limes")["id"]
+    person.call("POST", f"/lists/{market}/transfer", {"to": party, "items": [first]})
+    moved = Collection.of(person, party).tasks()["a"]
+    assert [dav.put("a", moved, If_None_Match="*"), dav.put("a", moved)] == [201, 204]
+    assert "SUMMARY:3 limes" in dav.tasks()["a"]
+    # Under its old id, devices would take it for a late edit, and send it after the move.
+    assert person.item(market, "limes")["id"] != first
+
+
+def test_a_stale_edit_of_one_amount_leaves_the_other(person, market, dav):
+    person.add(market, "flour", target=1, unit="kg")
+    spoons = person.add(market, "flour", target=2, unit="tbsp")["id"]
+    ((file, seen),) = dav.tasks().items()
+    person.edit(market, spoons, target=5)
+    assert dav.put(file, seen.replace("1 kg +", "2 kg +")) == 204
+    assert "SUMMARY:2 kg + 5 tbsp flour" in dav.tasks()[file]
+    assert dav.put(file, ticked(dav.tasks()[file]).replace("5 tbsp", "6 tbsp")) == 204
+    assert [(item["name"], item["checked"]) for item in person.items(market)] == [
+        ("flour", True)
+    ] * 2
+
+
 def test_only_an_editor_with_a_writing_token_for_the_list_writes(person, other, market, dav):
     dav.put("a", todo("a", "SUMMARY:tea"))
     party = person.create_list("Party")

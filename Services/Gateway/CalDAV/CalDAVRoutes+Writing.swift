@@ -26,7 +26,9 @@ extension CalDAVRoutes {
                 by: request.caller) : nil
         let edited = try await edit(list, at: wish ?? newID, once: once, request) {
             tasks, editor, outline in
-            if editor.wishes([newID], in: list).isEmpty {
+            let collections: [DocumentCollection] = [.items, .moved, .retired]
+            if collections.allSatisfy({ editor.store.entry(EntryKey($0, newID), in: list) == nil })
+            {
                 editor.store.lastID = EntryID(high: newID.high, low: newID.low - 1)
             }
             return try Language.typing(in: .named(request.caller.scope?.language.map { Text($0) }))

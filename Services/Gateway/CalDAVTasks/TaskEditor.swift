@@ -50,7 +50,9 @@ package struct TaskEditor<Store: ListStore> {
                     "A file name has at most \(ResourceName.bytesMax) bytes, and no control characters."
                 )
             }
-            guard !tasks.names.hasLeft(todo.uid) else { throw TodoError.gone }
+            // A client that moves a task back deletes it from the other list, even if this fails.
+            let isFromOtherList = todo.seen != nil && seen == nil
+            guard isFromOtherList || !tasks.names.hasLeft(todo.uid) else { throw TodoError.gone }
             return try add(sorting([draft(of: todo, now: now)]), for: todo, as: file)
         }
         return nil
@@ -159,6 +161,7 @@ package struct TaskEditor<Store: ListStore> {
                 editor.guessCategory(of: row.ids, renamedTo: name, in: list)
             }
             if case .written(let typed) = amount { amounts = [typed] }
+            if case .replaced(let pairs) = amount { amounts = pairs.map(\.new) + amounts }
         }
         if parts.contains(.extras) {
             editor.update(
