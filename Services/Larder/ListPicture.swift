@@ -38,10 +38,8 @@ enum ListPicture {
     private static func lines(_ row: ItemRow, in list: ListView, versions: Int) -> [TerminalText] {
         var draft = row.summed[0].draft
         if row.amounts.count > 1 { draft.say(row.words, nil) }
-        let turns =
-            draft.turns.map {
-                "  (in turns: \($0.members.compactMap(list.name).joined(separator: ", ")))"
-            } ?? ""
+        let people = draft.turns?.members.compactMap(list.name) ?? []
+        let turns = people.isEmpty ? "" : "  (in turns: \(people.joined(separator: ", ")))"
         let recipes = row.recipes.isEmpty ? "" : "  (for \(row.recipes.joined(separator: ", ")))"
         let words =
             [
