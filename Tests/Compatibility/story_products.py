@@ -1,14 +1,25 @@
-"""Devices of a release on a list that has products, a photo and a chore on several days."""
+"""Devices of a release on a list that has products, a photo, and a chore from a task app."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import photos
 from api import Person
 from command_line import CommandLine
+from dav import HOME, Collection, todo
 from device import Device
 from story import read_list
 from waiting import equals
 from web_app import show_list
+
+
+@contextmanager
+def _task_app(person: Person, list_id: str) -> Iterator[Collection]:
+    """Its token is revoked afterwards, because another check lists the person's tokens."""
+    made = person.call("POST", "/tokens", {"name": "tasks"})
+    yield Collection(person.url, f"{HOME}{list_id}/", made["token"])
+    person.call("DELETE", f"/tokens/{made['id']}")
 
 
 def fill(person: Person, name: str) -> str:
@@ -17,7 +28,10 @@ def fill(person: Person, name: str) -> str:
     coffee = person.call("POST", items, {"text": "500 g coffee", "checked": True})["id"]
     assert photos.request(person, "PUT", list_id, coffee, photos.taken())[0] == 200
     person.remove(list_id, coffee)
-    person.call("POST", items, {"text": "coffee\nbins every Monday and Thursday"})
+    person.call("POST", items, {"text": "coffee"})
+    chore = todo("bins", "SUMMARY:bins", "RRULE:FREQ=WEEKLY;BYDAY=MO,TH", "PRIORITY:1")
+    with _task_app(person, list_id) as app:
+        assert app.put("bins.ics", chore) == 201
     return list_id
 
 
@@ -28,6 +42,9 @@ def is_kept(person: Person, list_id: str) -> None:
     (product,) = person.call("GET", f"/lists/{list_id}/products")["products"]
     assert coffee["photo"] and product["photo"] == coffee["photo"] and product["target"] == 500
     assert (bins["checked"], bins["weekdays"]) == (False, ["MO", "TH"])
+    with _task_app(person, list_id) as app:
+        served = app.tasks()["bins.ics"].splitlines()
+    assert {"UID:bins", "PRIORITY:1"} <= set(served), served
 
 
 def command_line_goes_on(larder: CommandLine, person: Person) -> None:
@@ -40,7 +57,10 @@ def command_line_goes_on(larder: CommandLine, person: Person) -> None:
 
 
 def app_goes_on(device: Device, person: Person) -> None:
+    # If the app of 0.4.0 misses the photo's live update, it brings the removed coffee back.
+    device.go_offline()
     list_id = fill(person, "Recalled")
+    device.go_online()
     show_list(device, list_id, "Recalled").wait_names("coffee", "bins")
     device.checkbox("bins").click()
     device.check("coffee")

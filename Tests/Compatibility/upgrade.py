@@ -75,7 +75,7 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
     checks.command_line_goes_on(kept, anna)
     print("ok  the old command line delivers its edits once, refreshes, and syncs both ways")
     story_products.command_line_goes_on(kept, anna)
-    print("ok  it syncs a list with products, a photo and weekdays, and keeps them")
+    print("ok  it syncs a list with products, a photo, weekdays and CalDAV fields, and keeps them")
     checks.command_line_delivers(CommandLine(TODAY, updated.folder), anna, unsent[updated])
     for larder in kept, updated:
         checks.command_line_goes_on(CommandLine(TODAY, larder.folder), anna)
