@@ -13,8 +13,6 @@ package enum RowAction: Sendable {
     /// A press of plus or minus.
     case step(up: Bool)
     case change(name: Text? = nil, amount: NewAmount? = nil, details: [FieldChange] = [])
-    /// The whole line is rewritten. Its amounts stay, unless it has another one or is the bare name.
-    case retype(Text)
     case remove
 }
 
@@ -53,7 +51,6 @@ extension ItemRow {
             var drafts = drafts(for: amount)
             if let name { for index in drafts.indices { drafts[index].rename(name) } }
             return changing(to: drafts, anew: amount?.countsAnew ?? false, and: details, by: author)
-        case .retype(let line): return edits(reading(line), by: author)
         case .remove: return Mending.removing(wishes)
         }
     }

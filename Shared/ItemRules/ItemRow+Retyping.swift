@@ -1,7 +1,7 @@
 package import PlainText
 
 extension ItemRow {
-    /// The change that a rewritten line stands for.
+    /// The change that a rewritten line stands for. The amounts stay, unless it has others or is the bare name.
     package func reading(_ line: Text) -> RowAction {
         let text = line.squeezed
         func named(_ words: Text, _ amount: Amount? = nil) -> RowAction {

@@ -25,7 +25,7 @@ struct ConversionTests {
         var cleo = Phone(3)
         cleo.hear(anna)
         anna.act(.take(1))
-        anna.act(.retype(Text(story.typed)))
+        anna.retype(Text(story.typed))
         anna.act(.take(3))
         ben.act(.take(1))
         cleo.act(.take(1))
@@ -63,7 +63,7 @@ struct ConversionTests {
     @Test("A rewritten line is stored in the unit that it has")
     func written() {
         var (anna, _) = Self.phones("1.5 l juice", isAhead: false)
-        anna.act(.retype("2 l juice"))
+        anna.retype("2 l juice")
         #expect(anna.wishes[0].draft.target == 2 && anna.wishes[0].draft.unit == "l")
     }
 
@@ -102,7 +102,7 @@ struct ConversionTests {
     func coarser(story: (taken: Int64, shown: String, acquired: Int64)) {
         var (anna, _) = Self.phones("40 oz beef", isAhead: false)
         anna.act(.take(story.taken))
-        anna.act(.retype("3 lb"))
+        anna.retype("3 lb")
         #expect(anna.shown == [story.shown] && anna.rows[0].counted?.acquired == story.acquired)
     }
 }

@@ -38,6 +38,8 @@ struct Phone {
 
     mutating func tick(_ row: Int = 0) { act(.tick, on: row) }
 
+    mutating func retype(_ line: Text) { act(rows[0].reading(line)) }
+
     mutating func act(_ action: RowAction, on row: Int = 0) {
         run { [rows] in $0.perform(action, on: [rows[row].ids], in: .zero) }
     }

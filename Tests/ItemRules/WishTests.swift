@@ -77,12 +77,12 @@ struct WishTests {
         anna.add("2 eggs\n3 eggs")
         anna.act(.take(4))
         #expect(anna.wishes.map(\.draft.acquired) == [2, 2] && anna.rows[0].counted?.acquired == 4)
-        anna.act(.retype("5 brown eggs"))
+        anna.retype("5 brown eggs")
         #expect(anna.wishes.map(\.draft.name) == ["brown eggs", "brown eggs"])
-        anna.act(.retype("6 eggs"))
+        anna.retype("6 eggs")
         #expect(anna.shown == ["6 eggs"] && anna.wishes.map(\.draft.target) == [2, 4])
         #expect(anna.rows[0].counted?.acquired == 4)
-        anna.act(.retype("eggs"))
+        anna.retype("eggs")
         #expect(anna.shown == ["eggs"])
     }
 
@@ -96,7 +96,7 @@ struct WishTests {
             row.amounts.count == 1 && row.summed.count == 1
                 && row.edits(.take(.min), by: anna.hand).count == 1)
         for action: RowAction in [
-            .pick(.max), .step(up: false), .retype("3 g"),
+            .pick(.max), .step(up: false), row.reading("3 g"),
             .change(amount: .stored(target: .max, unit: "g")),
         ] {
             #expect(row.edits(action, by: anna.hand).count <= 2 * wishes.count)
@@ -153,7 +153,7 @@ struct WishTests {
         ben.hear(anna)
         if isSwapped { (anna, ben) = (ben, anna) }
         ben.tick()
-        anna.act(.retype(Text(story.typed)))
+        anna.retype(Text(story.typed))
         meet(&anna, &ben)
         #expect(anna.shown == [story.shown] && ben.shown == anna.shown)
         #expect(anna.wishes[0].draft.acquired == story.taken)
@@ -165,8 +165,8 @@ struct WishTests {
     mutating func typedAtOnce(one: String, other: String) {
         anna.add("2 leeks")
         ben.hear(anna)
-        anna.act(.retype(Text(one)))
-        ben.act(.retype(Text(other)))
+        anna.retype(Text(one))
+        ben.retype(Text(other))
         meet(&anna, &ben)
         #expect([[one + " leeks"], [other + " leeks"]].contains(anna.shown))
     }
@@ -175,7 +175,7 @@ struct WishTests {
     mutating func units() {
         anna.add("1 kg flour\n500 g flour")
         for amount in ["2 kg", "1.2 kg", "300 g", "2 packs"] {
-            anna.act(.retype(Text(amount)))
+            anna.retype(Text(amount))
             #expect(anna.shown == [amount + " flour"] && anna.wishes.count == 2)
         }
     }
@@ -193,7 +193,7 @@ struct WishTests {
         ] as [(Text, Text, Text)])
     mutating func severalAmounts(typed: Text, amounts: Text, name: Text) {
         anna.add("400 g flour\n2 tbsp flour\n600 g flour")
-        anna.act(.retype(typed))
+        anna.retype(typed)
         #expect(anna.shown == [(amounts + " " + name).string])
         #expect(anna.wishes.map(\.draft.said.name) == [name, name, name])
     }

@@ -47,11 +47,12 @@ extension ListEditor<RequestStore> {
             body.target == nil ? body.acquire != nil || body.unit != nil : body.unit == nil
         if let before, countsInStoredUnit { try body.seen?.requireUnit(in: before) }
         var name = body.name == shown.name ? nil : body.name.map { Text($0) }
-        if let line, case .change(let new, _, _) = before?.reading(line) { name = new }
+        let retyped = line.flatMap { before?.reading($0) }
+        if case .change(let new, _, _) = retyped { name = new }
         if let name, body.category == nil || body.category?.value == shown.category {
             guessCategory(of: ids, renamedTo: name, in: list)
         }
-        if let line { perform(.retype(line), on: [ids], in: list) }
+        if let retyped { perform(retyped, on: [ids], in: list) }
         var (target, unit) = (try body.checkedTarget(), body.unit.map(\.value))
         if target == nil, line == nil, unit == .some(shown.unit) { unit = nil }
         var amount = NewAmount.stored(target: target, unit: unit)

@@ -15,7 +15,6 @@ extension RowAction {
         case .pick: .take
         case .step: .plus
         case .change: .typeFour
-        case .retype: .typeTwenty
         case .remove: .remove
         }
     }
@@ -50,7 +49,7 @@ extension Device {
             case nil:
                 try editor.transfer(
                     row.ids, from: id(list), to: id(1 - list), isCopy: action == .copy)
-            case .change(let name, let amount, let details):
+            case .change(let name, let amount, let details) where action != .typeTwenty:
                 editor.edit(
                     [row.ids], RowEdit(name: name, amount: amount, details: details), in: id(list))
             case let rule?: editor.perform(rule, on: [row.ids], in: id(list))
@@ -64,7 +63,7 @@ extension Device {
         switch action {
         case .plus, .minus: .step(up: action == .plus)
         case .typeFour: .change(amount: .typed(Amount(4, nil)))
-        case .typeTwenty: .retype("20")
+        case .typeTwenty: row.reading("20")
         case .take: .pick(1)
         case .putBack: .take(-1)
         case .tick: .tick
