@@ -90,14 +90,35 @@ func tests(
 
 /// Apps that use LarderKit may take any compatible version. Our scripts build with the lowest, so that a
 /// commit's programs are the same whenever they are built.
+let isPinned = Context.environment["LARDER_BUILD_PINNED"] == "yes"
+
 func dependency(
     _ repository: String, from version: Version, traits: Set<Package.Dependency.Trait> = [.defaults]
 ) -> Package.Dependency {
     let url = "https://github.com/\(repository)"
-    return Context.environment["LARDER_BUILD_ONLY"] == nil
-        ? .package(url: url, from: version, traits: traits)
-        : .package(url: url, exact: version, traits: traits)
+    return isPinned
+        ? .package(url: url, exact: version, traits: traits)
+        : .package(url: url, from: version, traits: traits)
 }
+
+/// What our dependencies depend on. These are listed only to pin them, so they turn on no traits.
+let indirectDependencies: [Package.Dependency] = [
+    dependency("apple/swift-algorithms", from: "1.2.1"),
+    dependency("apple/swift-asn1", from: "1.7.4"),
+    dependency("apple/swift-async-algorithms", from: "1.1.4"),
+    dependency("apple/swift-atomics", from: "1.3.0"),
+    dependency("apple/swift-certificates", from: "1.21.1"),
+    dependency("apple/swift-configuration", from: "1.4.0", traits: []),
+    dependency("apple/swift-distributed-tracing", from: "1.7.3"),
+    dependency("apple/swift-http-structured-headers", from: "1.7.0"),
+    dependency("apple/swift-http-types", from: "1.8.0", traits: []),
+    dependency("apple/swift-nio-extras", from: "1.35.2"),
+    dependency("apple/swift-nio-http2", from: "1.46.0"),
+    dependency("apple/swift-nio-transport-services", from: "1.28.0"),
+    dependency("apple/swift-numerics", from: "1.1.1"),
+    dependency("apple/swift-service-context", from: "1.5.1"),
+    dependency("apple/swift-system", from: "1.8.1"),
+]
 
 let argumentParser = Target.Dependency.product(
     name: "ArgumentParser", package: "swift-argument-parser")
@@ -487,6 +508,8 @@ let package = Package(
                 path: "Tests/Chaos/BrokenRouter", swiftSettings: settings),
         ]
 )
+
+if isPinned { package.dependencies += indirectDependencies }
 
 // SwiftPM compiles a module again only if a direct dependency has changed. But its code also has the layouts of
 // types from indirect ones, and would crash with a stale layout. So each of ours becomes a direct dependency.
