@@ -6,7 +6,6 @@ set -euo pipefail
 [ "$(uname)" = Linux ] || { echo "error: this script needs Linux; elsewhere, see compose/README.md" >&2; exit 1; }
 
 ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
-LARDER_HOME="$(realpath -m "${LARDER_HOME:-$ROOT/.larder}")"
 BIN="$ROOT/.build/release"
 TEST_PYTHON="$ROOT/.build/python"
 
@@ -19,22 +18,32 @@ COMPILER_ALLOCATOR=(LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1)
 # The programs of a deployment: all services in one, the command line, and each service alone.
 SERVICE_PROGRAMS=(gateway ring-router storage-replica sync-batcher bridge)
 PROGRAMS=(larderd larder "${SERVICE_PROGRAMS[@]}")
+# The programs of Tests/Compatibility that were written against a release of LarderKit.
+KIT_PROGRAMS=(larder-kit-0.4 larder-kit-0.5)
 
 # The Debian packages that building and running need.
 BUILD_PACKAGES=(libexpat1-dev libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)
 RUN_PACKAGES=(redis-server postgresql curl openssl)
 # What the tests need besides.
-TEST_PACKAGES=(nodejs python3 python3-venv chromium chromium-headless-shell webkit2gtk-driver firefox-esr xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji faketime glewlwyd prometheus shellcheck caddy nginx pgbouncer)
+TEST_PACKAGES=(git nodejs python3 python3-venv shellcheck)
+SYSTEM_TEST_PACKAGES=(chromium chromium-headless-shell webkit2gtk-driver firefox-esr xvfb fonts-dejavu-core fonts-noto-core fonts-noto-color-emoji
+  faketime glewlwyd prometheus caddy nginx pgbouncer busybox original-awk)
 # What building the list app needs.
 WEB_PACKAGES=(wasi-libc binaryen nodejs esbuild node-typescript node-react node-react-dom node-hash.js node-chart.js node-qrcode-generator terser zopfli)
 
 say() { printf '\033[1m%s\033[0m %s\n' '──' "$*"; }
+warn() { printf 'warning: %s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
 # shellcheck source=scripts/machine.sh
 . "$ROOT/scripts/machine.sh"
 # shellcheck source=scripts/cache.sh
 . "$ROOT/scripts/cache.sh"
+# shellcheck source=scripts/host.sh
+. "$ROOT/scripts/host.sh"
+
+has_gnu_tools || die "this script needs GNU's coreutils, findutils, grep and sed first on the PATH. $IN_CONTAINERS"
+LARDER_HOME="$(realpath -m "${LARDER_HOME:-$ROOT/.larder}")"
 
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
 
@@ -48,14 +57,20 @@ install_packages() {
   done
   [ ${#missing[@]} -eq 0 ] && return
   command -v apt-get >/dev/null || die "these packages are missing, and there is no apt-get to install them: ${missing[*]}"
+  can_install_packages || die "packages are missing, and there is no sudo. As root, run: apt-get install ${missing[*]}"
   say "installing ${missing[*]}"
   # RUNLEVEL=1 keeps Debian from starting the installed servers: we start our own, on other ports.
   as_root apt-get update -qq
   as_root env DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
 
+need_module_test_packages() { # [FURTHER-PACKAGE...]
+  install_packages rsync "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}" "$@"
+}
+
 need_test_packages() {
-  install_packages rsync "${BUILD_PACKAGES[@]}" "${RUN_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
+  need_browser_packages
+  need_module_test_packages "${SYSTEM_TEST_PACKAGES[@]}"
 }
 
 need_test_python() {
@@ -66,17 +81,6 @@ need_test_tools() {
   need_test_packages
   need_test_python
   "$ROOT/scripts/install-python" .build/bull Tests/Scripts/bull-v6.txt
-}
-
-need_swift() {
-  command -v swift >/dev/null || die "Swift 6.3 is needed (https://www.swift.org/install/linux); it is not on the PATH"
-}
-
-# Prints the folder of Swift's toolchain. The compiler knows it; swiftly's link to it does not.
-toolchain() {
-  local resources
-  resources="$(swiftc -print-target-info | grep -oP '"runtimeResourcePath": "\K[^"]+')" || return
-  realpath "$resources/../.."
 }
 
 # Builds products in one call, which keeps all cores busy, and shows how far it is.
@@ -90,8 +94,7 @@ build() { # PRODUCT...
 # Builds what a deployment needs: the programs, by default all, and meanwhile the list app.
 build_everything() { # [PROGRAM...]
   [ $# -gt 0 ] || set -- "${PROGRAMS[@]}"
-  need_swift
-  need_memory "$(memory)"
+  need_build_host
   install_packages rsync "${BUILD_PACKAGES[@]}" "${WEB_PACKAGES[@]}"
   say "building the list app for browsers"
   # A pipeline, because Ctrl-C would not reach a background job.

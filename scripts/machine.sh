@@ -1,5 +1,6 @@
 # What a machine needs for compiling, in MB, and the checks that say so before a build begins.
 # compose/guide/platforms.md has the measurements. To be sourced, not run.
+# compose/build-image sources it too, so it may use only what GNU, BSD and BusyBox tools share.
 # shellcheck shell=bash
 
 # With one compiler at a time, and for each further one.
@@ -9,7 +10,27 @@ BUILD_DISK=3000
 # shellcheck disable=SC2034 # compose/build-image reads it
 SWIFT_IMAGE_DISK=6000
 
-on_bookworm() { grep -qsx VERSION_CODENAME=bookworm /etc/os-release; }
+os_release() { [ ! -e /etc/os-release ] || sed -n "s/^$1=//p" /etc/os-release | tr -d '"'; } # FIELD
+
+on_bookworm() { [ "$(os_release VERSION_CODENAME)" = bookworm ]; }
+
+has_gnu_tools() {
+  local tool
+  for tool in realpath grep sed find; do "$tool" --version >/dev/null 2>&1 || return 1; done
+}
+
+# Prints the version of the Swift that a checkout gets, or nothing if none runs there.
+swift_version() { # CHECKOUT
+  local said pattern='Swift version ([0-9][^ ]*)'
+  if said="$(cd "$1" && swiftc --version 2>&1)" && [[ "$said" =~ $pattern ]]; then echo "${BASH_REMATCH[1]}"; fi
+}
+
+# Whether this machine would build the same programs as the container does.
+is_tested_host() { # CHECKOUT
+  on_bookworm && has_gnu_tools && [ "$(swift_version "$1")" = "$(cat "$1/.swift-version")" ]
+}
+
+can_install_packages() { [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; }
 
 # Prints the memory and swap of this machine, or the limit of this container if that is less.
 memory() {

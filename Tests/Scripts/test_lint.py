@@ -12,7 +12,10 @@ UNQUOTED = "#!/bin/sh\nrm $1\n"
 @pytest.fixture
 def lint(tmp_path):
     """Lints a project that has only the linters' settings and one more file."""
-    scripts = ["scripts/lint-new", "scripts/lib.sh", "scripts/machine.sh", "scripts/cache.sh"]
+    scripts = [
+        "scripts/lint-new",
+        *(f"scripts/{path.name}" for path in TODAY.root.glob("scripts/*.sh")),
+    ]
     for path in [*scripts, "Tests/Lint/exempt.txt", ".gitignore", ".ruff.toml", ".shellcheckrc"]:
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(TODAY.root / path, tmp_path / path)
