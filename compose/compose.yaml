@@ -21,7 +21,7 @@ x-safe: &safe
     options: {max-size: 10m, max-file: "3"}
   read_only: true
   cap_drop: [ALL]
-  security_opt: [no-new-privileges]
+  security_opt: ["${LARDER_SECURITY_OPT:-no-new-privileges}"]
 
 x-program: &program
   <<: *safe
@@ -72,7 +72,7 @@ x-with-backups: &with-backups
   user: root
   cap_add: [CHOWN, DAC_OVERRIDE]
   # SELinux would deny the folder, and `:z` would relabel all that is in it, perhaps a whole disk.
-  security_opt: [no-new-privileges, label=disable]
+  security_opt: ["${LARDER_SECURITY_OPT:-no-new-privileges}", label=disable]
   tmpfs: [/tmp]
   volumes: ["keys:/var/lib/larder/keys", *read-secrets, "${LARDER_BACKUP_FOLDER:-./backups}:/backups"]
 

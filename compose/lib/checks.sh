@@ -8,7 +8,7 @@ check_settings() {
     [[ ! "$(setting "$name")" =~ $own ]] ||
       die "$name in .env names ${BASH_REMATCH[2]}, which in a container is that container: use this machine's address in your network"
   done
-  [[ "$(redis_mode)" =~ ^(single|sentinel|cluster|)$ ]] ||
+  [[ "$(redis_mode)" =~ ^(single|sentinel|cluster)?$ ]] ||
     die "LARDER_REDIS_MODE is single, sentinel or cluster, not $(redis_mode)"
   name="$(setting LARDER_IMAGE)"
   [[ "${name##*/}" != *[:@]* ]] || die "LARDER_IMAGE is a name without a tag; put that into LARDER_VERSION and LARDER_SERVERS_VERSION"
@@ -25,7 +25,7 @@ warn_of_unknown() {
   local name
   read_env
   for name in "${ENV_NAMES[@]}"; do
-    [[ "$name" != LARDER_* ]] || grep -qw -- "$name" ./*.y*ml lib/*.sh passwords || grep -q "\${\?$name" .env ||
+    [[ "$name" != LARDER_* ]] || grep -qw -- "$name" ./*.y*ml lib/*.sh passwords || grep -qF -e "\$$name" -e "\${$name" .env ||
       echo "warning: nothing reads $name in .env; guide/configuration.md lists the settings" >&2
   done
 }
@@ -41,4 +41,22 @@ refuse_other_compose() {
     [[ "$labels" != *com.docker.compose.oneoff* ]] ||
       die "Docker Compose has made the containers of $PROJECT: set CONTAINER_ENGINE=docker. To change over, run compose/down with that first"
   fi
+}
+
+# A snap runs on a base system of its own, and by default keeps its data below /var/snap.
+is_docker_snap() {
+  local said
+  [ "$ENGINE" = docker ] || return 1
+  said="$(docker info --format '{{.DockerRootDir}} {{.OperatingSystem}}')"
+  [[ "$said" == /var/snap/* || "$said" == *"Ubuntu Core"* ]]
+}
+
+check_docker_snap() {
+  local said remedy="Or replace the snap by the packages docker.io and docker-compose-v2."
+  is_docker_snap || return 0
+  said="$(compose config 2>&1)" || die "Compose cannot read its files: $said
+Docker's snap sees only the home folder of the user who runs it, without hidden folders. If $PWD is elsewhere, move it there. $remedy"
+  ! grep -q 'no-new-privileges$' <<<"$said" || die "Docker's snap cannot start containers with the protection no-new-privileges.
+To do without it, add this line to $PWD/.env: LARDER_SECURITY_OPT=no-new-privileges=false
+$remedy"
 }

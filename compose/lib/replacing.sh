@@ -9,7 +9,7 @@ is_alone() { # SERVICE
     postgres-*)
       for server in "${POSTGRES[@]}"; do [ "$(postgres_of "$server")" != "$1" ] || count=$((count + 1)); done
       [ $count -gt 1 ] ;;
-    *) [ "$(containers "$1" -a | wc -l)" = 1 ] ;;
+    *) [ "$(containers "$1" -a | wc -l)" -eq 1 ] ;;
   esac
 }
 

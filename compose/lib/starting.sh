@@ -19,6 +19,7 @@ prepare() {
   local name needed=(larder) missing=()
   check_settings
   need_compose
+  check_docker_snap
   refuse_other_compose
   # The scripts have started this deployment, so they have written passwords.
   [ ! -s $APPLIED ] || refuse_lost_env
