@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 import profile_copy
 import pytest
+from conftest import CHROMIUM, OPTIONS
 from device import Device
 from notifying import show
 from playwright.sync_api import expect
@@ -92,6 +93,27 @@ def test_a_tick_is_sent_when_the_network_returns(open_device, person, groceries,
     relay.mend()
     worker.sync()
     eventually(lambda: person.item(groceries, "milk")["checked"], "the server has the tick")
+
+
+def test_leaving_the_app_starts_the_browsers_attempts_anew(
+    playwright, person, groceries, relay, tmp_path
+):
+    """The browser itself wakes the worker, which it does only with a profile on the disk. It has
+    made one attempt while the page was shown, and would make the next in five minutes."""
+    with playwright.chromium.launch_persistent_context(
+        tmp_path, executable_path=CHROMIUM, args=OPTIONS, locale="en-GB"
+    ) as context:
+        device = Device(context, relay.url, person, "phone", context.pages[0])
+        device.open().log_in().open_list(groceries).wait_installed()
+        device.wait_saved()
+        [worker] = context.service_workers
+        worker.evaluate("addEventListener('sync', () => { globalThis.wasWoken = true; })")
+        device.page.evaluate("() => { fetch = () => Promise.reject(new TypeError('no signal')); }")
+        device.check("milk")
+        eventually(lambda: worker.evaluate("globalThis.wasWoken"), "the first attempt is made")
+        assert not person.item(groceries, "milk")["checked"]
+        device.page.goto("about:blank")
+        eventually(lambda: person.item(groceries, "milk")["checked"], "the server has the tick")
 
 
 @pytest.mark.parametrize("reason", ["manual", "forgotten", "removed"])

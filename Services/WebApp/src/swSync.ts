@@ -23,6 +23,19 @@ export function handleSyncs(fetchModule: () => Promise<Response>): (first?: stri
         if (tabs.every(({ visibilityState }) => visibilityState !== "visible")) await sync();
         else throw new Error("A page syncs, but may be closed before it is done.");
     };
-    for (const type of ["sync", "periodicsync"] as const) worker.addEventListener(type, (event) => event.waitUntil(unlessShown()));
+    const run = coalesced(unlessShown);
+    for (const type of ["sync", "periodicsync"] as const) worker.addEventListener(type, (event) => event.waitUntil(run()));
     return sync;
+}
+
+/** When the network returns, all tags fire together. Those that come during a run share the next one. */
+function coalesced(work: () => Promise<void>): () => Promise<void> {
+    let current = Promise.resolve();
+    let next: Promise<void> | null = null;
+    const begin = (): Promise<void> => {
+        next = null;
+        current = work();
+        return current;
+    };
+    return () => next ??= current.then(begin, begin);
 }

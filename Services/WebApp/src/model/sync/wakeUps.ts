@@ -11,15 +11,14 @@ export function requestWakeUps(status: Store<SyncStatus>): () => void {
     const check = (): void => {
         const { pending, phase, policy } = status.get();
         const isNeeded = pending > 0 && policy !== "manual" && (document.hidden || phase === "offline" || phase === "unconfirmed");
-        if (isNeeded && !wasNeeded) register("sync");
+        if (isNeeded && !wasNeeded) register("sync", syncTag());
         wasNeeded = isNeeded;
     };
-    // The browser gives up after three runs, which may have passed while the page was shown.
     const checkAgain = (): void => {
         wasNeeded = false;
         check();
     };
-    register("periodicSync");
+    register("periodicSync", "lists");
     check();
     const unsubscribe = status.subscribe(check);
     document.addEventListener("visibilitychange", checkAgain);
@@ -29,8 +28,16 @@ export function requestWakeUps(status: Store<SyncStatus>): () => void {
     };
 }
 
+/**
+ * Chromium tries a tag after 0, 5 and 20 minutes, and registering it again does not start that anew. So a page
+ * that is put away takes a new tag. That of a visible page is for the case that it ends without notice.
+ */
+function syncTag(): string {
+    return document.hidden ? `lists-${Date.now()}` : "lists";
+}
+
 /** A refusal is usual: the app is not installed, or the person has turned it off. */
-function register(kind: Kind): void {
-    navigator.serviceWorker?.ready.then((registration) => (registration as Managers)[kind]?.register("lists", { minInterval: 3_600_000 }))
+function register(kind: Kind, tag: string): void {
+    navigator.serviceWorker?.ready.then((registration) => (registration as Managers)[kind]?.register(tag, { minInterval: 3_600_000 }))
         .catch((error: unknown) => console.debug(`No ${kind}:`, error));
 }
