@@ -146,10 +146,9 @@ try {
     const page = Object.entries(fill).reduce((page, [place, text]) => page.replace(place, () => text), readFileSync(join(app, "index.html"), "utf8"));
     writeFileSync(join(out, "index.html"), page);
 
-    // What the service worker keeps from the first visit on, so that the app works without a
-    // network. Not among it: texts (only those of the person's language are fetched), large
-    // icons (only needed to install the app) and the guide's pictures.
-    const kept = ["/", ...files(out).filter((path) => path !== "index.html" && !/\.(json|png)$/.test(path)).map((path) => `/${path}`)].sort();
+    // What the service worker keeps from the first visit on, besides the page and the files of the
+    // device's languages. Not among it: large icons (only needed to install the app) and the guide's pictures.
+    const kept = files(out).filter((path) => path !== "index.html" && !/\.(json|png)$/.test(path)).map((path) => `/${path}`).sort();
     const version = hash(files(out).sort().map((path) => path + hash(readFileSync(join(out, path)))).join("\n"));
     bundle(["src/sw.ts"], "--entry-names=[name]", "--format=iife", `--define:ASSETS=${JSON.stringify(kept)}`, `--define:VERSION=${JSON.stringify(version)}`);
     squeeze(join(out, "sw.js"));

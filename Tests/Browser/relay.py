@@ -28,6 +28,10 @@ class Relay(ThreadingTCPServer):
     def mend(self) -> None:
         self._is_cut = False
 
+    def passes(self, sent: bytes) -> bool:
+        """Whether to pass on what a client has sent, or else to end its connection."""
+        return True
+
     def server_close(self) -> None:
         self.cut()
         self.shutdown()
@@ -41,15 +45,15 @@ class Relay(ThreadingTCPServer):
         with socket.create_connection((self._target.hostname, self._target.port)) as server:
             answers = threading.Thread(target=_copy, args=(server, client))
             answers.start()
-            _copy(client, server)
+            _copy(client, server, self.passes)
             answers.join()
         with self._guard:
             self._clients.remove(client)
 
 
-def _copy(source: socket.socket, sink: socket.socket) -> None:
+def _copy(source: socket.socket, sink: socket.socket, passes=lambda _: True) -> None:
     with suppress(ConnectionError):  # one side has hung up, which the other learns below
-        while received := source.recv(65_536):
+        while (received := source.recv(65_536)) and passes(received):
             sink.sendall(received)
     _end(sink)
 

@@ -43,7 +43,7 @@ def assets(browser, shared_stack) -> set[str]:
     page.evaluate("navigator.serviceWorker.ready.then(() => 0)")
     loaded = page.evaluate("performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)")
     kept = page.evaluate("""async () => {
-        const names = await caches.keys();
+        const names = (await caches.keys()).filter((name) => name !== "larder.languages");
         const all = await Promise.all(names.map(async (name) => (await (await caches.open(name)).keys()).map(({ url }) => new URL(url).pathname)));
         return all.flat();
     }""")

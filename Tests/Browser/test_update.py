@@ -1,12 +1,10 @@
 """A new version of the app is released while tabs with the old one are open. They keep working and
 offer to reload."""
-import re
-import shutil
-
 import pytest
 from playwright.sync_api import expect
 from proxies import FRONTS
 from stack import WEB_ROOT
+from updates import later_version
 
 pytestmark = pytest.mark.first_visit
 
@@ -36,23 +34,10 @@ def address(request, stack, tmp_path):
 
 @pytest.fixture
 def new_version(tmp_path):
-    """A copy of the app that looks like a later build: its script has another name and marks the
-    page, and the service worker has another version."""
-    folder = tmp_path / "webapp"
-    shutil.copytree(WEB_ROOT, folder)
-    for compressed in [*folder.rglob("*.gz"), *folder.rglob("*.br")]:
-        compressed.unlink()
+    """A later build, whose script marks the page."""
+    folder = later_version(tmp_path / "webapp")
     script = next((folder / "assets").glob("main-*.js"))
-    new = script.with_name("main-NEWVERSION.js")
-    new.write_text(f"document.documentElement.dataset.version='new';{script.read_text()}")
-    script.unlink()
-    for name in "index.html", "sw.js":
-        file = folder / name
-        file.write_text(file.read_text().replace(script.name, new.name))
-    worker = folder / "sw.js"
-    text, count = re.subn(r'"[0-9a-f]{10}"', '"0123456789"', worker.read_text())
-    assert count, "the worker names its version"
-    worker.write_text(text)
+    script.write_text(f"document.documentElement.dataset.version='new';{script.read_text()}")
     return folder
 
 

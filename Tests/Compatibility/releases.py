@@ -34,11 +34,24 @@ def contains(commit: str, ancestor: str) -> bool:
     return not output(run("git", "-C", TODAY.root, "rev-list", "-1", f"{commit}..{ancestor}"))
 
 
-def built(commit: str) -> Build:
+def _checked_out(commit: str) -> Build:
     releases = Path(os.environ.get("LARDER_RELEASES") or TODAY.root / ".build" / "releases")
     build = Build(releases.absolute() / commit)
     if not build.root.exists():
         _check_out(commit, build.root)
+    return build
+
+
+def built_app(commit: str) -> Path:
+    """Builds only the web app, and returns its folder."""
+    build = _checked_out(commit)
+    if not (build.webapp / "index.html").exists():
+        subprocess.run(["scripts/build-webapp"], cwd=build.root, env=environment(), check=True)
+    return build.webapp
+
+
+def built(commit: str) -> Build:
+    build = _checked_out(commit)
     if not build.is_built():
         subprocess.run(["bash", "-c", BUILD], cwd=build.root, env=environment(), check=True)
     if (build.root / "Shared" / "LarderKit").exists() and not (build.bin / KIT_PROGRAM).exists():

@@ -37,6 +37,7 @@ async function keepForOffline(): Promise<void> {
     const registration = await navigator.serviceWorker?.register(addressOf("/sw.js"), { updateViaCache: "none" });
     // A page that was loading while the worker claimed its pages has none, like one after a forced reload.
     if (!navigator.serviceWorker?.controller) registration?.active?.postMessage("claim");
+    else registration.active?.postMessage("started");
 }
 
 track("writing", start()).catch((error: unknown) => createRoot(page).render(<Failure error={error} />))

@@ -2,7 +2,7 @@
 // storage, which also works without a service worker.
 import { track } from "../activity";
 import { wasm } from "../core/listModule";
-import { language } from "../i18n/i18n";
+import { keepLanguages, language } from "../i18n/i18n";
 import { versions } from "../i18n/index";
 import { fileAddress } from "../i18n/languages";
 import { remember, remembered } from "../remember";
@@ -36,6 +36,7 @@ async function download(code: string): Promise<void> {
     if (!pack) return void failed.add(code);
     packs.loaded.set(code, pack);
     remember(`pack.${code}`, JSON.stringify({ version: versions[code], pack }));
+    keepLanguages();
     apply();
 }
 
@@ -55,6 +56,7 @@ export function followLanguage(): void {
         void packs.request(packs.typist);
     };
     codes.forEach(restore);
+    for (const code of packs.loaded.keys()) void packs.request(code);
     language.subscribe(follow);
     follow();
     addEventListener("online", retry);

@@ -3,8 +3,10 @@ import { ModelError } from "../model/types";
 import type { Store } from "../model/types";
 import { remember, remembered } from "../remember";
 import { createStore } from "../store";
+import { versions } from "./index";
 import { directionOf, fileAddress, markLanguage, preferredLanguage } from "./languages";
 import type { Lang } from "./languages";
+import { recordUsedLanguages } from "./usedLanguages";
 
 export type { Lang };
 export type Params = Record<string, string | number>;
@@ -84,23 +86,41 @@ export async function loadLanguage(): Promise<void> {
     await switchTo(preferredLanguage()).catch(() => useStoredWords());
 }
 
+/** Has updates bring the texts that are shown, and every language whose pack this device has fetched. */
+export function keepLanguages(): void {
+    const isUsed = (code: Lang): boolean => code === chosen.get() || remembered(`pack.${code}`) !== null;
+    void recordUsedLanguages(Object.keys(versions).filter(isUsed));
+}
+
+interface Texts { words: Record<string, string>; blocks: GuideBlock[] }
+
 /**
  * Uses the texts of the last visit. They are needed when the network is gone and the service worker
- * does not keep the texts yet.
+ * lacks the preferred language. They may be of an older version, so English fills their gaps.
  */
-function useStoredWords(): void {
-    const { lang, words, blocks = [] } = JSON.parse(remembered("words") ?? "{}") as { lang?: Lang; words?: Record<string, string>; blocks?: GuideBlock[] };
-    guide = blocks;
-    if (lang && words) useWords(lang, words);
+async function useStoredWords(): Promise<void> {
+    const { lang = "en", ...stored } = JSON.parse(remembered("words") ?? "{}") as Partial<Texts> & { lang?: Lang };
+    const [current, english] = await Promise.all([lang, "en"].map(fetchTexts));
+    const { words, blocks } = current ?? stored;
+    guide = blocks ?? english?.blocks ?? [];
+    useWords(lang, { ...english?.words, ...words });
+}
+
+function fetchTexts(lang: Lang): Promise<Texts | null> {
+    return fetch(fileAddress(lang, "messages")).then(async (response) => {
+        if (!response.ok) return null;
+        const [keys, texts, blocks] = await response.json() as [string[], string[], GuideBlock[]];
+        return { words: Object.fromEntries(keys.map((key, index) => [key, texts[index]])), blocks };
+    }).catch(() => null);
 }
 
 async function switchTo(lang: Lang): Promise<void> {
-    const response = await fetch(fileAddress(lang, "messages")).catch(() => null);
-    if (!response?.ok) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
-    const [keys, words, blocks] = await response.json() as [string[], string[], GuideBlock[]];
-    guide = blocks;
-    useWords(lang, Object.fromEntries(keys.map((key, index) => [key, words[index]])));
-    remember("words", JSON.stringify({ lang, words: messages, blocks }));
+    const texts = await fetchTexts(lang);
+    if (!texts) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
+    guide = texts.blocks;
+    useWords(lang, texts.words);
+    remember("words", JSON.stringify({ lang, ...texts }));
+    keepLanguages();
 }
 
 export function useWords(lang: Lang, words: Record<string, string>): void {
