@@ -465,6 +465,9 @@ let package = Package(
             .executableTarget(
                 name: "larder-kit-0.4", dependencies: ["LarderKit"],
                 path: "Tests/Compatibility/KitProgram", packageAccess: false),
+            .executableTarget(
+                name: "larder-kit-0.5", dependencies: ["LarderKit"],
+                path: "Tests/Compatibility/KitProgram05", packageAccess: false),
             tests("Lint", ["TestSupport"], excluding: ["exempt.txt"]),
             tests("Support", ["TestSupport"], in: "Support/Checks"),
 
@@ -510,6 +513,17 @@ let package = Package(
 )
 
 if isPinned { package.dependencies += indirectDependencies }
+
+// A plain `swift test` runs all suites at once in one unoptimised process, and installs no servers.
+// So it gets those that only compute, and one that names the others.
+if Context.environment["LARDER_BUILD_ALL_TESTS"] != "yes" {
+    let kept = [
+        "Chaos", "ItemRules", "Larder", "Lint", "ListCRDT", "ListCommands", "ListFiles",
+        "ReplicaCore", "Ring", "RingRouter", "SocketIO", "SyncProtocol", "WebPush",
+    ].map { "\($0)Tests" }
+    package.targets.removeAll { $0.type == .test && !kept.contains($0.name) }
+    package.targets.append(tests("Skipped", []))
+}
 
 // SwiftPM compiles a module again only if a direct dependency has changed. But its code also has the layouts of
 // types from indirect ones, and would crash with a stale layout. So each of ours becomes a direct dependency.

@@ -5,6 +5,8 @@ from datetime import UTC, datetime
 from typing import Any
 
 import profile_copy
+import story_caldav
+import story_kinds
 import story_pantry
 import story_rows
 from api import Person, Refused, ask
@@ -25,6 +27,9 @@ def lists_are_whole(release: str, url: str, household: dict[str, Any]) -> None:
         story_rows.api_shows(anna, household["rows"]["servers"], "merged")
     if "pantry" in household:
         story_pantry.is_whole(anna, household["pantry"])
+    if "kinds" in household:
+        story_kinds.servers_show(anna, household["kinds"]["servers"])
+        story_caldav.is_whole(url, household["caldav"])
 
 
 def sessions_go_on(url: str, household: dict[str, Any]) -> None:

@@ -34,6 +34,7 @@ def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
         chromium() as browser,
         device_in(browser, servers.url, story.log_in(servers.url, "bert")) as device,
         device_in(browser, servers.url, None) as guests,
+        device_in(browser, servers.url, None) as cooks,
     ):
         script = CommandLine(servers.build, servers.folder / "script")
         household |= story.fill_since_030(servers, household, device, script)
@@ -45,6 +46,11 @@ def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
             for name in story.FOLDERS_SINCE_040:
                 larder = CommandLine(servers.build, servers.folder / name)
                 (fixture.folder / f"{name}.sql").write_text(larder.dump())
+        household |= story.fill_since_050(servers, household, cooks, "kinds")
+        if "kinds" in household:
+            fixture.write("browser-kinds", Profile.of(cooks.page).content)
+            larder = CommandLine(servers.build, servers.folder / "kinds")
+            (fixture.folder / "kinds.sql").write_text(larder.dump())
         household["browser"] = story.fill_browser(device, household)
         fixture.write("browser", Profile.of(device.page).content)
     return household

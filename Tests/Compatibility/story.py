@@ -5,7 +5,9 @@ import json
 from typing import Any
 
 import profile_copy
+import story_caldav
 import story_guests
+import story_kinds
 import story_kit
 import story_pantry
 import story_push
@@ -169,6 +171,35 @@ def fill_since_040(
         added[guest] = story_guests.fill_command_line(larder(guest), anna)
         added[kit] = story_kit.fill(larder(kit), kim, anna)
     return added | {"lists": household["lists"] | {pantry["id"]: read_list(anna, pantry["id"])}}
+
+
+def fill_since_050(
+    servers: Deployment, household: dict[str, Any], cooks: Device, *folders: str
+) -> dict[str, Any]:
+    """Adds what came with 0.5.0. The browser and the command lines in the folders log in, and
+    leave edits unsent. Earlier releases get nothing."""
+    if "/v1/lists/{list}/ingredients" not in servers.get("/v1/openapi.json")["paths"]:
+        return {}
+    anna = person_of(servers.url, household["sessions"][0])
+    nora = Person.register(servers.url, "nora")
+    cooks.person = Person.register(servers.url, "otto")
+    kinds = {
+        "servers": story_kinds.prepare("servers", anna, nora),
+        "browser": story_kinds.prepare("browser", cooks.person, nora),
+    }
+    story_kinds.edit_by_api(anna, kinds["servers"])
+    story_kinds.servers_show(anna, kinds["servers"])
+    story_kinds.edit_in_app(cooks.open().log_in(), kinds["browser"])
+    for name in folders:
+        larder = CommandLine(servers.build, servers.folder / name)
+        lists = story_kinds.prepare(name, nora, anna)
+        kinds[name] = story_kinds.edit_in_command_line(larder, servers.url, lists)
+    caldav = story_caldav.fill(nora)
+    anna.join(nora.invite(caldav["read"]["id"]))
+    ids = [caldav["read"]["id"], *(kinds["servers"][kind] for kind in story_kinds.KINDS)]
+    equals(lambda: set(ids) - {*anna.lists().values()}, set(), "all are listed", PATIENCE_SECONDS)
+    stored = {each: read_list(anna, each) for each in ids}
+    return {"kinds": kinds, "caldav": caldav, "lists": household["lists"] | stored}
 
 
 def fill_browser(device: Device, household: dict[str, Any]) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""The program in KitProgram, which was written against LarderKit 0.4.0."""
+"""The programs in KitProgram and KitProgram05, written against LarderKit 0.4.0 and 0.5.0."""
 
 import json
 import subprocess
@@ -163,3 +163,21 @@ def works(larder: CommandLine, other: Person) -> None:
     person.call("DELETE", f"/lists/{baking['id']}")
     _get_refused(kit, person, other)
     assert kit("show")["lists"]["Baking"]["isTrashed"]
+
+
+def additions_of_050_work(larder: CommandLine, url: str) -> None:
+    KitProgram(larder)("login", url, Person.register(url, "kim").username, secret=PASSWORD)
+    said = output(run(larder.build.bin / "larder-kit-0.5", larder.folder)).splitlines()
+    assert said == [
+        "task: vet 16:00",
+        "kind: packing",
+        "kind: none",
+        "ingredients: 8 leeks Soup",
+        "edited: 2 kg rice brown",
+        "undone true: 2 kg rice",
+        "redone true: 2 kg rice brown",
+        "copied and moved: 4 kg rice",
+        "no amount: rice",
+        "bought 1: 3 pears Fruit & vegetables",
+        "products: 0",
+    ], said

@@ -7,7 +7,9 @@ from functools import partial
 import checks
 import pytest
 import redis_dump
+import story_caldav
 import story_guests
+import story_kinds
 import story_kit
 import story_pantry
 import story_push
@@ -154,6 +156,33 @@ def test_a_larderkit_program_opens_its_folder_and_delivers_unsent_edits_once(fix
 @releases_that_stored("kit")
 def test_a_larderkit_program_logs_in_edits_syncs_and_follows(fixture, servers, tmp_path):
     story_kit.works(CommandLine(TODAY, tmp_path), log_in(servers.url, "anna"))
+
+
+@releases_that_stored("kinds")
+def test_a_larderkit_program_uses_kinds_products_and_undo(fixture, servers, tmp_path):
+    story_kit.additions_of_050_work(CommandLine(TODAY, tmp_path), servers.url)
+
+
+@releases_that_stored("kinds")
+def test_the_command_line_shows_and_delivers_edits_of_every_kind_of_list(fixture, servers):
+    lists = fixture.read("story")["kinds"]["kinds"]
+    nora = log_in(servers.url, lists["username"])
+    larder = stored_command_line(fixture, servers, "kinds", nora.user)
+    story_kinds.command_line_delivers(larder, nora, lists)
+
+
+@releases_that_stored("kinds")
+def test_the_web_app_shows_and_delivers_edits_of_every_kind_of_list(fixture, servers, browser):
+    lists = fixture.read("story")["kinds"]["browser"]
+    otto = log_in(servers.url, lists["username"])
+    with device_in(browser, servers.url, otto, Profile(fixture.read("browser-kinds"))) as device:
+        story_kinds.app_delivers(device, otto, lists)
+
+
+@releases_that_stored("caldav")
+def test_a_task_app_edits_the_copies_that_it_has_from_the_release(fixture, servers):
+    stored = fixture.read("story")["caldav"]
+    story_caldav.goes_on(log_in(servers.url, stored["username"]), stored)
 
 
 @releases_that_stored("links")

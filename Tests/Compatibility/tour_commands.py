@@ -68,6 +68,8 @@ def commands(tour: Recorder) -> None:
     tour.record({"watch": "Kitchen", "by": "hana", "types_only": True})
     if "command larder products" in tour.offered:
         _products_and_links(tour)
+    if "flag larder new --kind" in tour.offered:
+        _kinds(tour)
     _failures(tour)
     tour.larder("ivo", "logout --json")
     _operators(tour)
@@ -109,6 +111,27 @@ def _products_and_links(tour: Recorder) -> None:
     tour.larder("guest", "join $url --name Gil --json")
     tour.larder("hana", "links Deli --json", reads=True)
     tour.larder("hana", "links Deli --revoke $url_id --json")
+
+
+def _kinds(tour: Recorder) -> None:
+    for line in (
+        "new Stew --kind recipe",
+        "edit Stew --servings 2 --note Simmer",
+        "add Stew '300 g beans'",
+        "new Week --kind shopping",
+        "add Week --recipe Stew --servings 3",
+        "add Week '2 kg de pommes' --language fr",
+        "show Week",
+        "rm Week --recipe Stew",
+        "edit Kitchen --kind tasks",
+        "add Kitchen bins --due 2099-06-09 --time 7pm --every week --turns hana,ivo",
+        "new Suitcase --kind packing",
+        "add Suitcase socks --category Child",
+        "check Suitcase 'socks #Child'",
+        "uncheck Suitcase --all",
+        "show Suitcase",
+    ):
+        tour.larder("hana", f"{line} --offline --json")
 
 
 def _failures(tour: Recorder) -> None:

@@ -43,6 +43,8 @@ def api(tour: Recorder) -> None:
     if "route POST /v1/guests" in tour.offered:
         _products(tour)
         _links(tour)
+    if "route POST /v1/lists/{list}/ingredients" in tour.offered:
+        _kinds(tour)
     if "route GET /v1/admin" in tour.offered:
         _accounts(tour)
     tour.http("cleo", "DELETE /v1/sessions", 204)
@@ -155,6 +157,29 @@ def _products(tour: Recorder) -> None:
     tour.http("cleo", f"GET {item}/photo", 404)
     tour.http("cleo", f"DELETE {deli}/shops/$shop", 204)
     tour.http("cleo", "GET /v1/storage", 200, types_only=True)
+
+
+def _kinds(tour: Recorder) -> None:
+    stew = {"name": "Stew", "kind": "recipe", "servings": 2, "note": "Simmer."}
+    tour.http("cleo", "POST /v1/lists", 201, stew, keep={"stew": "id"})
+    tour.http("cleo", "POST /v1/lists/$stew/items", 201, {"text": "300 g beans"})
+    tour.http("cleo", "POST /v1/lists", 201, {"name": "Week"}, keep={"week": "id"})
+    week = "/v1/lists/$week"
+    tour.http("cleo", f"PATCH {week}", 422, {"kind": "groceries"})
+    tour.http("cleo", f"PATCH {week}", 200, {"kind": "shopping"})
+    tour.http("cleo", f"POST {week}/ingredients", 200, {"recipe": "$stew", "servings": 3})
+    apples = {"text": "2 kg de pommes", "language": "fr"}
+    tour.http("cleo", f"POST {week}/items", 201, apples, keep={"since": "updatedAt"})
+    tour.http("cleo", f"GET {week}/revert?since=$since", 200, types_only=True)
+    keep = {"undo": "undo"}
+    tour.http("cleo", f"POST {week}/revert", 200, {"since": "$since"}, keep=keep, types_only=True)
+    tour.http("cleo", f"POST {week}/revert", 200, {"undo": "$undo"}, types_only=True)
+    tour.http("cleo", f"GET {week}", 200)
+    tour.http("cleo", "POST /v1/lists", 201, {"name": "Rota", "kind": "tasks"}, keep={"rota": "id"})
+    items = "/v1/lists/$rota/items"
+    bins = {"text": "bins every Tue at 7pm @cleo", "today": "2099-06-08", "now": "09:00"}
+    tour.http("cleo", f"POST {items}", 201, bins, keep={"bins": "id"})
+    tour.http("cleo", f"PATCH {items}/$bins", 200, {"checked": True, "today": "2099-06-09"})
 
 
 def _links(tour: Recorder) -> None:

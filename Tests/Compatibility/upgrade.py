@@ -10,7 +10,9 @@ import guest_rights
 import releases
 import rolling
 import story
+import story_caldav
 import story_guests
+import story_kinds
 import story_kit
 import story_pantry
 import story_products
@@ -53,9 +55,11 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
         chromium() as browser,
         device_in(browser, url, bert) as device,
         device_in(browser, url, None) as guests,
+        device_in(browser, url, None) as cooks,
     ):
         household |= story.fill_since_030(servers, household, device, *scripts)
         household |= story.fill_since_040(servers, household, device, guests, "old-", "new-")
+        household |= story.fill_since_050(servers, household, cooks, "old-kinds", "new-kinds")
         unsent_in_browser = story.fill_browser(device, household)
         upgrade(servers)
         checks.lists_are_whole(release, url, household)
@@ -71,6 +75,8 @@ def _test(release: str, servers: Deployment, upgrade: Callable[[Deployment], Non
         if "pantry" in household:
             _test_browsers_since_040(device, guests, anna, household)
             _test_since_040(servers, old, anna, household)
+        if "kinds" in household:
+            _test_since_050(servers, old, cooks, household)
     checks.command_line_delivers(kept, anna, unsent[kept])
     checks.command_line_goes_on(kept, anna)
     print("ok  the old command line delivers its edits once, refreshes, and syncs both ways")
@@ -134,6 +140,21 @@ def _test_since_040(
         story_kit.opens_and_delivers(kit, story.log_in(servers.url, stored["username"]), stored)
         story_kit.works(CommandLine(build, servers.folder / f"{prefix}empty"), anna)
         print(f"ok  a program with {whose} LarderKit opens its folder, and all its calls work")
+
+
+def _test_since_050(
+    servers: Deployment, old: Build, cooks: Device, household: dict[str, Any]
+) -> None:
+    kinds = household["kinds"]
+    cooks.go_online()
+    story_kinds.app_delivers(cooks, cooks.person, kinds["browser"])
+    nora = story.log_in(servers.url, household["caldav"]["username"])
+    for name, build in ("old-kinds", old), ("new-kinds", TODAY):
+        larder = CommandLine(build, servers.folder / name)
+        story_kinds.command_line_delivers(larder, nora, kinds[name])
+    print("ok  the old web app and both command lines deliver edits of all four kinds of list")
+    story_caldav.goes_on(nora, household["caldav"])
+    print("ok  a task app edits the copies that it has from the release")
 
 
 def _test_browser(device: Device, person: Person, unsent: dict[str, Any], old: Build) -> None:
