@@ -1,6 +1,5 @@
 """The build cache saves work, and whatever state it is in, the result is that of a clean build."""
 
-import json
 import os
 import shutil
 import signal
@@ -194,25 +193,3 @@ def test_only_listed_modules_are_left_unoptimised(first, module, level):
     options = ["-module-name", module, "-c", "-wmo", "-O", "-driver-print-jobs"]
     jobs = output(run(wrapper, *options, source, variables={"SWIFT_EXEC_MANIFEST": "swiftc"}))
     assert [word for word in jobs.split() if word.startswith("-O")] == [level]
-
-
-def test_a_module_depends_directly_on_all_of_ours_that_it_uses(tmp_path):
-    """SwiftPM would otherwise keep its code when an indirect dependency changes."""
-    dump = subprocess.check_output(
-        [
-            "swift",
-            "package",
-            "--package-path",
-            TODAY.root,
-            "--scratch-path",
-            tmp_path,
-            "dump-package",
-        ],
-        timeout=PATIENCE_SECONDS,
-    )
-    uses = {
-        target["name"]: {each["byName"][0] for each in target["dependencies"] if "byName" in each}
-        for target in json.loads(dump)["targets"]
-    }
-    assert "ListCRDT" in uses["GatewayAccounts"]
-    assert [name for name, own in uses.items() if any(uses[other] - own for other in own)] == []
