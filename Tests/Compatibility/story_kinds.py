@@ -87,7 +87,7 @@ def edit_in_app(device: Device, lists: dict[str, Any]) -> None:
     page.get_by_role("button", name="Add to a shopping list").click()
     page.get_by_label("Servings", exact=True).fill("6")
     page.get_by_role("dialog").get_by_role("button", name="Add", exact=True).click()
-    expect(page.get_by_role("dialog")).to_have_count(0)
+    expect(page.get_by_role("heading", level=1)).to_contain_text("shopping")
     _open(device, lists, "tasks").check("bins")
     _open(device, lists, "packing").check("hat")
     for kind, text, name in ("tasks", VET, "vet"), ("recipe", "1 onion", "onion"):
