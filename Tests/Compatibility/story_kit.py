@@ -178,6 +178,6 @@ def additions_of_050_work(larder: CommandLine, url: str) -> None:
         "redone true: 2 kg rice brown",
         "copied and moved: 4 kg rice",
         "no amount: rice",
-        "bought 1: 3 pears Fruit & vegetables",
+        "bought 1: 3 pears apples",
         "products: 0",
     ], said
