@@ -9,11 +9,13 @@ import profile_copy
 import pytest
 from conftest import CHROMIUM, OPTIONS
 from device import Device
+from freezing import Freezer
 from notifying import show
 from playwright.sync_api import expect
 from relay import Relay
 from rounds import IS_FULL
 from service_worker import ServiceWorker
+from stack import free_port
 from waiting import equals, eventually
 
 FIRST = ["milk", "bread", "apples"]
@@ -22,6 +24,12 @@ FIRST = ["milk", "bread", "apples"]
 RUN = """() => new Promise((waitUntil) =>
     dispatchEvent(Object.assign(new Event("sync"), { waitUntil })))
     .then(() => null, String)"""
+NOTE_FAILURE = """() => {
+    SyncEvent.prototype.waitUntil = function (work) {
+        work.catch(() => { globalThis.hasFailed = true; });
+        ExtendableEvent.prototype.waitUntil.call(this, work);
+    };
+}"""
 
 
 @pytest.fixture
@@ -95,25 +103,36 @@ def test_a_tick_is_sent_when_the_network_returns(open_device, person, groceries,
     eventually(lambda: person.item(groceries, "milk")["checked"], "the server has the tick")
 
 
-def test_leaving_the_app_starts_the_browsers_attempts_anew(
-    playwright, person, groceries, relay, tmp_path
-):
-    """The browser itself wakes the worker, which it does only with a profile on the disk. It has
-    made one attempt while the page was shown, and would make the next in five minutes."""
-    with playwright.chromium.launch_persistent_context(
-        tmp_path, executable_path=CHROMIUM, args=OPTIONS, locale="en-GB"
-    ) as context:
-        device = Device(context, relay.url, person, "phone", context.pages[0])
-        device.open().log_in().open_list(groceries).wait_installed()
-        device.wait_saved()
-        [worker] = context.service_workers
-        worker.evaluate("addEventListener('sync', () => { globalThis.wasWoken = true; })")
-        device.page.evaluate("() => { fetch = () => Promise.reject(new TypeError('no signal')); }")
-        device.check("milk")
-        eventually(lambda: worker.evaluate("globalThis.wasWoken"), "the first attempt is made")
-        assert not person.item(groceries, "milk")["checked"]
+@pytest.fixture
+def default_profile(playwright):
+    """Only there does Chromium itself wake the worker, and Playwright let a page be hidden."""
+    port = free_port()
+    options = [*OPTIONS, "--accept-lang=en-GB", f"--remote-debugging-port={port}"]
+    with playwright.chromium.launch(executable_path=CHROMIUM, args=options):
+        browser = playwright.chromium.connect_over_cdp(f"http://127.0.0.1:{port}", no_defaults=True)
+        browser.contexts[0].new_page()  # keeps the profile open
+        yield browser.contexts[0]
+
+
+@pytest.mark.parametrize("way", ["hidden", "closed", "navigated"])
+def test_leaving_the_app_starts_the_browsers_attempts_anew(default_profile, person, groceries, way):
+    """It has made one attempt while the page was shown, and would make the next in five minutes."""
+    device = Device(default_profile, person.url, person, "phone")
+    device.open().log_in().open_list(groceries).wait_installed()
+    device.wait_saved()
+    [worker] = device.context.service_workers
+    worker.evaluate(NOTE_FAILURE)
+    device.page.evaluate("() => { fetch = () => Promise.reject(new TypeError('no signal')); }")
+    device.check("milk")
+    eventually(lambda: worker.evaluate("globalThis.hasFailed"), "the first attempt is spent")
+    assert not person.item(groceries, "milk")["checked"]
+    if way == "hidden":
+        Freezer(device.page).freeze()
+    elif way == "closed":
+        device.page.close()
+    else:
         device.page.goto("about:blank")
-        eventually(lambda: person.item(groceries, "milk")["checked"], "the server has the tick")
+    eventually(lambda: person.item(groceries, "milk")["checked"], "the server has the tick")
 
 
 @pytest.mark.parametrize("reason", ["manual", "forgotten", "removed"])

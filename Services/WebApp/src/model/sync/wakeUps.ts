@@ -11,14 +11,14 @@ export function requestWakeUps(status: Store<SyncStatus>): () => void {
     const check = (): void => {
         const { pending, phase, policy } = status.get();
         const isNeeded = pending > 0 && policy !== "manual" && (document.hidden || phase === "offline" || phase === "unconfirmed");
-        if (isNeeded && !wasNeeded) register("sync", syncTag());
+        if (isNeeded && !wasNeeded) requestSync();
         wasNeeded = isNeeded;
     };
     const checkAgain = (): void => {
         wasNeeded = false;
         check();
     };
-    register("periodicSync", "lists");
+    register("periodicSync");
     check();
     const unsubscribe = status.subscribe(check);
     document.addEventListener("visibilitychange", checkAgain);
@@ -29,15 +29,17 @@ export function requestWakeUps(status: Store<SyncStatus>): () => void {
 }
 
 /**
- * Chromium tries a tag after 0, 5 and 20 minutes, and registering it again does not start that anew. So a page
- * that is put away takes a new tag. That of a visible page is for the case that it ends without notice.
+ * A hidden page may be closing, and Chromium holds back a tag whose page has not seen it registered. So that is
+ * left to the worker. The tag of a visible page is for the case that it ends without notice.
  */
-function syncTag(): string {
-    return document.hidden ? `lists-${Date.now()}` : "lists";
+function requestSync(): void {
+    const worker = navigator.serviceWorker?.controller;
+    if (document.hidden && worker) worker.postMessage("hidden");
+    else register("sync");
 }
 
 /** A refusal is usual: the app is not installed, or the person has turned it off. */
-function register(kind: Kind, tag: string): void {
-    navigator.serviceWorker?.ready.then((registration) => (registration as Managers)[kind]?.register(tag, { minInterval: 3_600_000 }))
+function register(kind: Kind): void {
+    navigator.serviceWorker?.ready.then((registration) => (registration as Managers)[kind]?.register("lists", { minInterval: 3_600_000 }))
         .catch((error: unknown) => console.debug(`No ${kind}:`, error));
 }
