@@ -149,8 +149,11 @@ try {
     // What the service worker keeps from the first visit on, besides the page and the files of the
     // device's languages. Not among it: large icons (only needed to install the app) and the guide's pictures.
     const kept = files(out).filter((path) => path !== "index.html" && !/\.(json|png)$/.test(path)).map((path) => `/${path}`).sort();
+    const checksumOf = (path) => parseInt(hash(readFileSync(join(out, path))).slice(0, 8), 16);
+    const checksums = Object.fromEntries(kept.map((path) => [path, checksumOf(path)]));
     const version = hash(files(out).sort().map((path) => path + hash(readFileSync(join(out, path)))).join("\n"));
-    bundle(["src/sw.ts"], "--entry-names=[name]", "--format=iife", `--define:ASSETS=${JSON.stringify(kept)}`, `--define:VERSION=${JSON.stringify(version)}`);
+    bundle(["src/sw.ts"], "--entry-names=[name]", "--format=iife",
+        `--define:ASSETS=${JSON.stringify(checksums)}`, `--define:VERSION=${JSON.stringify(version)}`);
     squeeze(join(out, "sw.js"));
 
     for (const path of files(out)) {

@@ -34,11 +34,7 @@ def address(request, stack, tmp_path):
 
 @pytest.fixture
 def new_version(tmp_path):
-    """A later build, whose script marks the page."""
-    folder = later_version(tmp_path / "webapp")
-    script = next((folder / "assets").glob("main-*.js"))
-    script.write_text(f"document.documentElement.dataset.version='new';{script.read_text()}")
-    return folder
+    return later_version(tmp_path / "webapp")
 
 
 def expect_version(page, version: str) -> None:

@@ -5,15 +5,26 @@ import random
 import re
 
 import pytest
+from device import Device
 from playwright.sync_api import expect
 from test_update import stack as stack
-from updates import UPDATE, CountingRelay, Phone, later_version, reopen, runs, shown_keys
-from waiting import equals
+from updates import (
+    UPDATE,
+    CountingRelay,
+    Phone,
+    clear_http_cache,
+    later_version,
+    reload_into_update,
+    runs,
+    shown_keys,
+)
+from waiting import equals, eventually
 
 pytestmark = pytest.mark.first_visit
 
 RECORD_NO_LANGUAGE = """async () =>
     (await caches.open("larder.languages")).put("languages", Response.json([]))"""
+STORED_SIZE = "async (path) => (await (await caches.match(path))?.blob())?.size"
 VERSIONS = "async () => (await caches.keys()).filter((name) => name.startsWith('larder-')).length"
 
 
@@ -60,18 +71,64 @@ def test_wherever_an_update_is_cut_the_app_opens_whole_and_later_fetches_only_th
     assert not [path for path in again if path.startswith("/assets/")]
 
 
-@pytest.mark.parametrize("file", ["index.html", "assets/files-*.wasm"])
-def test_a_proxys_page_in_place_of_a_file_stops_the_update(installed, stack, relay, later, file):
-    path = str(next(later.glob(file)).relative_to(later)).removesuffix("index.html")
+def test_a_file_that_a_proxy_has_cut_or_replaced_is_not_stored(installed, stack, relay, later):
     installed.expects("is not of this version|is not available")
-    installed.context.route(
-        f"{relay.url}/{path}",
-        lambda route: route.fulfill(content_type="text/html", body="<p>Back soon"),
-    )
+    patterns = ["index.html", "assets/rare-*.js", "assets/files-*.wasm", "assets/en-messages-*"]
+    files = [next(later.glob(pattern)) for pattern in patterns]
+    paths = [str(file.relative_to(later)).removesuffix("index.html") for file in files]
+    bodies = dict.fromkeys(paths, b"Back soon")
+
+    def answer(route):
+        route.fulfill(body=bodies[route.request.url.removeprefix(f"{relay.url}/")])
+
+    for path in paths:
+        installed.context.route(f"{relay.url}/{path}", answer)
     stack.serve(later)
-    assert not installed.page.evaluate(UPDATE)
-    installed.context.unroute_all()
-    assert installed.page.evaluate(UPDATE)
+    for path, file in zip(paths, files, strict=True):
+        assert not installed.page.evaluate(UPDATE), path
+        bodies[path] = file.read_bytes()[:-20]
+        assert not installed.page.evaluate(UPDATE), path
+        installed.context.unroute(f"{relay.url}/{path}")
+    eventually(lambda: installed.page.evaluate(UPDATE), "the update is complete")
+    for path, file in zip(paths[1:], files[1:], strict=True):
+        assert installed.page.evaluate(STORED_SIZE, path) == file.stat().st_size
+
+
+def test_a_failed_first_installation_and_cleared_caches_are_made_up_for(browser, relay):
+    with browser.new_context(locale="en-GB") as context:
+        refused = []
+        context.route("**/files-*.wasm", lambda route: (refused.append(route), route.abort()))
+        device = Device(context, relay.url, None, "visitor").open()
+        page = device.page
+        has_none = "async () => !await navigator.serviceWorker.getRegistration()"
+        eventually(lambda: page.evaluate(has_none) and refused, "the installation fails")
+        eventually(lambda: page.evaluate(has_none), "the browser gives it up")
+        context.unroute_all()
+        page.evaluate("dispatchEvent(new Event('online'))")
+        device.wait_installed()
+
+        page.evaluate(
+            "async () => { for (const it of await caches.keys()) await caches.delete(it) }"
+        )
+        page.reload()
+        eventually(lambda: page.evaluate(STORED_SIZE, "/"), "the app is stored again")
+        relay.cut()
+        clear_http_cache(device)
+        page.reload()
+        expect(page.get_by_label("User name")).to_be_visible()
+
+
+def test_choosing_a_language_that_the_server_no_longer_has_updates_the_app(
+    open_device, stack, later
+):
+    device = open_device(None)
+    device.expects_no_server()
+    device.expects("status of 404")
+    device.wait_installed()
+    stack.serve(later)
+    device.page.get_by_label("Language").select_option("fr")
+    expect(device.page.locator("html[lang=fr][data-version=new]")).to_be_attached()
+    expect(device.page.get_by_label("Langue")).to_be_visible()
 
 
 def test_a_language_that_the_update_lacks_shows_no_keys(installed, stack, relay, later):
@@ -85,7 +142,7 @@ def test_a_language_that_the_update_lacks_shows_no_keys(installed, stack, relay,
     stack.serve(later)
     assert page.evaluate(UPDATE)
     relay.cut()
-    reopen(installed, is_updated=True)
+    reload_into_update(installed)
     installed.wait_names("milk", "bread", "apples")
     assert runs(page, later) and shown_keys(page, later) == set()
     expect(page.locator("html")).to_have_attribute("lang", "de")
@@ -99,7 +156,7 @@ def test_an_old_tab_keeps_its_files_until_it_is_closed(installed, stack, relay, 
     stack.serve(later)
     assert new.evaluate(UPDATE)
     relay.cut()
-    reopen(installed, is_updated=True)
+    reload_into_update(installed)
     installed.wait_names("milk", "bread", "apples")
     installed.page = old
     installed.choose("Products")

@@ -1,5 +1,6 @@
 """Updates of the app during which the network is cut."""
 
+import hashlib
 import json
 import re
 import shutil
@@ -27,8 +28,13 @@ TEXTS = """() => [document.body.innerText, ...[...document.querySelectorAll("*")
     .flatMap((each) => [each.ariaLabel, each.title, each.placeholder])].join(" ")"""
 
 
+def _checksum(path: Path) -> int:
+    return int.from_bytes(hashlib.sha256(path.read_bytes()).digest()[:4])
+
+
 def later_version(folder: Path) -> Path:
-    """Copies the app, with other hashes for all files and other keys for a list's texts."""
+    """Copies the app, with other hashes for all files and other keys for a list's texts.
+    Its script marks the page."""
     hashes = {found[1] for path in WEB_ROOT.glob("assets/*") if (found := HASH.search(path.name))}
     hashes |= set(re.findall(r'"([0-9a-f]{10})"', (WEB_ROOT / "sw.js").read_text()))
 
@@ -41,6 +47,14 @@ def later_version(folder: Path) -> Path:
         if path.suffix in (".js", ".json", ".html"):
             path.write_text(changed(path.read_text()))
         path.rename(path.with_name(changed(path.name)))
+    [script] = folder.glob("assets/main-*.js")
+    script.write_text(f"document.documentElement.dataset.version='new';{script.read_text()}")
+
+    def with_checksum(found: re.Match) -> str:
+        return f'"/{found[1]}":{_checksum(folder / found[1])}'
+
+    worker = folder / "sw.js"
+    worker.write_text(re.sub(r'"/(assets/[^"]+)":\w+', with_checksum, worker.read_text()))
     return folder
 
 
@@ -67,16 +81,15 @@ def remembered(page, name: str):
     return json.loads(page.evaluate("(name) => localStorage[`larder.${name}`]", name))
 
 
-def reopen(device: Device, is_updated: bool) -> None:
-    """Loads the page again without the HTTP cache, and into the update if there is one."""
-    page = device.page
-    device.context.new_cdp_session(page).send("Network.clearBrowserCache")
-    if is_updated:
-        offer = page.locator(".toast").get_by_role("button", name=re.compile("Reload|Neu laden"))
-        with page.expect_event("load"):
-            offer.click()
-    else:
-        page.reload()
+def clear_http_cache(device: Device) -> None:
+    device.context.new_cdp_session(device.page).send("Network.clearBrowserCache")
+
+
+def reload_into_update(device: Device) -> None:
+    clear_http_cache(device)
+    notice = device.page.locator(".toast")
+    with device.page.expect_event("load"):
+        notice.get_by_role("button", name=re.compile("Reload|Neu laden")).click()
 
 
 class CountingRelay(Relay):
@@ -135,8 +148,8 @@ class Phone:
             yield device
 
     def _use(self, device: Device) -> None:
-        device.open().log_in().open_list(self.list).wait_names(*self.NAMES[:2])
-        device.wait_installed()
+        device.open().wait_installed()
+        device.log_in().open_list(self.list).wait_names(*self.NAMES[:2])
         device.page.evaluate("localStorage['larder.language'] = 'de'")
         device.page.reload()
         device.wait_names(*self.NAMES[:2])
@@ -153,18 +166,23 @@ class Phone:
         if self.copy.exists():
             shutil.rmtree(self.copy)
         shutil.copytree(self.original, self.copy, symlinks=True)
+        return self._update(app, requests, before)
+
+    def _update(self, app: Path, requests: int, before: str = "") -> tuple[bool, list[str]]:
         with self._started(self.copy) as device:
             device.open_list(self.list).page.evaluate(before)
-            return self._update(device, app, requests)
+            # The browser's own check for updates may be under way, and has to fail first.
+            assert not device.page.evaluate(UPDATE)
+            self.relay.limit(requests)
+            is_updated = device.page.evaluate(UPDATE)
+            passed = self.relay.passed
+            self.relay.limit(0)
+            clear_http_cache(device)
+        with self._started(self.copy) as device:
+            self._is_whole(device.open_list(self.list), app, is_updated)
+        return is_updated, passed
 
-    def _update(self, device: Device, app: Path, requests: int) -> tuple[bool, list[str]]:
-        # The browser's own check for updates may be under way, and has to fail first.
-        assert not device.page.evaluate(UPDATE)
-        self.relay.limit(requests)
-        is_updated = device.page.evaluate(UPDATE)
-        passed = self.relay.passed
-        self.relay.limit(0)
-        reopen(device, is_updated)
+    def _is_whole(self, device: Device, app: Path, is_updated: bool) -> None:
         device.wait_names(*self.NAMES)
         page = device.page
         assert runs(page, app) == is_updated
@@ -175,7 +193,6 @@ class Phone:
             self._has_everything(page, app)
         else:
             assert remembered(page, "words") == self.words
-        return is_updated, passed
 
     def _has_everything(self, page, app: Path) -> None:
         assert remembered(page, "words")["words"] == messages(app, "de")
@@ -189,11 +206,11 @@ class Phone:
 
     def finish(self, app: Path) -> list[str]:
         """After an update that was cut, the network returns. Returns the requests for the rest."""
+        is_updated, passed = self._update(app, 1000)
+        assert is_updated
+        self.relay.limit(None)
         with self._started(self.copy) as device:
-            is_updated, passed = self._update(device.open_list(self.list), app, 1000)
-            assert is_updated
-            self.relay.limit(None)
-            device.page.reload()
+            device.open_list(self.list)
             is_sent = f"async () => await (async () => {{ {profile_copy.WAITING} }})() === 0"
             wait_in_page(device.page, is_sent, "the edit is sent", within=40)
         assert sorted(self.person.names(self.list)) == sorted(self.NAMES)

@@ -3,10 +3,10 @@
 import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
 import { track } from "./activity";
-import { addressOf } from "./base";
 import { loadLanguage, t } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/account/accounts";
 import { setGuestWord } from "./model/guestNames";
+import { keepForOffline } from "./offline";
 import { App } from "./ui/App";
 import { leaveKeysToComposition } from "./ui/composition";
 import { Failure } from "./ui/Failure";
@@ -33,13 +33,5 @@ async function start(): Promise<void> {
     if (!takesOver) createRoot(page).render(<App accounts={accounts} />);
 }
 
-async function keepForOffline(): Promise<void> {
-    const registration = await navigator.serviceWorker?.register(addressOf("/sw.js"), { updateViaCache: "none" });
-    // A page that was loading while the worker claimed its pages has none, like one after a forced reload.
-    if (!navigator.serviceWorker?.controller) registration?.active?.postMessage("claim");
-    else registration.active?.postMessage("started");
-}
-
 track("writing", start()).catch((error: unknown) => createRoot(page).render(<Failure error={error} />))
-    .then(keepForOffline)
-    .catch((error: unknown) => console.warn("The app will not open without a network:", error));
+    .then(keepForOffline);

@@ -1,7 +1,7 @@
 // The service worker. It answers with the stored files of one version of the app, so that the app
 // opens without a network. It never answers requests to the API.
 import { addressOf, pathOf, throughProxy } from "./base";
-import { answer, isAppFile, modulePath, removeOlderVersions, storeVersion } from "./swFiles";
+import { answer, isAppFile, modulePath, removeOlderVersions, restoreVersion, storeVersion } from "./swFiles";
 import { handleNotifications } from "./swNotifications";
 import { receiveShared } from "./swShared";
 import { handleSyncs } from "./swSync";
@@ -59,6 +59,6 @@ handleNotifications(handleSyncs(() => answer(modulePath, new Request(addressOf(m
 
 worker.addEventListener("message", (event) => {
     if (event.data === "claim") void worker.clients.claim();
-    if (event.data === "started") event.waitUntil(removeUnusedVersions());
+    if (event.data === "started") event.waitUntil(restoreVersion().then(removeUnusedVersions));
     if (event.data === "skipWaiting") void worker.skipWaiting();
 });

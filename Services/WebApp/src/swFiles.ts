@@ -4,12 +4,14 @@ import { addressOf, ownName, pathOf } from "./base";
 import { versions } from "./i18n/index";
 import { usedLanguages } from "./i18n/usedLanguages";
 
-declare const ASSETS: string[];
+/** The paths that every device stores, each with the first four bytes of its SHA-256. */
+declare const ASSETS: Record<string, number>;
 declare const VERSION: string;
 
 const prefix = ownName("larder-");
 const name = prefix + VERSION;
-const assets = ASSETS;
+const checksums = ASSETS;
+const assets = Object.keys(checksums);
 
 export const modulePath = assets.find((path) => /\/larder-.+\.wasm$/.test(path))!;
 
@@ -24,9 +26,15 @@ function languageFiles(code: string): string[] {
     return kinds.map((kind) => `/assets/${code}-${kind}-${versions[code]}.json`);
 }
 
-/** A proxy may answer any request with its log-in or maintenance page, and with status 200. */
-function isFile(response: Response): boolean {
-    return response.status === 200 && !response.redirected && !response.headers.get("content-type")?.includes("html");
+/** A proxy may cut a file short, or answer with its log-in or maintenance page, and still with status 200. */
+async function isWhole(path: string, response: Response): Promise<boolean> {
+    if (response.status !== 200 || response.redirected) return false;
+    if (path.endsWith(".json")) return response.clone().json().then(() => true, () => false);
+    // An operator may have replaced the icon or the manifest.
+    const hasChecksum = hasHash(path) && path in checksums;
+    if (!hasChecksum) return !response.headers.get("content-type")?.includes("html");
+    const digest = await crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
+    return new DataView(digest).getUint32(0) === checksums[path];
 }
 
 function stored(path: string): Promise<Response | undefined> {
@@ -48,20 +56,26 @@ export async function storeVersion(isUpdate: boolean): Promise<void> {
     await cache.put(addressOf("/"), page);
 }
 
+/** Caches can be cleared while the worker stays. The page is stored last, so it stands for all files. */
+export async function restoreVersion(): Promise<void> {
+    if (!await stored("/")) await storeVersion(false);
+}
+
 async function fetchPage(): Promise<Response> {
     const page = await fetch(addressOf("/"), { cache: "reload", redirect: "error" });
-    const linked = (await page.clone().text()).match(/\/assets\/[\w.-]+/g);
-    if (!linked?.every((path) => assets.includes(path))) throw new Error("The page is not of this version.");
+    const html = await page.clone().text();
+    const isOurs = html.match(/\/assets\/[\w.-]+/g)?.every((path) => assets.includes(path));
+    if (!isOurs || !html.includes("</html>")) throw new Error("The page is not of this version.");
     return page;
 }
 
 async function fetchFile(path: string): Promise<Response> {
     if (hasHash(path)) {
         const cached = await stored(path) ?? await fetch(addressOf(path));
-        if (isFile(cached)) return cached;
+        if (await isWhole(path, cached)) return cached;
     }
     const response = await fetch(addressOf(path), { cache: "reload" });
-    if (!isFile(response)) throw new Error(`${path} is not available.`);
+    if (!await isWhole(path, response)) throw new Error(`${path} is not available.`);
     return response;
 }
 
@@ -71,7 +85,7 @@ export async function answer(path: string, request: Request): Promise<Response> 
     const known = await cache.match(addressOf(path)) ?? await stored(path);
     if (known) return known;
     const response = await fetch(request);
-    if (isFile(response)) await cache.put(addressOf(path), response.clone()).catch(console.warn);
+    if (isAppFile(path) && await isWhole(path, response)) await cache.put(addressOf(path), response.clone()).catch(console.warn);
     return response;
 }
 

@@ -1,6 +1,7 @@
 // The app's texts in the chosen language, and numbers and dates as that language writes them.
 import { ModelError } from "../model/types";
 import type { Store } from "../model/types";
+import { fetchUpdate, reloadIntoUpdate } from "../offline";
 import { remember, remembered } from "../remember";
 import { createStore } from "../store";
 import { versions } from "./index";
@@ -75,15 +76,26 @@ export function direction(): "ltr" | "rtl" {
 
 /**
  * Fetches the texts of a language, then switches to it. Throws and changes nothing if they
- * cannot be fetched.
+ * cannot be fetched. An upgraded server has only the texts of its own version, so then the app updates itself.
  */
 export async function setLanguage(lang: Lang): Promise<void> {
-    await switchTo(lang);
+    const response = await requestTexts(lang);
+    const isOutdated = response?.status === 404;
+    if (isOutdated && await fetchUpdate().catch(() => false)) {
+        remember("language", lang);
+        return reloadIntoUpdate();
+    }
+    const texts = await readTexts(response);
+    if (!texts) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
+    switchTo(lang, texts);
     remember("language", lang);
 }
 
 export async function loadLanguage(): Promise<void> {
-    await switchTo(preferredLanguage()).catch(() => useStoredWords());
+    const lang = preferredLanguage();
+    const texts = await fetchTexts(lang);
+    if (texts) switchTo(lang, texts);
+    else await useStoredWords();
 }
 
 /** Has updates bring the texts that are shown, and every language whose pack this device has fetched. */
@@ -106,17 +118,17 @@ async function useStoredWords(): Promise<void> {
     useWords(lang, { ...english?.words, ...words });
 }
 
-function fetchTexts(lang: Lang): Promise<Texts | null> {
-    return fetch(fileAddress(lang, "messages")).then(async (response) => {
-        if (!response.ok) return null;
-        const [keys, texts, blocks] = await response.json() as [string[], string[], GuideBlock[]];
-        return { words: Object.fromEntries(keys.map((key, index) => [key, texts[index]])), blocks };
-    }).catch(() => null);
+const requestTexts = (lang: Lang): Promise<Response | null> => fetch(fileAddress(lang, "messages")).catch(() => null);
+const fetchTexts = (lang: Lang): Promise<Texts | null> => requestTexts(lang).then(readTexts);
+
+async function readTexts(response: Response | null): Promise<Texts | null> {
+    const file: unknown = response?.ok && await response.json().catch(() => null);
+    if (!Array.isArray(file)) return null;
+    const [keys, texts, blocks] = file as [string[], string[], GuideBlock[]];
+    return { words: Object.fromEntries(keys.map((key, index) => [key, texts[index]])), blocks };
 }
 
-async function switchTo(lang: Lang): Promise<void> {
-    const texts = await fetchTexts(lang);
-    if (!texts) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
+function switchTo(lang: Lang, texts: Texts): void {
     guide = texts.blocks;
     useWords(lang, texts.words);
     remember("words", JSON.stringify({ lang, ...texts }));

@@ -2,6 +2,7 @@
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
 import { track } from "../../activity";
 import { ownName } from "../../base";
+import { reloadIntoUpdate } from "../../offline";
 import { Registry, type Known } from "./registry";
 import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
@@ -252,12 +253,7 @@ export class BrowserAccounts implements Accounts {
     }
 
     reloadIntoUpdate(): void {
-        const { serviceWorker } = navigator;
-        void serviceWorker?.getRegistration().then((registration) => {
-            if (!registration?.waiting) return location.reload();
-            serviceWorker.addEventListener("controllerchange", () => location.reload());
-            registration.waiting.postMessage("skipWaiting");
-        });
+        void reloadIntoUpdate();
     }
 }
 

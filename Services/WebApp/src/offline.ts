@@ -1,0 +1,43 @@
+// The page's part in storing the app for offline use, and in changing to its next version.
+import { addressOf } from "./base";
+
+const retryMilliseconds = 60_000;
+
+async function register(): Promise<void> {
+    try {
+        const registration = await navigator.serviceWorker.register(addressOf("/sw.js"), { updateViaCache: "none" });
+        // A page that was loading while the worker claimed its pages has none, like one after a forced reload.
+        registration?.active?.postMessage(navigator.serviceWorker.controller ? "started" : "claim");
+    } catch (error) {
+        console.warn("The app will not open without a network:", error);
+    }
+}
+
+/** The browser itself does not repeat a first installation that has failed. */
+export function keepForOffline(): void {
+    if (!navigator.serviceWorker) return;
+    const retry = (): void => {
+        if (navigator.onLine && !navigator.serviceWorker.controller) void register();
+    };
+    void register();
+    addEventListener("online", retry);
+    setInterval(retry, retryMilliseconds);
+}
+
+/** Resolves to whether `reloadIntoUpdate` would now lead to the server's version. */
+export async function fetchUpdate(): Promise<boolean> {
+    const registration = await navigator.serviceWorker?.getRegistration();
+    if (!registration) return true;
+    await registration.update();
+    const { installing } = registration;
+    if (!installing) return true;
+    await new Promise((resolve) => installing.addEventListener("statechange", resolve));
+    return installing.state !== "redundant";
+}
+
+export async function reloadIntoUpdate(): Promise<void> {
+    const registration = await navigator.serviceWorker?.getRegistration();
+    if (!registration?.waiting) return location.reload();
+    navigator.serviceWorker.addEventListener("controllerchange", () => location.reload());
+    registration.waiting.postMessage("skipWaiting");
+}
