@@ -21,8 +21,9 @@ check_swift() {
   command -v swift >/dev/null || die "Swift ${tested%.*} is needed; it is not on the PATH. $remedy"
   found="$(swift_version "$ROOT")"
   [ -n "$found" ] || die "Swift does not run here: $(cd "$ROOT" && swiftc --version 2>&1)"$'\n'"$remedy"
-  ! is_older "$found" "${tested%.*}" || die "Swift ${tested%.*} is needed, and this is $found. $remedy"
-  [ "$found" = "$tested" ] || warn "Larder is tested with Swift $tested, and this is $found, so the build may fail. $remedy"
+  ! is_older "$found" "${tested%.*}" || die "Swift ${tested%.*} or later is needed, and this is $found. $remedy"
+  [ "$found" = "$tested" ] || warn "Larder is tested with Swift $tested, and this is $found. The build goes on, but may fail.
+If it does, run: swiftly install $tested"
 }
 
 check_distribution() {
@@ -38,7 +39,7 @@ check_distribution() {
   if [ -n "$version" ] && is_older "$version" "$oldest"; then
     die "the packages of $name $version are too old; $oldest or later is needed. $IN_CONTAINERS"
   fi
-  on_bookworm || warn "Larder is tested on Debian 12, and this is $name $version, so the build may fail. $IN_CONTAINERS"
+  on_bookworm || warn "Larder is tested on Debian 12, and this is $name $version. The build goes on, but may fail. $IN_CONTAINERS"
 }
 
 check_room() {

@@ -57,7 +57,7 @@ install_packages() {
   done
   [ ${#missing[@]} -eq 0 ] && return
   command -v apt-get >/dev/null || die "these packages are missing, and there is no apt-get to install them: ${missing[*]}"
-  can_install_packages || die "packages are missing, and there is no sudo. As root, run: apt-get install ${missing[*]}"
+  as_root env true || die "packages are missing, and this user cannot install them with sudo. As root, run: apt-get install ${missing[*]}"
   say "installing ${missing[*]}"
   # RUNLEVEL=1 keeps Debian from starting the installed servers: we start our own, on other ports.
   as_root apt-get update -qq

@@ -30,7 +30,7 @@ is_tested_host() { # CHECKOUT
   on_bookworm && has_gnu_tools && [ "$(swift_version "$1")" = "$(cat "$1/.swift-version")" ]
 }
 
-can_install_packages() { [ "$(id -u)" = 0 ] || command -v sudo >/dev/null; }
+can_install_packages() { [ "$(id -u)" = 0 ] || [[ " $(id -Gn) " == *" sudo "* ]] || sudo -n true 2>/dev/null; }
 
 # Prints the memory and swap of this machine, or the limit of this container if that is less.
 memory() {

@@ -55,6 +55,7 @@ def start(tmp_path, machine):
         ({"node": "echo v16.20.0"}, "Node.js 18"),
         ({"df": "echo; echo disk 0 0 1024"}, "1 MB are free"),
         ({"id": "echo 1000", "without": "sudo"}, "As root, run: apt-get install"),
+        ({"id": "echo 1000", "sudo": "exit 1"}, "As root, run: apt-get install"),
         ({"grep": 'exec busybox grep "$@"'}, "needs GNU"),
     ],
 )
@@ -87,7 +88,7 @@ def test_ubuntu_is_sent_to_the_tests_without_browsers(start):
         {"swiftc": swiftc("6.4")},
         {"without": "swiftc"},
         {"system": "ID=ubuntu\n"},
-        {"id": "echo 1000", "without": "sudo"},
+        {"id": "echo 1000", "sudo": "exit 1"},
     ],
 )
 def test_other_hosts_compile_in_a_container_from_a_file_in_the_checkout(start, tmp_path, host):
