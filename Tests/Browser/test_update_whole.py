@@ -73,24 +73,29 @@ def test_wherever_an_update_is_cut_the_app_opens_whole_and_later_fetches_only_th
 
 def test_a_file_that_a_proxy_has_cut_or_replaced_is_not_stored(installed, stack, relay, later):
     installed.expects("is not of this version|is not available")
-    patterns = ["index.html", "assets/rare-*.js", "assets/files-*.wasm", "assets/en-messages-*"]
+    patterns = ["assets/rare-*.js", "assets/files-*.wasm", "assets/en-messages-*"]
     files = [next(later.glob(pattern)) for pattern in patterns]
-    paths = [str(file.relative_to(later)).removesuffix("index.html") for file in files]
-    bodies = dict.fromkeys(paths, b"Back soon")
+    assets = {f"/assets/{file.name}": file for file in files}
+    replaced = {}
 
     def answer(route):
-        route.fulfill(body=bodies[route.request.url.removeprefix(f"{relay.url}/")])
+        body = replaced.get(route.request.url.removeprefix(relay.url))
+        if body:
+            route.fulfill(body=body)
+        else:
+            route.continue_()
 
-    for path in paths:
-        installed.context.route(f"{relay.url}/{path}", answer)
+    installed.context.route(re.compile("/$|/assets/"), answer)
     stack.serve(later)
-    for path, file in zip(paths, files, strict=True):
-        assert not installed.page.evaluate(UPDATE), path
-        bodies[path] = file.read_bytes()[:-20]
-        assert not installed.page.evaluate(UPDATE), path
-        installed.context.unroute(f"{relay.url}/{path}")
+    for damaged in assets, {"/": later / "index.html"}:
+        replaced = dict.fromkeys(damaged, b"Back soon")
+        assert not installed.page.evaluate(UPDATE)
+        replaced = {path: file.read_bytes()[:-20] for path, file in damaged.items()}
+        assert not installed.page.evaluate(UPDATE)
+    replaced = {}
+    # The first call may join the browser's own check, which has got the damaged page.
     eventually(lambda: installed.page.evaluate(UPDATE), "the update is complete")
-    for path, file in zip(paths[1:], files[1:], strict=True):
+    for path, file in assets.items():
         assert installed.page.evaluate(STORED_SIZE, path) == file.stat().st_size
 
 
