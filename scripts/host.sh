@@ -61,7 +61,7 @@ need_swift() {
 # Sets the paths of the parts of the toolchain that only WebAssembly needs.
 need_wasm_toolchain() {
   local base part
-  base="$(toolchain)"
+  base="$(toolchain)" || die "this Swift does not say where its toolchain is: see swiftc -print-target-info. $IN_CONTAINERS"
   WASM_LINKER="$base/bin/wasm-ld"
   WASM_UNICODE_TABLES="$base/lib/swift/embedded/wasm32-unknown-none-wasm/libswiftUnicodeDataTables.a"
   for part in "$WASM_LINKER" "$WASM_UNICODE_TABLES"; do

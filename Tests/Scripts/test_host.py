@@ -50,6 +50,7 @@ def start(tmp_path, machine):
         ({"swiftc": swiftc("6.2.4")}, f"swiftly install {TESTED}"),
         ({"swiftc": "echo no such toolchain; exit 1"}, "does not run here: no such toolchain"),
         ({"swiftc": swiftc(TESTED, """echo '"runtimeResourcePath": "/tmp"'""")}, "web app"),
+        ({"swiftc": swiftc(TESTED, "echo")}, "does not say where its toolchain is"),
         ({"system": 'ID=ubuntu\nVERSION_ID="22.04"\n'}, "24.04 or later"),
         ({"system": "ID=fedora\n", "without": "apt-get"}, "use compose/up"),
         ({"node": "echo v16.20.0"}, "Node.js 18"),
@@ -97,6 +98,18 @@ def test_other_hosts_compile_in_a_container_from_a_file_in_the_checkout(start, t
     assert said[0].startswith("compiling in a container")
     file = Path(said[1])
     assert file.parent == tmp_path / "compose" and not file.exists()
+
+
+def test_an_engine_that_hangs_is_named_while_it_hangs(start, tmp_path):
+    """The stand-in goes on only once the warning is printed."""
+    log = tmp_path / "log"
+    script = tmp_path / "logged"
+    script.write_text(f"compose/up 2>{log}")
+    docker = f"timeout 20 sh -c 'until grep -q warning {log}; do sleep 0.1; done' && echo stopped"
+    assert start(f"sh {script}", docker=f"{docker}; exit 1").returncode == 1
+    warning, error = log.read_text().splitlines()[:2]
+    assert warning.startswith("warning: still waiting for docker")
+    assert error == "error: docker does not answer: stopped"
 
 
 def test_the_tested_host_compiles_the_image_itself(start):

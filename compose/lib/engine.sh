@@ -3,7 +3,17 @@
 
 is_installed() { command -v "$1" >/dev/null; } # PROGRAM
 
-has_keys() { [[ "$(podman volume ls -q "$@" 2>/dev/null)"$'\n' == *_keys$'\n'* ]]; } # [FILTER...]
+# Passes an engine's answer on. It keeps waiting after the warning, since an engine may only be starting.
+warn_if_slow() { # ENGINE
+  local answer='' status=0
+  IFS= read -r -d '' -t 3 answer || status=$?
+  [ $status -le 128 ] ||
+    echo "warning: still waiting for $1. If \`$1 ps\` hangs too, restart $1, or choose the other engine with CONTAINER_ENGINE." >&2
+  printf %s "$answer"
+  cat
+}
+
+has_keys() { [[ "$(podman volume ls -q "$@" 2>/dev/null | warn_if_slow podman)"$'\n' == *_keys$'\n'* ]]; } # [FILTER...]
 
 # Docker if it works, unless podman-compose has a deployment: under another engine that would seem
 # empty. Docker Compose, which can use Podman too, gives its volumes a label.
@@ -16,7 +26,7 @@ choose_engine() {
     echo docker
   elif has_keys && ! has_keys --filter label=com.docker.compose.volume; then
     echo podman
-  elif { docker compose version && docker ps; } >/dev/null 2>&1; then
+  elif { docker compose version && docker ps; } 2>&1 | warn_if_slow docker >/dev/null; then
     echo docker
   else
     echo podman
@@ -28,7 +38,7 @@ need_engine() {
   local said
   is_installed "$ENGINE" || die "${CONTAINER_ENGINE:-podman or docker} is needed; it is not on the PATH.
 Install Docker with Compose (https://docs.docker.com/engine/install/), or see compose/guide/platforms.md"
-  said="$("$ENGINE" ps 2>&1)" || die "$ENGINE does not answer: $said
+  said="$("$ENGINE" ps 2>&1 | warn_if_slow "$ENGINE")" || die "$ENGINE does not answer: $said
 Start it, and see that this user may use it. CONTAINER_ENGINE chooses between docker and podman."
 }
 
