@@ -123,7 +123,7 @@ def test_a_failed_first_installation_and_cleared_caches_are_made_up_for(browser,
         expect(page.get_by_label("User name")).to_be_visible()
 
 
-def test_choosing_a_language_that_the_server_no_longer_has_updates_the_app(
+def test_a_language_that_the_server_no_longer_has_comes_with_the_update(
     open_device, stack, later
 ):
     device = open_device(None)
@@ -131,9 +131,33 @@ def test_choosing_a_language_that_the_server_no_longer_has_updates_the_app(
     device.expects("status of 404")
     device.wait_installed()
     stack.serve(later)
-    device.page.get_by_label("Language").select_option("fr")
-    expect(device.page.locator("html[lang=fr][data-version=new]")).to_be_attached()
-    expect(device.page.get_by_label("Langue")).to_be_visible()
+    page = device.page
+    page.get_by_label("User name").fill("half typed")
+    page.get_by_label("Language").select_option("fr")
+    expect(page.get_by_text("The language will change with the new version")).to_be_visible()
+    expect(page.get_by_role("button", name="Reload")).to_be_visible()
+    expect(page.get_by_label("User name")).to_have_value("half typed")
+    reload_into_update(device)
+    expect(page.locator("html[lang=fr][data-version=new]")).to_be_attached()
+    expect(page.get_by_label("Langue")).to_be_visible()
+
+
+def test_a_language_changes_only_with_its_catalogue(installed, relay, groceries):
+    page = installed.open("/settings").page
+    chooser = page.get_by_label("Language", exact=True)
+    installed.context.route("**/fr-pack-*", lambda route: route.fulfill(body="Back soon"))
+    chooser.select_option("fr")
+    expect(page.locator(".toast")).to_contain_text("No connection")
+    expect(chooser).to_have_value("en")
+
+    installed.context.unroute_all()
+    chooser.select_option("fr")
+    expect(page.locator("html")).to_have_attribute("lang", "fr")
+    relay.cut()
+    clear_http_cache(installed)
+    installed.open(f"/list/{groceries}")
+    page.locator("[data-add]").fill("lait")
+    expect(page.locator(".add-listed")).to_contain_text("milk")
 
 
 def test_a_language_that_the_update_lacks_shows_no_keys(installed, stack, relay, later):
@@ -161,8 +185,10 @@ def test_an_old_tab_keeps_its_files_until_it_is_closed(installed, stack, relay, 
     stack.serve(later)
     assert new.evaluate(UPDATE)
     relay.cut()
+    new.locator("[data-add]").fill("half typed")
     reload_into_update(installed)
     installed.wait_names("milk", "bread", "apples")
+    expect(new.locator("[data-add]")).to_have_value("half typed")
     installed.page = old
     installed.choose("Products")
     expect(old.get_by_role("dialog", name="Products")).to_be_visible()

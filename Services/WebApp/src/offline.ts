@@ -1,6 +1,7 @@
 // The page's part in storing the app for offline use, and in changing to its next version.
 import { addressOf } from "./base";
 
+const earlyRetryMilliseconds = [10_000, 20_000, 40_000];
 const retryMilliseconds = 60_000;
 
 async function register(): Promise<void> {
@@ -21,6 +22,7 @@ export function keepForOffline(): void {
     };
     void register();
     addEventListener("online", retry);
+    for (const delay of earlyRetryMilliseconds) setTimeout(retry, delay);
     setInterval(retry, retryMilliseconds);
 }
 

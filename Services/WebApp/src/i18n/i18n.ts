@@ -1,12 +1,12 @@
 // The app's texts in the chosen language, and numbers and dates as that language writes them.
 import { ModelError } from "../model/types";
 import type { Store } from "../model/types";
-import { fetchUpdate, reloadIntoUpdate } from "../offline";
 import { remember, remembered } from "../remember";
 import { createStore } from "../store";
 import { versions } from "./index";
-import { directionOf, fileAddress, markLanguage, preferredLanguage } from "./languages";
+import { directionOf, markLanguage, preferredLanguage, requestFile } from "./languages";
 import type { Lang } from "./languages";
+import { hasStoredPack, languagesWithPack, storePack } from "./packFiles";
 import { recordUsedLanguages } from "./usedLanguages";
 
 export type { Lang };
@@ -74,21 +74,29 @@ export function direction(): "ltr" | "rtl" {
     return directionOf(chosen.get());
 }
 
+let lastRequested: Lang | undefined;
+
 /**
- * Fetches the texts of a language, then switches to it. Throws and changes nothing if they
- * cannot be fetched. An upgraded server has only the texts of its own version, so then the app updates itself.
+ * Fetches the texts and the pack of a language, then switches to it. Throws and changes nothing if they cannot be fetched.
+ * An upgraded server has only the files of its own version; then the choice takes effect with the app's update.
  */
-export async function setLanguage(lang: Lang): Promise<void> {
-    const response = await requestTexts(lang);
-    const isOutdated = response?.status === 404;
-    if (isOutdated && await fetchUpdate().catch(() => false)) {
-        remember("language", lang);
-        return reloadIntoUpdate();
-    }
+export async function setLanguage(lang: Lang): Promise<"changed" | "needsUpdate" | "superseded"> {
+    lastRequested = lang;
+    const needsPack = languagesWithPack.includes(lang) && !hasStoredPack(lang);
+    const [response, packResponse] = await Promise.all([requestFile(lang, "messages"), needsPack ? requestFile(lang, "pack") : null]);
     const texts = await readTexts(response);
-    if (!texts) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
-    switchTo(lang, texts);
+    const hasPack = !needsPack || await storePack(lang, packResponse) !== null;
+    if (lang !== lastRequested) return "superseded";
+    const isOutdated = response?.status === 404 || packResponse?.status === 404;
+    if (isOutdated) {
+        remember("language", lang);
+        await keepLanguages();
+        return "needsUpdate";
+    }
+    if (!texts || !hasPack) throw new ModelError("offline", `The words of “${lang}” cannot be had.`);
     remember("language", lang);
+    switchTo(lang, texts);
+    return "changed";
 }
 
 export async function loadLanguage(): Promise<void> {
@@ -98,10 +106,10 @@ export async function loadLanguage(): Promise<void> {
     else await useStoredWords();
 }
 
-/** Has updates bring the texts that are shown, and every language whose pack this device has fetched. */
-export function keepLanguages(): void {
-    const isUsed = (code: Lang): boolean => code === chosen.get() || remembered(`pack.${code}`) !== null;
-    void recordUsedLanguages(Object.keys(versions).filter(isUsed));
+/** Has updates bring the texts that are shown or preferred, and every language whose pack this device has fetched. */
+export function keepLanguages(): Promise<void> {
+    const isUsed = (code: Lang): boolean => code === chosen.get() || code === preferredLanguage() || hasStoredPack(code);
+    return recordUsedLanguages(Object.keys(versions).filter(isUsed));
 }
 
 interface Texts { words: Record<string, string>; blocks: GuideBlock[] }
@@ -118,8 +126,7 @@ async function useStoredWords(): Promise<void> {
     useWords(lang, { ...english?.words, ...words });
 }
 
-const requestTexts = (lang: Lang): Promise<Response | null> => fetch(fileAddress(lang, "messages")).catch(() => null);
-const fetchTexts = (lang: Lang): Promise<Texts | null> => requestTexts(lang).then(readTexts);
+const fetchTexts = (lang: Lang): Promise<Texts | null> => requestFile(lang, "messages").then(readTexts);
 
 async function readTexts(response: Response | null): Promise<Texts | null> {
     const file: unknown = response?.ok && await response.json().catch(() => null);
@@ -132,7 +139,7 @@ function switchTo(lang: Lang, texts: Texts): void {
     guide = texts.blocks;
     useWords(lang, texts.words);
     remember("words", JSON.stringify({ lang, ...texts }));
-    keepLanguages();
+    void keepLanguages();
 }
 
 export function useWords(lang: Lang, words: Record<string, string>): void {

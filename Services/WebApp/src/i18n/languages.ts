@@ -8,6 +8,11 @@ export type Lang = string;
 
 export const fileAddress = (lang: Lang, name: "messages" | "forms" | "pack"): string => assetAddress(`${lang}-${name}-${versions[lang]}.json`);
 
+/** Null without a network. */
+export function requestFile(lang: Lang, name: "messages" | "pack"): Promise<Response | null> {
+    return fetch(fileAddress(lang, name)).catch(() => null);
+}
+
 /** The language chosen before, else the browser's, else English. Another region's will do. */
 export function preferredLanguage(): Lang {
     const [codes, base] = [Object.keys(versions), (tag: string): string => tag.split("-")[0]];

@@ -2,7 +2,6 @@
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
 import { track } from "../../activity";
 import { ownName } from "../../base";
-import { reloadIntoUpdate } from "../../offline";
 import { Registry, type Known } from "./registry";
 import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
@@ -250,10 +249,6 @@ export class BrowserAccounts implements Accounts {
             // So that tabs which stay open for days notice an update too.
             setInterval(() => void registration.update().catch(() => undefined), 3_600_000);
         });
-    }
-
-    reloadIntoUpdate(): void {
-        void reloadIntoUpdate();
     }
 }
 

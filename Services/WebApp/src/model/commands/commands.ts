@@ -45,7 +45,6 @@ export interface Accounts {
      * Whether a newer version of the app is installed. It is used once the page is loaded again.
      */
     readonly updateReady: Store<boolean>;
-    reloadIntoUpdate(): void;
 }
 
 /**

@@ -19,15 +19,20 @@ import { Combobox } from "./Combobox";
 import { formatTyped } from "./format";
 import { planWords } from "../plan/words";
 import { withName } from "./itemDraft";
+import { useResumed } from "./useResumed";
 
 const suggestionsMax = 6;
 
 /** A press that took the focus from the box would put a phone's keyboard away. */
 const keepFocus = (event: MouseEvent): void => event.preventDefault();
 
+interface Typed { text: string; literal: boolean }
+
 interface AddBoxProps {
     model: Model;
     content: ListContent;
+    /** Each screen keeps its own text over a reload. */
+    screen: "list" | "shopping";
     /** Where the person is adding: under a heading, and on the tab of a shop. */
     section?: string | null;
     onSection?: (section: string | null) => void;
@@ -39,10 +44,11 @@ interface AddBoxProps {
     onLeave: () => void;
 }
 
-export function AddBox({ model, content, section, onSection, shop, shops, inputRef, onAdded, onLeave }: AddBoxProps) {
+export function AddBox({ model, content, screen, section, onSection, shop, shops, inputRef, onAdded, onLeave }: AddBoxProps) {
     const { id: list, items, kind } = content;
-    const [text, setText] = useState("");
-    const [literal, setLiteral] = useState(false);
+    const resumed: Typed | undefined = useResumed(`add.${screen}.${list}`, (): Typed => ({ text, literal }));
+    const [text, setText] = useState(resumed?.text ?? "");
+    const [literal, setLiteral] = useState(resumed?.literal ?? false);
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);
     /** They stay in sight until the text changes, so that a slip can be taken back. */
     const [forgotten, setForgotten] = useState<readonly string[]>([]);

@@ -144,7 +144,8 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
             <div className="list-banner">{banner}</div>
             {traits.products && <ShopTabs model={model} content={content} filter={shopFilter} readOnly={readOnly} />}
             {!readOnly && (
-                <AddBox model={model} content={content} shops={pictures && traits.products} inputRef={addInput} onAdded={show} onLeave={leaveAddBox}
+                <AddBox model={model} content={content} screen="list" shops={pictures && traits.products}
+                    inputRef={addInput} onAdded={show} onLeave={leaveAddBox}
                     section={section} onSection={setSection} shop={traits.takesRecipes && shopFilter.tab === "shop" && content.shops.length > 1 ? content.shop.id : null} />
             )}
             {isEmpty && <Empty icon="list" title={t("list.empty.title")} text={textFor(content, readOnly ? "list.empty.textViewer" : "list.empty.text")}

@@ -106,7 +106,7 @@ export function ShoppingMode({ model, content, rows: all, live, readOnly, pictur
             {/* It is there from the start, so that it never appears under a finger. */}
             <Button kind={left === 0 ? "primary" : "ghost"} className="shopping-done" icon="check" label={t("shopping.finish")}
                 disabled={!content.items.some(isClearable)} onClick={() => void finish()} />
-            <AddBox model={model} content={content} shops={pictures} onAdded={onAdded} onLeave={onClose} />
+            <AddBox model={model} content={content} screen="shopping" shops={pictures} onAdded={onAdded} onLeave={onClose} />
         </>}>
             {(elsewhere > 0 || showsAll) && (
                 <Button kind="ghost" className="shopping-elsewhere" icon={showsAll ? "eyeOff" : "eye"} aria-expanded={showsAll}

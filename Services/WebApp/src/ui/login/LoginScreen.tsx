@@ -2,10 +2,11 @@
 // form to log in or register, which needs one.
 import { useEffect, useState } from "react";
 import { addressOf } from "../../base";
-import { language, setLanguage, t } from "../../i18n/i18n";
+import { language, t } from "../../i18n/i18n";
 import { details } from "../../i18n/index";
 import { languageOptions } from "../languageOptions";
 import type { Account, Accounts, ModelError } from "../../model/types";
+import { chooseLanguage } from "../chooseLanguage";
 import { Icon } from "../kit/Icon";
 import { Avatar } from "../kit/Show";
 import { useStore } from "../kit/store";
@@ -104,7 +105,8 @@ function LanguageMenu() {
     return (
         <span className="button button-ghost login-language">
             <Icon name="globe" size={20} /><span aria-hidden="true">{details[lang]?.[0]}</span>
-            <select aria-label={t("settings.language")} value={lang} onChange={(event) => void run(setLanguage(event.target.value))}>{languageOptions()}</select>
+            <select aria-label={t("settings.language")} value={lang}
+                onChange={(event) => void run(chooseLanguage(event.target.value))}>{languageOptions()}</select>
         </span>
     );
 }

@@ -1,8 +1,9 @@
 // The settings of this device and this account.
-import { formatBytes, language, setLanguage, t } from "../../i18n/i18n";
+import { formatBytes, language, t } from "../../i18n/i18n";
 import { languageOptions, reviewNote } from "../languageOptions";
 import type { Accounts, Model } from "../../model/types";
 import { PolicySelect } from "../dialogs/PolicySelect";
+import { chooseLanguage } from "../chooseLanguage";
 import { Button } from "../kit/Button";
 import { Segmented, Select } from "../kit/Field";
 import { Avatar } from "../kit/Show";
@@ -84,7 +85,7 @@ function Looks() {
             <Segmented label={t("settings.theme")} value={useStore(theme)} onChange={setTheme}
                 options={themes.map((value) => ({ value, label: t(`theme.${value}`) }))} />
             <Select label={t("settings.language")} value={useStore(language)} options={[]} hint={reviewNote(language.get())}
-                onChange={(lang) => void run(setLanguage(lang))}>{languageOptions()}</Select>
+                onChange={(lang) => void run(chooseLanguage(lang))}>{languageOptions()}</Select>
         </Section>
     );
 }

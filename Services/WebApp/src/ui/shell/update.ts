@@ -2,14 +2,21 @@
 import { useEffect } from "react";
 import { t } from "../../i18n/i18n";
 import type { Accounts } from "../../model/types";
+import { reloadIntoUpdate } from "../../offline";
 import { useStore } from "../kit/store";
 import { toast } from "../kit/Toasts";
+
+let dismissOffer: (() => void) | undefined;
+
+export function offerUpdate(): void {
+    dismissOffer?.();
+    const action = { label: t("common.reload"), onSelect: () => void reloadIntoUpdate() };
+    dismissOffer = toast({ text: t("update.ready"), stays: true, action });
+}
 
 export function useUpdateToast(accounts: Accounts): void {
     const ready = useStore(accounts.updateReady);
     useEffect(() => {
-        if (!ready) return;
-        const action = { label: t("common.reload"), onSelect: () => accounts.reloadIntoUpdate() };
-        return toast({ text: t("update.ready"), stays: true, action });
-    }, [ready, accounts]);
+        if (ready) offerUpdate();
+    }, [ready]);
 }
