@@ -125,7 +125,7 @@ def _browser_of(folder: Path) -> int:
 
 def test_a_reload_while_typing_leaves_every_item_whole(device, person, groceries):
     """The page is reloaded with a half-typed new item, and then with a half-typed change. Neither
-    is kept, and the items are not damaged."""
+    is saved, and the items are not damaged."""
     device.open_list(groceries)
     device.wait_names("milk", "bread", "apples")
     device.add_box().press_sequentially("half an it")

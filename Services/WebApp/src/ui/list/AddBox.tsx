@@ -46,7 +46,9 @@ interface AddBoxProps {
 
 export function AddBox({ model, content, screen, section, onSection, shop, shops, inputRef, onAdded, onLeave }: AddBoxProps) {
     const { id: list, items, kind } = content;
-    const resumed: Typed | undefined = useResumed(`add.${screen}.${list}`, (): Typed => ({ text, literal }));
+    /** The last text that was entered, until its item is stored. */
+    const unsaved = useRef<Typed | null>(null);
+    const resumed: Typed | undefined = useResumed(`add.${screen}.${list}`, (): Typed => unsaved.current ?? { text, literal });
     const [text, setText] = useState(resumed?.text ?? "");
     const [literal, setLiteral] = useState(resumed?.literal ?? false);
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);
@@ -82,8 +84,11 @@ export function AddBox({ model, content, screen, section, onSection, shop, shops
     };
     const place = { ...section && { category: section }, ...shop && { shops: shop } };
     const add = async (drafts: readonly ItemDraft[], recipe?: ListSettings) => {
+        const entered = { text, literal };
+        unsaved.current = entered;
         change("");
         const added = await run(model.addItems(list, drafts.map((draft) => ({ ...place, ...draft })), undefined, recipe));
+        if (unsaved.current === entered) unsaved.current = null;
         if (!added) return setText((now) => now || text);
         onAdded(added);
     };

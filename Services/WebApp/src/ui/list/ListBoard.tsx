@@ -65,7 +65,8 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     const traits = traitsOf(content);
     const [chosenView, setView] = usePreference<View>(`view.${id}`, ["due", "category", "hand", "name"]);
     const view = viewsOf(traits).includes(chosenView) ? chosenView : "category";
-    const [section, setSection] = useState<string | null>(null);
+    const resumedSection: string | null | undefined = useResumed(`section.${id}`, (): string | null => section);
+    const [section, setSection] = useState<string | null>(resumedSection ?? null);
     const [completed, setCompleted] = usePreference(`completed.${id}`, ["collapsed", "expanded"]);
     const [filter, setFilter] = useState<string | null>(null);
     const [history, setHistory] = useState<{ item?: Item } | null>(null);

@@ -23,7 +23,10 @@ export function useResumed<Value>(name: string | undefined, read: () => Value): 
         if (name === undefined) return;
         saved.delete(name);
         readers.set(name, () => latest.current());
-        return () => void readers.delete(name);
+        return () => {
+            readers.delete(name);
+            save();
+        };
     }, [name]);
     return name === undefined ? undefined : saved.get(name) as Value | undefined;
 }
