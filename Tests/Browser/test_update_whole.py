@@ -13,6 +13,7 @@ from updates import (
     CountingRelay,
     Phone,
     clear_http_cache,
+    language_file,
     later_version,
     reload_into_update,
     runs,
@@ -123,8 +124,9 @@ def test_a_failed_first_installation_and_cleared_caches_are_made_up_for(browser,
         expect(page.get_by_label("User name")).to_be_visible()
 
 
+@pytest.mark.parametrize("is_downloaded", [False, True])
 def test_a_language_that_the_server_no_longer_has_comes_with_the_update(
-    open_device, stack, later
+    open_device, stack, relay, later, is_downloaded
 ):
     device = open_device(None)
     device.expects_no_server()
@@ -132,11 +134,16 @@ def test_a_language_that_the_server_no_longer_has_comes_with_the_update(
     device.wait_installed()
     stack.serve(later)
     page = device.page
+    if is_downloaded:
+        assert page.evaluate(UPDATE)
     page.get_by_label("User name").fill("half typed")
     page.get_by_label("Language").select_option("fr")
     expect(page.get_by_text("The language will change with the new version")).to_be_visible()
     expect(page.get_by_role("button", name="Reload")).to_be_visible()
     expect(page.get_by_label("User name")).to_have_value("half typed")
+    french = [f"/assets/{language_file(later, 'fr', kind).name}" for kind in ("messages", "pack")]
+    eventually(lambda: all(page.evaluate(STORED_SIZE, path) for path in french), "French is stored")
+    relay.cut()
     reload_into_update(device)
     expect(page.locator("html[lang=fr][data-version=new]")).to_be_attached()
     expect(page.get_by_label("Langue")).to_be_visible()

@@ -32,9 +32,10 @@ export async function fetchUpdate(): Promise<boolean> {
     if (!registration) return true;
     await registration.update();
     const { installing } = registration;
-    if (!installing) return true;
-    await new Promise((resolve) => installing.addEventListener("statechange", resolve));
-    return installing.state !== "redundant";
+    if (installing) await new Promise((resolve) => installing.addEventListener("statechange", resolve));
+    // It may have been downloaded before the last choice of a language.
+    registration.waiting?.postMessage("languages");
+    return installing?.state !== "redundant";
 }
 
 export async function reloadIntoUpdate(): Promise<void> {

@@ -60,5 +60,6 @@ handleNotifications(handleSyncs(() => answer(modulePath, new Request(addressOf(m
 worker.addEventListener("message", (event) => {
     if (event.data === "claim") void worker.clients.claim();
     if (event.data === "started") event.waitUntil(restoreVersion().then(removeUnusedVersions));
+    if (event.data === "languages") event.waitUntil(storeVersion(true));
     if (event.data === "skipWaiting") void worker.skipWaiting();
 });

@@ -1,6 +1,6 @@
 // Tells that a newer version of the app is installed, and loads it when the person agrees.
 import { useEffect } from "react";
-import { t } from "../../i18n/i18n";
+import { language, t } from "../../i18n/i18n";
 import type { Accounts } from "../../model/types";
 import { reloadIntoUpdate } from "../../offline";
 import { useStore } from "../kit/store";
@@ -16,7 +16,8 @@ export function offerUpdate(): void {
 
 export function useUpdateToast(accounts: Accounts): void {
     const ready = useStore(accounts.updateReady);
+    const lang = useStore(language);
     useEffect(() => {
         if (ready) offerUpdate();
-    }, [ready]);
+    }, [ready, lang]);
 }
