@@ -5,7 +5,7 @@ import { useId, useLayoutEffect, useRef } from "react";
 import type { FormEvent, KeyboardEvent, MouseEvent, ReactNode, SyntheticEvent } from "react";
 import { t } from "../../i18n/i18n";
 import { IconButton } from "./Button";
-import { closeLayers, useLayer } from "./layers";
+import { closeLayers, openDialogs, useLayer } from "./layers";
 
 export interface DialogProps {
     title: string;
@@ -34,8 +34,12 @@ export function Dialog({ title, onClose, children, footer, wide, full, tools, he
     useLayoutEffect(() => {
         const dialog = ref.current!;
         dialog.showModal();
+        openDialogs.set([...openDialogs.get(), dialog]);
         (dialog.querySelector<HTMLElement>("[data-autofocus]") ?? dialog.querySelector("h2"))?.focus();
-        return () => dialog.close();
+        return () => {
+            dialog.close();
+            openDialogs.set(openDialogs.get().filter((other) => other !== dialog));
+        };
     }, []);
     const cancel = (event: SyntheticEvent) => {
         if (event.target !== ref.current) return;

@@ -1,9 +1,11 @@
 // Short messages: toasts, which disappear by themselves and may have one action, and announcements,
 // which only screen readers get.
-import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useEffect, useState } from "react";
+import { createPortal } from "react-dom";
 import { t } from "../../i18n/i18n";
 import { Button, IconButton } from "./Button";
 import { Icon } from "./Icon";
+import { openDialogs } from "./layers";
 import { createStore, useStore } from "./store";
 
 export interface Toast {
@@ -14,7 +16,11 @@ export interface Toast {
     stays?: boolean;
 }
 
-type Shown = Toast & { id: number };
+interface Shown extends Toast {
+    id: number;
+    /** The dialogs that were open when it appeared. Later ones cover it. */
+    over: readonly HTMLDialogElement[];
+}
 
 const stayMilliseconds = 8_000;
 const shownAtMost = 3;
@@ -25,7 +31,7 @@ let lastID = 0;
 /** Shows a toast. The returned function removes it. */
 export function toast(toast: Toast): () => void {
     const id = ++lastID;
-    shown.set([...shown.get(), { ...toast, id }].slice(-shownAtMost));
+    shown.set([...shown.get(), { ...toast, id, over: openDialogs.get() }].slice(-shownAtMost));
     return () => dismiss(id);
 }
 
@@ -37,26 +43,22 @@ export function announce(text: string): void {
     said.set(said.get() === text ? `${text}\u00a0` : text);
 }
 
+/** Outside a modal dialog everything is inert, and taps would go through a toast. So it is placed in the dialog. */
 export function Toasts() {
     const toasts = useStore(shown);
-    const ref = useRef<HTMLDivElement>(null);
-    useLayoutEffect(() => bringToTop(ref.current!), [toasts]);
+    const dialogsBelow = useStore(openDialogs).filter((dialog) => toasts.some(({ over }) => over.includes(dialog)));
+    const host = dialogsBelow.at(-1);
+    const region = (
+        <div className="toasts" role="region" aria-live="polite" aria-label={t("common.notifications")}>
+            {toasts.map((toast) => <ToastView key={toast.id} toast={toast} />)}
+        </div>
+    );
     return (
         <>
             <div className="sr-only" role="status">{useStore(said)}</div>
-            <div ref={ref} className="toasts" role="region" aria-live="polite" aria-label={t("common.notifications")}>
-                {toasts.map((toast) => <ToastView key={toast.id} toast={toast} />)}
-            </div>
+            {host ? createPortal(region, host) : region}
         </>
     );
-}
-
-/** Raises the toasts above an open dialog, if the browser supports popovers. */
-function bringToTop(region: HTMLElement & { popover?: string | null; showPopover?: () => void; hidePopover?: () => void }): void {
-    if (!region.showPopover) return;
-    region.popover = "manual";
-    if (document.querySelector("dialog[open]")) region.hidePopover?.();
-    if (!region.matches(":popover-open")) region.showPopover();
 }
 
 function ToastView({ toast: { id, text, action, kind, stays } }: { toast: Shown }) {

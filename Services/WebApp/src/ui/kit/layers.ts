@@ -6,6 +6,9 @@ type Layer = { current: () => void };
 
 export const layers = createStore<readonly Layer[]>([]);
 
+/** The modal dialogs among them. */
+export const openDialogs = createStore<readonly HTMLDialogElement[]>([]);
+
 const remove = (layer: Layer): void => layers.set(layers.get().filter((other) => other !== layer));
 
 /** Returns a function that tells whether another layer lies over this one. */
