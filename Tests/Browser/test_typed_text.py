@@ -38,3 +38,23 @@ def test_it_is_back_if_it_was_entered_but_not_yet_stored(open_device, person, gr
     expect(guest.page.get_by_label("Your name")).to_be_visible()
     guest.page.reload()
     expect(guest.add_box()).to_have_value("honey")
+
+
+def test_the_next_person_in_the_tab_does_not_get_it(shared, other):
+    device, _ = shared
+    page = device.page
+    device.add_box().fill("a secret present")
+    page.goto("about:blank")
+    tab = device.new_tab()
+    tab.get_by_role("button", name="account and more").click()
+    tab.get_by_role("menuitem", name="Log out").click()
+    tab.get_by_role("dialog").get_by_role("button", name="Log out", exact=True).click()
+    expect(tab.get_by_label("User name")).to_be_visible()
+    page.bring_to_front()
+    page.go_back()
+    expect(page.get_by_label("User name")).to_be_visible()
+    assert "secret" not in page.evaluate(STORED)
+    device.person = other
+    device.log_in()
+    device.wait_names("milk", "bread", "apples")
+    expect(device.add_box()).to_have_value("")

@@ -48,7 +48,8 @@ export function AddBox({ model, content, screen, section, onSection, shop, shops
     const { id: list, items, kind } = content;
     /** The last text that was entered, until its item is stored. */
     const unsaved = useRef<Typed | null>(null);
-    const resumed: Typed | undefined = useResumed(`add.${screen}.${list}`, (): Typed => unsaved.current ?? { text, literal });
+    const storedAs = `add.${screen}.${list}.${model.account.user}`;
+    const resumed: Typed | undefined = useResumed(storedAs, (): Typed => unsaved.current ?? { text, literal });
     const [text, setText] = useState(resumed?.text ?? "");
     const [literal, setLiteral] = useState(resumed?.literal ?? false);
     const [again, setAgain] = useState<"pointer" | "keyboard" | null>(null);

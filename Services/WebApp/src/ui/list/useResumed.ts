@@ -9,6 +9,8 @@ const saved = new Map<string, unknown>(arrival?.type === "navigate" ? [] : JSON.
 function save(): void {
     remember("screen", JSON.stringify([...readers].map(([name, read]) => [name, read()])), "sessionStorage");
 }
+// What was saved may belong to somebody who has since logged out in another tab.
+save();
 addEventListener("pagehide", save);
 document.addEventListener("visibilitychange", save);
 
