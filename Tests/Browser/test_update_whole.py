@@ -13,6 +13,7 @@ from updates import (
     CountingRelay,
     Phone,
     clear_http_cache,
+    force_reload,
     language_file,
     later_version,
     reload_into_update,
@@ -202,3 +203,13 @@ def test_an_old_tab_keeps_its_files_until_it_is_closed(installed, stack, relay, 
     old.close()
     new.reload()
     equals(lambda: new.evaluate(VERSIONS), 1, "the old version is removed")
+
+
+def test_a_forced_reload_also_installs_the_version_that_it_shows(installed, stack, later):
+    page = installed.page
+    # This takes the place of the check that the browser has planned since the last load.
+    assert not page.evaluate(UPDATE)
+    stack.serve(later)
+    force_reload(installed)
+    assert runs(page, later)
+    expect(page.locator(".toast")).to_contain_text("A new version")

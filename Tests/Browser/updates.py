@@ -85,6 +85,12 @@ def clear_http_cache(device: Device) -> None:
     device.context.new_cdp_session(device.page).send("Network.clearBrowserCache")
 
 
+def force_reload(device: Device) -> None:
+    """As Ctrl+Shift+R does. The page then loads without the service worker."""
+    with device.page.expect_event("load"):
+        device.context.new_cdp_session(device.page).send("Page.reload", {"ignoreCache": True})
+
+
 def reload_into_update(device: Device) -> None:
     clear_http_cache(device)
     notice = device.page.locator(".toast")

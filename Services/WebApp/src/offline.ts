@@ -7,8 +7,13 @@ const retryMilliseconds = 60_000;
 async function register(): Promise<void> {
     try {
         const registration = await navigator.serviceWorker.register(addressOf("/sw.js"), { updateViaCache: "none" });
+        const active = registration?.active;
+        if (!active) return;
+        if (navigator.serviceWorker.controller) return active.postMessage("started");
         // A page that was loading while the worker claimed its pages has none, like one after a forced reload.
-        registration?.active?.postMessage(navigator.serviceWorker.controller ? "started" : "claim");
+        active.postMessage("claim");
+        // Such a page may be of a newer version, and the browser looks for updates only after loads through the worker.
+        await registration.update().catch((error: unknown) => console.debug("No check for an update:", error));
     } catch (error) {
         console.warn("The app will not open without a network:", error);
     }
