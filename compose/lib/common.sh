@@ -19,6 +19,8 @@ chmod 600 .env
 die() { echo "error: $*" >&2; exit 1; }
 
 . lib/engine.sh
+# Some builds of BusyBox leave these out.
+for tool in cksum printenv; do is_installed $tool || die "$tool is needed; it is not on the PATH. Install the package coreutils"; done
 . lib/env.sh
 . lib/postgres.sh
 . lib/machines.sh

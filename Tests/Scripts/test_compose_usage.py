@@ -1,0 +1,67 @@
+"""A call for help, a wrong call or a missing engine changes nothing in a deployment."""
+
+import shutil
+
+import pytest
+from programs import TODAY, output
+from test_compose_env import execute
+from test_compose_machine import machine as machine
+
+# The others pass --help on to the command line.
+WITH_OWN_HELP = "build-image down drain grow machine passwords replace-zone restore studio up"
+# It says that a container of every service runs, and records its calls.
+DOCKER = 'echo "$*" >>"$HOME/calls"; [ "$1" != ps ] || echo a-container'
+
+
+@pytest.fixture
+def call(tmp_path, machine):
+    ignored = shutil.ignore_patterns(".env*", "backups")
+    shutil.copytree(TODAY.root / "compose", tmp_path / "compose", ignore=ignored)
+
+    def run_script(command, **programs):
+        words = f"compose/{command}".split()
+        return execute(tmp_path, *words, HOME=str(tmp_path), **machine(**programs))
+
+    return run_script
+
+
+@pytest.mark.parametrize("script", WITH_OWN_HELP.split())
+def test_help_asks_nothing_of_the_engine(call, tmp_path, script):
+    for arguments in "--help", "z1 -h":
+        assert f"compose/{script}" in output(call(f"{script} {arguments}", docker=DOCKER))
+    assert not (tmp_path / "calls").exists()
+
+
+@pytest.mark.parametrize(
+    ("command", "said"),
+    [
+        ("down help", "does not take help"),
+        ("down -v --dry-run", "does not take --dry-run"),
+        ("restore", "name the folder of a backup"),
+        ("restore nowhere", "nowhere is no folder"),
+    ],
+)
+def test_a_wrong_call_is_refused_first(call, tmp_path, command, said):
+    done = call(command, docker=DOCKER)
+    assert done.returncode != 0 and said in done.stderr, done.stderr
+    assert not (tmp_path / "calls").exists()
+
+
+def test_down_passes_the_options_of_compose_on(call, tmp_path):
+    options = "--remove-orphans --rmi local -t 5 --timeout=5 gateway"
+    output(call(f"down {options}", docker=DOCKER))
+    assert f"down -t 60 {options}\n" in (tmp_path / "calls").read_text()
+
+
+@pytest.mark.parametrize(
+    "command", ["backup", "down", "drain z1", "grow 1", "larder doctor", "replace-zone z1"]
+)
+def test_a_missing_engine_is_named(call, command):
+    done = call(command)
+    assert done.returncode == 1
+    assert done.stderr.startswith("error: podman or docker is needed"), done.stderr
+
+
+def test_a_tool_that_busybox_may_lack_is_named(call, tmp_path):
+    (tmp_path / "tools/printenv").unlink()
+    assert call("up", docker=DOCKER).stderr.startswith("error: printenv is needed")
