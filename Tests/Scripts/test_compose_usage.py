@@ -7,8 +7,8 @@ from programs import TODAY, output
 from test_compose_env import execute
 from test_compose_machine import machine as machine
 
-# The others pass --help on to the command line.
-WITH_OWN_HELP = "build-image down drain grow machine passwords replace-zone restore studio up"
+# compose/larder passes --help on to the command line.
+SCRIPTS = "backup build-image down drain grow machine passwords replace-zone restore studio up"
 # It says that a container of every service runs, and records its calls.
 DOCKER = 'echo "$*" >>"$HOME/calls"; [ "$1" != ps ] || echo a-container'
 
@@ -25,7 +25,7 @@ def call(tmp_path, machine):
     return run_script
 
 
-@pytest.mark.parametrize("script", WITH_OWN_HELP.split())
+@pytest.mark.parametrize("script", SCRIPTS.split())
 def test_help_asks_nothing_of_the_engine(call, tmp_path, script):
     for arguments in "--help", "z1 -h":
         assert f"compose/{script}" in output(call(f"{script} {arguments}", docker=DOCKER))
@@ -37,6 +37,10 @@ def test_help_asks_nothing_of_the_engine(call, tmp_path, script):
     [
         ("down help", "does not take help"),
         ("down -v --dry-run", "does not take --dry-run"),
+        ("replace-zone z2 --dry-run", "takes one zone"),
+        ("replace-zone z2 z3", "takes one zone"),
+        ("drain z1/b --dry-run", "takes no option"),
+        ("grow 2 z1/b --dry-run", "takes no option"),
         ("restore", "name the folder of a backup"),
         ("restore nowhere", "nowhere is no folder"),
     ],

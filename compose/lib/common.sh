@@ -31,6 +31,11 @@ read_env
 PROJECT="$(setting COMPOSE_PROJECT_NAME larder)"
 read_machines
 
+refuse_options() { # ARGUMENT...
+  local argument
+  for argument in "$@"; do [[ "$argument" != -* ]] || die "compose/${0##*/} takes no option, so not $argument"; done
+}
+
 url_encoded() { printf %s "$1" | od -An -v -tx1 | tr -d ' \n' | sed 's/../%&/g'; } # TEXT
 
 # Prints the whole name of an image: larder, larder-servers or larder-caddy.
