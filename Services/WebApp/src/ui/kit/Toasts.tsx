@@ -14,6 +14,8 @@ export interface Toast {
     kind?: "info" | "error";
     /** The toast stays until it is closed. */
     stays?: boolean;
+    /** It does not appear over a dialog, because its action would discard what is typed there. */
+    staysBelowDialogs?: boolean;
 }
 
 interface Shown extends Toast {
@@ -31,7 +33,8 @@ let lastID = 0;
 /** Shows a toast. The returned function removes it. */
 export function toast(toast: Toast): () => void {
     const id = ++lastID;
-    shown.set([...shown.get(), { ...toast, id, over: openDialogs.get() }].slice(-shownAtMost));
+    const over = toast.staysBelowDialogs ? [] : openDialogs.get();
+    shown.set([...shown.get(), { ...toast, id, over }].slice(-shownAtMost));
     return () => dismiss(id);
 }
 
@@ -48,9 +51,10 @@ export function Toasts() {
     const toasts = useStore(shown);
     const dialogsBelow = useStore(openDialogs).filter((dialog) => toasts.some(({ over }) => over.includes(dialog)));
     const host = dialogsBelow.at(-1);
+    const onTop = toasts.filter(({ over }) => !host || over.includes(host));
     const region = (
         <div className="toasts" role="region" aria-live="polite" aria-label={t("common.notifications")}>
-            {toasts.map((toast) => <ToastView key={toast.id} toast={toast} />)}
+            {onTop.map((toast) => <ToastView key={toast.id} toast={toast} />)}
         </div>
     );
     return (

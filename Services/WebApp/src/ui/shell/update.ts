@@ -11,7 +11,7 @@ let dismissOffer: (() => void) | undefined;
 export function offerUpdate(): void {
     dismissOffer?.();
     const action = { label: t("common.reload"), onSelect: () => void reloadIntoUpdate() };
-    dismissOffer = toast({ text: t("update.ready"), stays: true, action });
+    dismissOffer = toast({ text: t("update.ready"), stays: true, staysBelowDialogs: true, action });
 }
 
 export function useUpdateToast(accounts: Accounts): void {
