@@ -44,6 +44,18 @@ struct WishTests {
             ItemRow.all(anna.rows.flatMap(\.summed), today: monday).map(\.words.string) == wanted)
     }
 
+    @Test("Two who add a ticked thing again want the larger of their amounts")
+    mutating func twinsThatDiffer() {
+        anna.add("6 eggs")
+        anna.tick()
+        ben.hear(anna)
+        anna.add("eggs")
+        ben.add("eggs")
+        ben.act(.step(up: true))
+        meet(&anna, &ben)
+        #expect(anna.shown == ["7 eggs"] && ben.shown == anna.shown)
+    }
+
     @Test("A tick settles only what the ticker had seen")
     mutating func unseen() {
         anna.add("milk")
