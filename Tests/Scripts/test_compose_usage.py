@@ -37,6 +37,9 @@ def test_help_asks_nothing_of_the_engine(call, tmp_path, script):
     [
         ("down help", "does not take help"),
         ("down -v --dry-run", "does not take --dry-run"),
+        ("down --timeout -v", "does not take --timeout"),
+        ("down --rmi", "does not take --rmi"),
+        ("down local", "does not take local"),
         ("replace-zone z2 --dry-run", "takes one zone"),
         ("replace-zone z2 z3", "takes one zone"),
         ("drain z1/b --dry-run", "takes no option"),
