@@ -34,3 +34,10 @@ def test_the_readme_has_a_line_for_every_script():
     table = (scripts / "README.md").read_text().split("\n## ")[0]
     listed = re.findall(r"(?m)^\| `([\w.-]+)/?` \|", table)
     assert sorted([*listed, "README.md"]) == sorted(path.name for path in scripts.iterdir())
+
+
+@pytest.mark.parametrize("arguments", ["--dry-run", "--wipe --dry-run"])
+def test_down_does_nothing_after_a_wrong_option(tmp_path, arguments):
+    home = {"LARDER_HOME": str(tmp_path / "home")}
+    done = run(TODAY.root / "scripts/down", *arguments.split(), variables=home)
+    assert done.returncode == 1 and "there is --wipe" in done.stderr, done.stderr
