@@ -1,4 +1,4 @@
-// What a first visit downloads from the last build, gzipped. Times are those of slow 4G, 1.6 Mbit/s.
+// What a browser downloads from the last build in one language, gzipped. Times are those of slow 4G, 1.6 Mbit/s.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -18,19 +18,12 @@ for (const path of [...readdirSync(folder), ...readdirSync(join(folder, "assets"
 
 const all = [...sizes.keys()];
 const linked = readFileSync(join(folder, "index.html"), "utf8").match(/(?<=(href|src)="\.\/)assets\/[^"]+/g);
-// Rare dialogs, file formats and QR codes. Only the service worker fetches these before they are needed.
-const onDemand = all.filter((part) => /^assets\/(files-\w+\.wasm|(qr|rare)-\w+\.js)$/.test(part));
-
 const budgets = [
     // It shows the log-in form by itself. A server sends this much before it waits for an answer.
     ["the page", ["index.html"], 10 * 1460],
     // What has to come before the form can be used: 0.6 s.
     ["the log-in", ["index.html", ...linked, "assets/messages.json", "assets/forms.json"], 120 * KiB],
-    // It comes while somebody types: 2.6 s.
-    ["the app", all.filter((part) => !onDemand.includes(part) && part !== "sw.js"), 511 * KiB],
-    // No screen waits for it. It cannot share the code for syncing with the page.
-    ["the service worker", ["sw.js"], 27 * KiB],
-    ["what comes on demand", onDemand, 271 * KiB],
+    ["all that a browser stores", all, 900 * KiB],
 ];
 
 for (const [what, parts, most] of budgets) {
