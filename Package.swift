@@ -59,14 +59,14 @@ func part(_ name: String, _ dependencies: [Target.Dependency], excluding exclude
         exclude: pages(in: "Services/\(name)") + ["Main"] + excluded, swiftSettings: settings)
 }
 
-/// A module of the gateway, made of some of its folders.
-func gateway(_ name: String, folders: [String], _ dependencies: [Target.Dependency]) -> Target {
-    let path = "Services/Gateway"
-    let files = FileManager.default.subpaths(atPath: "\(Context.packageDirectory)/\(path)") ?? []
-    let others = files.filter { !$0.contains("/") && !folders.contains($0) }
+/// A module of the gateway, in a folder of its own.
+func gateway(
+    _ name: String, in folder: String, _ dependencies: [Target.Dependency],
+    excluding excluded: [String] = []
+) -> Target {
+    let path = "Services/Gateway/\(folder)"
     return .target(
-        name: name, dependencies: dependencies, path: path,
-        exclude: Set(others + pages(in: path) + ["HTTP/openapi.json"]).sorted(), sources: folders,
+        name: name, dependencies: dependencies, path: path, exclude: pages(in: path) + excluded,
         swiftSettings: settings)
 }
 
@@ -249,33 +249,29 @@ let package = Package(
         // Programs
         + servicePrograms + [
             gateway(
-                "GatewayHTTP", folders: ["HTTP", "WebApp"],
+                "GatewayHTTP", in: "HTTP",
                 [
                     "Accounts", "JobQueue", "ListCRDT", "Observability", "Redis", "SyncProtocol",
                     "WebPush", crypto, hummingbird, nioCore, nioHTTP1,
-                ]),
+                ], excluding: ["openapi.json"]),
             gateway(
-                "GatewayDocuments",
-                folders: ["Access", "Directory", "Documents", "Jobs", "Photos"],
+                "GatewayDocuments", in: "Documents",
                 ["Bus", "GatewayHTTP", "ItemRules", "PlainText", "Ring", logging, metrics]),
-            gateway("GatewaySync", folders: ["Sync"], ["GatewayDocuments"]),
-            gateway("GatewayLists", folders: ["Lists"], ["GatewayDocuments", "ListCommands"]),
+            gateway("GatewaySync", in: "Sync", ["GatewayDocuments"]),
+            gateway("GatewayLists", in: "Lists", ["GatewayDocuments", "ListCommands"]),
             gateway(
-                "GatewayAccounts", folders: ["Accounts", "Guests", "SignOn"],
+                "GatewayAccounts", in: "Accounts",
                 ["GatewayDocuments", argumentParser, asyncHTTPClient]),
             .systemLibrary(
                 name: "CExpat", path: "Services/Gateway/CExpat",
                 providers: [.apt(["libexpat1-dev"])]),
             gateway(
-                "CalDAVTasks", folders: ["CalDAVTasks"], ["ListCommands", "ListFiles", crypto]),
+                "CalDAVTasks", in: "CalDAVTasks", ["ListCommands", "ListFiles", crypto]),
             gateway(
-                "GatewayCalDAV", folders: ["CalDAV"], ["CExpat", "CalDAVTasks", "GatewayLists"]),
+                "GatewayCalDAV", in: "CalDAV", ["CExpat", "CalDAVTasks", "GatewayLists"]),
             .target(name: "COpenAPI", path: "Services/Gateway/COpenAPI"),
             gateway(
-                "Gateway",
-                folders: [
-                    "Checks", "Live", "Notifications", "Routing", "Server", "Sharing", "Upkeep",
-                ],
+                "Gateway", in: "Server",
                 [
                     "COpenAPI", "GatewayAccounts", "GatewayCalDAV", "GatewayLists", "GatewaySync",
                     nioPosix,

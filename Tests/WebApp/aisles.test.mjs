@@ -1,7 +1,7 @@
 // The order of the categories in a shop, and what trips teach about it.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { inOrder, learn, rearranged, tickedCategories } from "../../Services/WebApp/src/ui/list/aisles";
+import { inOrder, learn, rearranged, tickedCategories } from "../../Services/WebApp/src/ui/list/shopping/aisles";
 
 const alphabet = (a, b) => a < b ? -1 : 1;
 const shop = ["Fruit", "Bread", "Cheese", "Meat", "Fish", "Pasta", "Tins", "Sweets", "Drinks", "Frozen", "Soap", "Paper"];

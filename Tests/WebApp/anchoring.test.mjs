@@ -1,8 +1,8 @@
 // What stays put when rows come, go or move.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { focusAfter, misleads, shift } from "../../Services/WebApp/src/ui/list/anchoring";
-import { buildRows } from "../../Services/WebApp/src/ui/list/rows";
+import { focusAfter, misleads, shift } from "../../Services/WebApp/src/ui/list/scrolling/anchoring";
+import { buildRows } from "../../Services/WebApp/src/ui/list/rows/rows";
 
 /** A row for each letter. Capitals are completed, and "-" is their heading. */
 const rows = (letters) => [...letters].map((letter) => (

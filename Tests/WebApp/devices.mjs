@@ -10,7 +10,7 @@ import { MemoryDatabase } from "../../Services/WebApp/src/model/storage/database
 import { Replica } from "../../Services/WebApp/src/model/storage/replica";
 import { randomReplica } from "../../Services/WebApp/src/model/storage/replicaWriter";
 import { finishSync } from "../../Services/WebApp/src/model/sync/finishSync";
-import { patchOf } from "../../Services/WebApp/src/ui/list/itemDraft";
+import { patchOf } from "../../Services/WebApp/src/ui/list/editor/itemDraft";
 
 const [user, shelf] = ["a".repeat(32), `${"c".repeat(28)}5e1f`];
 

@@ -1,7 +1,7 @@
 // What is typed into the editor of an item, and the edit that results from it.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { draftsOf, isUnderstood, patchOf, shownValue, typedStep } from "../../Services/WebApp/src/ui/list/itemDraft";
+import { draftsOf, isUnderstood, patchOf, shownValue, typedStep } from "../../Services/WebApp/src/ui/list/editor/itemDraft";
 import "./withRules.mjs";
 
 const quantity = { target: 2, acquired: 1, remaining: 1 };

@@ -1,7 +1,7 @@
 // QR codes are decoded again.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { qrModules } from "../../Services/WebApp/src/ui/list/qr";
+import { qrModules } from "../../Services/WebApp/src/ui/list/sharing/qr";
 
 test("what is written can be read, and a text that no code holds gives nothing", () => {
     for (const length of [1, 14, 15, 26, 42, 62, 84, 106, 122, 152, 180, 213]) {

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { fold } from "../../Services/WebApp/src/core/fold";
-import { categoryAt, dropAt, moved, nearestPlace, places } from "../../Services/WebApp/src/ui/list/drop";
-import { buildRows, changedRows, rowsWithout } from "../../Services/WebApp/src/ui/list/rows";
-import { swipeOutcome } from "../../Services/WebApp/src/ui/list/swipe";
+import { categoryAt, dropAt, moved, nearestPlace, places } from "../../Services/WebApp/src/ui/list/gestures/drop";
+import { buildRows, changedRows, rowsWithout } from "../../Services/WebApp/src/ui/list/rows/rows";
+import { swipeOutcome } from "../../Services/WebApp/src/ui/list/gestures/swipe";
 import "./withRules.mjs";
 
 const item = (id, category = null, more = {}) => ({

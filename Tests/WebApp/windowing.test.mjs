@@ -1,7 +1,7 @@
 // Which rows of a long list are kept in the page.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Heights, rowAt, segments, tops } from "../../Services/WebApp/src/ui/list/windowing";
+import { Heights, rowAt, segments, tops } from "../../Services/WebApp/src/ui/list/scrolling/windowing";
 
 const even = (count, height = 50) => tops(Array(count).fill(height));
 

@@ -5,7 +5,7 @@ import test from "node:test";
 import { fields } from "../../Services/WebApp/src/core/forms";
 import { rules } from "../../Services/WebApp/src/core/rules";
 import { ListRows } from "../../Services/WebApp/src/model/listRows";
-import { withName } from "../../Services/WebApp/src/ui/list/itemDraft";
+import { withName } from "../../Services/WebApp/src/ui/list/editor/itemDraft";
 import "./withRules.mjs";
 
 const monday = "2026-03-02";

@@ -7,7 +7,7 @@ import { formatDate, plural, t } from "../../i18n/i18n";
 import type { ItemDraft, ListDraft } from "../../model/types";
 import { Button } from "../kit/Button";
 import { Icon } from "../kit/Icon";
-import { formatSaid } from "../list/format";
+import { formatSaid } from "../list/rows/format";
 import { repeatWords } from "../plan/words";
 
 /** How many more are shown at each press. */

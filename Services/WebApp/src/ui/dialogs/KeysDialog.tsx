@@ -1,7 +1,7 @@
 // The help for keyboard shortcuts.
 import { t } from "../../i18n/i18n";
 import { Dialog } from "../kit/Dialog";
-import { listHotkeys } from "../list/hotkeys";
+import { listHotkeys } from "../list/keyboard/hotkeys";
 import { closeOverlay } from "../overlay";
 
 const mod = /Mac|iPhone|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl";

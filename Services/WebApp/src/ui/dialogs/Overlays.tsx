@@ -7,8 +7,8 @@ import { CopyDialog, CreateDialog, RenameDialog, SaveTemplateDialog, UseTemplate
 import { SyncDialog } from "./SyncDialog";
 import { TransferDialog } from "./TransferDialog";
 import { KindDialog } from "../kinds/KindDialog";
-import { AislesDialog } from "../list/AislesDialog";
-import { ShareDialog } from "../list/ShareDialog";
+import { AislesDialog } from "../list/shopping/AislesDialog";
+import { ShareDialog } from "../list/sharing/ShareDialog";
 import { onDemand } from "../onDemand";
 import { closeOverlay, overlay } from "../overlay";
 import { PhotoDialog } from "../photos/Photo";

@@ -9,7 +9,7 @@ import { useMinute } from "../kit/hooks";
 import { Icon } from "../kit/Icon";
 import type { IconName } from "../kit/Icon";
 import { useStore } from "../kit/store";
-import { asideWords } from "../list/historyWords";
+import { asideWords } from "../list/history/historyWords";
 import { closeOverlay, showOverlay } from "../overlay";
 import { loginPath, navigate } from "../router";
 import { problemText, run } from "../run";

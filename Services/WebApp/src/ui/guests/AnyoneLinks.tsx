@@ -5,7 +5,7 @@ import { today } from "../../core/dates";
 import { formatDate, t } from "../../i18n/i18n";
 import type { AnyoneLink, ListContent, Model, Role } from "../../model/types";
 import { Button, confirmDialog, Field, Icon, Select } from "../kit";
-import { MadeLink } from "../list/MadeLink";
+import { MadeLink } from "../list/sharing/MadeLink";
 import { done, run } from "../run";
 
 interface LinksProps {

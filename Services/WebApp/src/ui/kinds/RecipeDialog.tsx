@@ -8,7 +8,7 @@ import { t } from "../../i18n/i18n";
 import type { ID, ItemDraft, Model } from "../../model/types";
 import { takesItems } from "../dialogs/TransferDialog";
 import { Select } from "../kit";
-import { PasteDialog } from "../list/PasteDialog";
+import { PasteDialog } from "../list/adding/PasteDialog";
 import { usePreference } from "../list/usePreference";
 import { closeOverlay } from "../overlay";
 import { navigate } from "../router";

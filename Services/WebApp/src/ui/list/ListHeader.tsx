@@ -12,8 +12,8 @@ import { boardMenu } from "./boardMenu";
 import { counted } from "./progress";
 import { ListAge } from "./ListAge";
 import { RenameField } from "./RenameField";
-import type { View } from "./rows";
-import { viewsOf } from "./rows";
+import type { View } from "./rows/rows";
+import { viewsOf } from "./rows/rows";
 
 interface ListHeaderProps {
     model: Model;

@@ -9,8 +9,8 @@ import { menuGroup, toast } from "../kit";
 import type { MenuItem } from "../kit";
 import { showOverlay } from "../overlay";
 import { done, run } from "../run";
-import { viewsOf } from "./rows";
-import type { View } from "./rows";
+import { viewsOf } from "./rows/rows";
+import type { View } from "./rows/rows";
 
 interface Commands {
     select(): void;

@@ -1,7 +1,7 @@
 // The selection of several items.
 import { useMemo, useState } from "react";
 import type { ID } from "../../model/types";
-import type { Row } from "./rows";
+import type { Row } from "./rows/rows";
 
 interface Selected {
     ids: ReadonlySet<ID>;

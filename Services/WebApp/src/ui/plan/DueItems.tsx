@@ -4,12 +4,12 @@ import { byDate, dueGroup, today } from "../../core/dates";
 import { t } from "../../i18n/i18n";
 import type { Item, ListSummary, Model } from "../../model/types";
 import { Empty, Segmented, useMinute, useStore } from "../kit";
-import { ItemLine, lineKey } from "../list/ItemLine";
-import { Note } from "../list/Note";
-import { ScrollAnchor } from "../list/scrollAnchor";
-import { usePlacement } from "../list/usePlacement";
+import { ItemLine, lineKey } from "../list/rows/ItemLine";
+import { Note } from "../list/rows/Note";
+import { ScrollAnchor } from "../list/scrolling/scrollAnchor";
+import { usePlacement } from "../list/scrolling/usePlacement";
 import { usePreference } from "../list/usePreference";
-import { useTapTarget } from "../list/useTapTarget";
+import { useTapTarget } from "../list/gestures/useTapTarget";
 import { PlanNote } from "./PlanNote";
 import { comesBack } from "./words";
 

@@ -1,7 +1,7 @@
 // Finds lists and items by words in their names, notes and categories. Pure.
 import { fold } from "../../core/fold";
 import type { ID, Item, ListSummary } from "../../model/types";
-import { foldedText } from "../list/rows";
+import { foldedText } from "../list/rows/rows";
 
 export interface FoundList {
     list: ListSummary;

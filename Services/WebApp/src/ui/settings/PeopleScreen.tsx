@@ -5,7 +5,7 @@ import { addressOf } from "../../base";
 import { formatDate, t } from "../../i18n/i18n";
 import type { Model } from "../../model/types";
 import { Avatar, Button, Checkbox, Dialog, Icon, Segmented, confirmDialog } from "../kit";
-import { MadeLink } from "../list/MadeLink";
+import { MadeLink } from "../list/sharing/MadeLink";
 import { run } from "../run";
 import { tellDeleted } from "./OwnAccount";
 import { ServerChecks } from "./ServerChecks";

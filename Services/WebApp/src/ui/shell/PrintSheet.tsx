@@ -5,12 +5,12 @@ import { flushSync } from "react-dom";
 import { traitsOf } from "../../core/kinds";
 import { formatDate, t } from "../../i18n/i18n";
 import type { ID, Item, Model, Shop } from "../../model/types";
-import { aislesOf } from "../list/aisles";
-import { Category } from "../list/Category";
-import { formatQuantity } from "../list/format";
-import { recipeWords } from "../list/Note";
-import { shopNames } from "../list/shopWords";
-import { usualOrder } from "../list/usualOrder";
+import { aislesOf } from "../list/shopping/aisles";
+import { Category } from "../list/rows/Category";
+import { formatQuantity } from "../list/rows/format";
+import { recipeWords } from "../list/rows/Note";
+import { shopNames } from "../list/shopping/shopWords";
+import { usualOrder } from "../list/shopping/usualOrder";
 import { repeatWords, timeWords } from "../plan/words";
 
 export function PrintSheet({ model, list }: { model: Model; list: ID }) {
