@@ -108,6 +108,11 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let calendarResource = Field(rawValue: 92)
     /// The lines of iCalendar that have no field, such as alarms.
     package static let calendarProperties = Field(rawValue: 93)
+    /// The section that an item had before it came to a list with aisles, or empty for none. A
+    /// `category` that equals it counts as a guess.
+    package static let section = Field(rawValue: 95)
+    /// The aisle that was chosen for an item before it came to a list with sections.
+    package static let aisle = Field(rawValue: 96)
     /// Set on a personal token, which may also have a `language`.
     package static let timeZone = Field(rawValue: 94)
     /// Set in the head of a list, like the next one: the name of a `ListKind` of ItemRules. On a
@@ -228,6 +233,7 @@ extension Field {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
             || Field.tickedTarget ... .link ~= self
             || Field.guessedCategory ... .calendarProperties ~= self
+            || self == .section || self == .aisle
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

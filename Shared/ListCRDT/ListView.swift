@@ -48,7 +48,7 @@ package struct ItemView: Hashable, Sendable {
     package let turns: Turns?
     package let recipe: String?
     package let isCategoryGuessed, isPasted: Bool
-    package let language: String?
+    package let language, section, aisle, calendarProperties: String?
     package let shops: ShopSet?
     package let photo: Identifier?
     package let series, origin, within, author, amendedBy: String?
@@ -176,6 +176,9 @@ extension ItemView {
         turns = if let text = fields[.turns]?.text { Turns(text, on: due, repetition) } else { nil }
         (recipe, isPasted) = (fields[.recipe]?.text, fields[.pasted] ?? .null != .null)
         language = fields[.language]?.text
+        section = fields[.section]?.text
+        aisle = fields[.aisle]?.text
+        calendarProperties = fields[.calendarProperties]?.text
         photo = fields[.photo]?.text.flatMap { Identifier(hex: $0) }
         shops = fields[.shops]?.text.flatMap { ShopSet($0) }
         (series, origin) = (fields[.series]?.text, fields[.origin]?.text)
@@ -210,6 +213,8 @@ extension ItemView {
 
 extension Fields {
     package var isCategoryGuessed: Bool {
+        let isFormerSection = self[.section] == .string(self[.category]?.text ?? "")
+        if isFormerSection { return true }
         guard let mark = register(.guessedCategory), mark.value != .null else { return false }
         return mark.stamp.time >= register(.category)?.stamp.time ?? 0
     }

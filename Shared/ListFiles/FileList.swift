@@ -36,6 +36,20 @@ package struct FileList: Sendable {
 
     package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
 
+    /// The categories of a file that names no kind are meant for the kind that the person chooses.
+    mutating func changeKind(to kind: ListKind) {
+        let old = settings.kind
+        settings.kind = kind
+        guard old != .unspecified || isExport, old != kind, kind != .unspecified else { return }
+        let name = Text(name ?? "")
+        let conversion = KindConversion(from: old, named: name, to: kind, named: name)
+        let copies = drafts.map(conversion.copy)
+        let unsorted = copies.indices.filter { copies[$0].needsAisle }
+        let sorted = Aisles.sorting(unsorted.map { copies[$0] }, beside: [], kind: kind)
+        for index in wishes.indices { wishes[index].draft = copies[index] }
+        for (index, draft) in zip(unsorted, sorted) { wishes[index].draft = draft }
+    }
+
     func rows(on today: CivilDate) -> [ItemRow] {
         ItemRow.all(wishes, today: today, kind: settings.kind)
     }

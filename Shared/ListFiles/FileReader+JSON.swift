@@ -66,6 +66,7 @@ extension FileReader {
     private static let ourKeys: Vocabulary = """
         name checked quantity unit category note assignee due repeat series id updatedAt lastEditor wishes
         shops weekdays photo time turns recipe categoryGuessed pasted language
+        section aisle calendarProperties parts
         """
 
     private static func isOurs(_ item: JSON) -> Bool {
@@ -111,10 +112,15 @@ extension FileReader {
             (draft.isCategoryGuessed, draft.isPasted) = (
                 item["categoryGuessed"].isTrue, item["pasted"].isTrue
             )
+            draft.section = item["section"].text?.string
+            draft.aisle = item["aisle"].string
+            draft.calendarProperties = item["calendarProperties"].string
             let shops = Self.shops(of: item) ?? []
             guard shops.count <= ShopSet.countMax else { throw Remark(.tooComplex) }
             draft.shops = ShopSet(shops)
-            list.wishes.append(try wish(draft, row: index + 1))
+            for part in Self.parts(item["parts"].elements ?? [], of: draft) {
+                list.wishes.append(try wish(part, row: index + 1))
+            }
         }
         (list.settings, list.isExport) = (ListSettings(value), true)
         (list.template, list.archived) = (value["template"].isTrue, value["archived"].isTrue)
@@ -127,6 +133,25 @@ extension FileReader {
         }
         try read(productsOf: value, into: &list)
         if name != nil || !items.isEmpty { lists.append(list) }
+    }
+
+    /// The item alone if its parts no longer add up to it, as after somebody has edited the file.
+    private static func parts(_ parts: [JSON], of item: ItemDraft) -> [ItemDraft] {
+        let drafts = parts.map { part in
+            var draft = item
+            draft.name = part["name"].string ?? item.name
+            draft.target = part["quantity"]["target"].integer.flatMap { $0 > 0 ? $0 : nil }
+            draft.acquired = max(0, part["quantity"]["acquired"].integer ?? 0)
+            draft.unit = part["unit"].string
+            draft.recipe = part["recipe"].string
+            draft.isPasted = part["pasted"].isTrue
+            return draft
+        }
+        guard let sum = ItemRow(seen: drafts.map { Wish($0) })?.summed, sum.count == 1 else {
+            return [item]
+        }
+        let addsUp = sum[0].draft.said == item.said && sum[0].draft.acquired == item.acquired
+        return addsUp ? drafts : [item]
     }
 
     private mutating func read(items: [JSON], named name: Text?) throws(Unreadable) {

@@ -66,7 +66,7 @@ package struct FileReader: Sendable {
             }
             if lists.isEmpty { throw Remark(.noItems) }
             for index in lists.indices {
-                if let kind = options.kind { lists[index].settings.kind = kind }
+                if let kind = options.kind { lists[index].changeKind(to: kind) }
                 _ = try wish(ItemDraft(name: "", note: lists[index].settings.note), row: nil)
             }
             if lists.contains(where: { $0.wishes.count > ListLimits.items }) {
@@ -198,6 +198,9 @@ package struct FileReader: Sendable {
             (draft.name, ListLimits.nameCharacters), (draft.note, ListLimits.noteCharacters),
             (draft.category, ListLimits.categoryCharacters),
             (draft.unit, ListLimits.unitCharacters), (draft.recipe, ListLimits.nameCharacters),
+            (draft.section, ListLimits.categoryCharacters),
+            (draft.aisle, ListLimits.categoryCharacters),
+            (draft.calendarProperties, ListLimits.noteCharacters),
         ]
         for case (let text?, let limit) in limits where text.utf8.count > limit {
             guard text.utf8.count <= ListLimits.valueBytes, text.count <= limit else {

@@ -72,7 +72,7 @@ package struct FileWriter: Sendable {
     package func json(_ row: ItemRow) -> [JSON] {
         let own = { (value: JSON) in style == .app ? .null : value }
         let wishes = row.wishes.count > 1 ? JSON.array(row.wishes.map { JSON($0.id.hex) }) : .null
-        return row.summed.map { wish in
+        return zip(row.summed, row.parts).map { wish, parts in
             let draft = wish.draft
             let quantity = draft.target.map { target in
                 JSON(members: [
@@ -94,10 +94,30 @@ package struct FileWriter: Sendable {
                 ("recipe", JSON(draft.recipe)),
                 ("categoryGuessed", JSON(flag: draft.isCategoryGuessed)),
                 ("pasted", JSON(flag: draft.isPasted)), ("language", JSON(draft.language)),
+                ("section", JSON(draft.section)),
+                ("aisle", JSON(draft.aisle)),
+                ("calendarProperties", JSON(draft.calendarProperties)),
+                (
+                    "parts",
+                    parts.count > 1 ? .array(parts.map { Self.json(part: $0.draft) }) : .null
+                ),
                 ("updatedAt", own(JSON(number: Int64(clamping: wish.updatedMilliseconds)))),
                 ("wishes", own(wishes)),
             ])
         }
+    }
+
+    /// The share that one recipe, pasted text or people have in an item.
+    private static func json(part: ItemDraft) -> JSON {
+        let quantity = part.target.map { target in
+            JSON(members: [
+                ("target", JSON(number: target)), ("acquired", JSON(number: part.acquired)),
+            ])
+        }
+        return JSON(members: [
+            ("name", JSON(part.name)), ("quantity", quantity ?? .null), ("unit", JSON(part.unit)),
+            ("recipe", JSON(part.recipe)), ("pasted", JSON(flag: part.isPasted)),
+        ])
     }
 
     private static func days(of repetition: Repetition) -> JSON? {

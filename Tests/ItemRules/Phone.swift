@@ -29,11 +29,8 @@ struct Phone {
     @discardableResult
     mutating func add(_ text: String, category: String? = nil) -> [Adding.Outcome] {
         var drafts = ItemDraft.all(typed: Text(text), today: today)
-        for index in drafts.indices { drafts[index].category = category }
-        do { return try run { try $0.add(drafts, to: .zero).map(\.outcome) } } catch {
-            Issue.record(error)
-        }
-        return []
+        for index in drafts.indices { drafts[index].category = category ?? "" }
+        return run(.add(NewItems(.drafts(drafts))))?.added.map(\.outcome) ?? []
     }
 
     mutating func tick(_ row: Int = 0) { act(.tick, on: row) }
@@ -41,15 +38,15 @@ struct Phone {
     mutating func retype(_ line: Text) { act(rows[0].reading(line)) }
 
     mutating func act(_ action: RowAction, on row: Int = 0) {
-        run { [rows] in $0.perform(action, on: [rows[row].ids], in: .zero) }
+        run(ListCommand(action, on: [rows[row]]))
     }
 
-    private mutating func run<Found>(_ commands: (ListEditor<MemoryStore>) throws -> Found) rethrows
-        -> Found
-    {
+    @discardableResult
+    private mutating func run(_ command: ListCommand) -> ListCommandResult? {
         let editor = ListEditor(store, by: hand)
         defer { store = editor.store }
-        return try commands(editor)
+        do { return try editor.run(command, on: .zero) } catch { Issue.record(error) }
+        return nil
     }
 
     mutating func remember(_ change: (inout Products) -> Void) {
@@ -67,10 +64,7 @@ struct Phone {
     mutating func edit(
         _ id: EntryID, _ changes: [FieldChange]?, in collection: DocumentCollection = .items
     ) {
-        run {
-            $0.write(
-                changes.map { .change($0) } ?? .remove, to: EntryKey(collection, id), in: .zero)
-        }
+        run(.write(changes.map { .change($0) } ?? .remove, to: EntryKey(collection, id)))
     }
 
     mutating func hear(_ other: Phone) {

@@ -29,7 +29,7 @@ struct TurnTests {
         var draft = ItemDraft(name: "dishes")
         (draft.due, draft.repetition, draft.turns) = (day, Repetition("P1D"), Turns(members))
         #expect(
-            draft.rescheduling([.text(.due, "2027-02-01")], today: day).last
+            draft.completing([.text(.due, "2027-02-01")], today: day).last
                 == .text(.turns, draft.turns?.text(on: day.adding(days: 1))))
     }
 }

@@ -81,7 +81,7 @@ struct WishTests {
         let drafts = ["Ana", "Ben", "Ana"].map { ItemDraft(name: "socks", category: $0) }
         let adding = Adding(drafts, to: [], by: anna.hand)
         #expect(adding.results.map(\.outcome) == [.added, .added, .there])
-        #expect(ItemRow.all(adding.fresh.map { Wish($0.draft) }, today: monday).count == 2)
+        #expect(ItemRow.all(adding.newEntries.map { Wish($0.draft) }, today: monday).count == 2)
     }
 
     @Test("A row is taken wish by wish, and a new amount changes the last by the difference")

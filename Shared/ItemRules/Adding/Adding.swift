@@ -16,23 +16,26 @@ package struct Adding: Sendable {
 
     package enum Place: Sendable {
         case entry(EntryID)
-        /// An index of `fresh`.
-        case fresh(Int)
+        /// An index of `newEntries`.
+        case newEntry(Int)
     }
 
-    /// New entries. They go to the end, unless they take the position of one that `edits` remove.
-    package private(set) var fresh: [(draft: ItemDraft, inPlaceOf: EntryID?)] = []
-    package private(set) var edits: [EntryEdit] = []
-    /// One for each draft.
-    package private(set) var results: [(outcome: Outcome, place: Place)] = []
+    package typealias Result = (outcome: Outcome, place: Place)
 
-    private var table: RowTable
+    /// They go to the end, unless they take the position of one that `edits` remove.
+    package internal(set) var newEntries: [(draft: ItemDraft, inPlaceOf: EntryID?)] = []
+    package internal(set) var edits: [EntryEdit] = []
+    /// One for each draft.
+    package private(set) var results: [Result] = []
+
+    var table: RowTable
+    let author: Author
     private var products: Products
-    private let author: Author
-    /// Stands for the device in the ids of fresh wishes, which count their index.
-    private static let unborn = UInt64.max
+
     /// How many wishes of a row are looked at, so that adding costs the same on any list.
-    private static let lookedAtMax = 64
+    static let lookedAtMax = 64
+
+    var kind: ListKind { table.listKind }
 
     /// - Parameter drafts: one with an `origin` is a template's line, which asks for at least so much.
     /// - Parameter wishes: at least those of the list that are for the same things as the drafts.
@@ -40,131 +43,77 @@ package struct Adding: Sendable {
         _ drafts: [ItemDraft], to wishes: [Wish], knowing products: Products = Products([]),
         kind: ListKind = .unspecified, by author: Author
     ) {
-        (table, self.author, self.products) = (
-            RowTable(wishes, today: author.today, kind: kind), author,
-            kind.has(.products) ? products : Products([])
-        )
-        for draft in drafts { results.append(add(draft)) }
+        table = RowTable(wishes, today: author.today, kind: kind)
+        self.author = author
+        self.products = kind.has(.products) ? products : Products([])
+        for given in drafts {
+            var draft = given.shown(on: kind)
+            if kind != .shopping { draft.isCategoryGuessed = false }
+            results.append(add(draft))
+        }
     }
 
-    /// Retires the ticked rows in whose place these wishes come from another list.
-    static func makingRoom(
+    /// Prepares the rows of a list for these wishes from another list, as an add would.
+    package static func makingRoom(
         for drafts: [ItemDraft], among wishes: [Wish], kind: ListKind, by author: Author
-    )
-        -> [EntryEdit]
-    {
+    ) -> [EntryEdit] {
         var adding = Adding([], to: wishes, kind: kind, by: author)
-        for draft in drafts { _ = adding.retire(for: draft, Sameness.thing(draft.said.name)) }
+        for draft in drafts {
+            _ = adding.clearTickedRows(matching: draft)
+            adding.putBackSurplus(inRowsMatching: draft)
+        }
         return adding.edits
     }
 
-    private var kind: ListKind { table.listKind }
+    private mutating func add(_ draft: ItemDraft) -> Result {
+        if kind == .tasks { return addTask(draft) }
+        if draft.checked { return addTicked(draft) }
+        if kind.has(.keepsTicked), let result = addBesideTickedRow(draft) { return result }
 
-    private mutating func add(_ given: ItemDraft) -> (Outcome, Place) {
-        var draft = given
-        if draft.isCategoryGuessed, kind.has(.sections) { draft.category = nil }
-        if !kind.has(.takesRecipes) { draft.isCategoryGuessed = false }
-        let (name, amount) = draft.said
-        let thing = Sameness.thing(name)
-        if let result = addToSection(draft, thing) { return result }
-        if draft.checked {
-            let same = amount == nil ? find(draft, thing, .checked).first : nil
-            return same.map { (.there, place(table.rows[$0].id)) } ?? (.added, make(draft))
+        let clearedRows = clearTickedRows(matching: draft)
+        putBackSurplus(inRowsMatching: draft)
+        let openRows = rows(matching: draft, in: .open)
+        if kind == .shopping {
+            let bought = clearedRows.flatMap { $0.wishes }
+            products.learn(from: bought, today: author.today, kind: kind)
         }
-        let (ticked, open) = (retire(for: draft, thing), find(draft, thing, .open))
-        if kind.has(.takesRecipes) {
-            products.learn(from: ticked.flatMap { $0.wishes }, today: author.today, kind: kind)
-            // A recipe neither recalls the usual amount nor stands in for it.
-            let isForRecipe = !draft.recipe.isBlank
-            if isForRecipe
-                || !open.isEmpty
-                    && open.allSatisfy({
-                        table.rows[$0].wishes.allSatisfy { !$0.draft.recipe.isBlank }
-                    })
-            {
-                let product = products.named(name)
-                let wish =
-                    (isForRecipe ? product?.completing(draft) : product?.recalled(for: draft))
-                    ?? draft
-                return (open.isEmpty ? .added : .joined, make(wish))
-            }
+        let product = products.named(draft.said.name)
+
+        if kind == .shopping, let result = addBesideRecipes(draft, to: openRows, of: product) {
+            return result
         }
-        for index in open + find(draft, thing, .resting) {
-            guard let host = host(for: draft, in: table.rows[index]) else { continue }
-            return (
-                table.rows[index].state == .open ? .there : .reopened,
-                second(host, in: index, with: draft)
-            )
+        if let result = addIfCovered(draft, by: openRows + rows(matching: draft, in: .resting)) {
+            return result
         }
-        let product = products.named(name)
-        guard !open.isEmpty else {
-            guard let old = Recall(draft, from: ticked, by: author) else {
-                return (.added, make(product?.recalled(for: draft) ?? draft))
-            }
-            let isOverruled =
-                !kind.has(.guesses) || ticked.contains { product?.overrules($0) == true }
-            let wish = isOverruled ? product?.recalled(for: draft) : product?.completing(old.draft)
-            return (.reopened, make(wish ?? old.draft, inPlaceOf: old.place))
-        }
-        return join(open, with: draft, of: product)
+        if openRows.isEmpty { return addAsNewRow(draft, inPlaceOf: clearedRows, of: product) }
+        return join(openRows, with: draft, of: product)
     }
 
-    /// - Parameter open: the open rows of the draft's thing, at least one.
-    private mutating func join(_ open: [Int], with draft: ItemDraft, of product: Product?) -> (
-        Outcome, Place
-    ) {
-        let (name, amount) = draft.said
-        var wish = draft
-        if yieldsCategory(draft) {
-            wish.category = table.rows[open[0]].details.category ?? draft.category
+    /// Each task has its own row. Only a template leaves out what is listed.
+    private mutating func addTask(_ draft: ItemDraft) -> Result {
+        guard draft.isFromTemplate else { return (.added, insert(draft)) }
+        let places = table.places(of: draft.thing, .open) + table.places(of: draft.thing, .resting)
+        let listed = places.map { table.rows[$0] }.first { row in
+            !row.id.isPlaceholder && row.details.category.words == draft.category.words
         }
-        if let amount {
-            // More of the usual belongs in its row.
-            if draft.note.isBlank, let note = product?.details.note.words,
-                open.contains(where: { table.rows[$0].details.note.words == note })
-            {
-                wish.note = note.string
-            }
-            for row in open.map({ table.rows[$0] })
-            where draft.origin != nil && row.id.high != Self.unborn {
-                if let more = row.lacking(amount, for: wish) { wish.say(name, more) }
-            }
-            // It is no twin of an earlier use, but of one that another device makes meanwhile.
-            while let origin = wish.origin,
-                open.contains(where: { table.rows[$0].wishes.contains { $0.identity == origin } })
-            {
-                wish.origin = EntryID(high: origin.high &+ 1, low: origin.low)
-            }
-            return (.joined, make(wish))
-        }
-        wish.origin = nil
-        for index in open
-        where !table.isMeasured(index) && table.rows[index].details.repetition == nil {
-            if let place = replaceOwn(in: index, by: wish, within: nil) { return (.there, place) }
-        }
-        let count = table.rows.count
-        let made = make(wish)
-        guard table.rows.count == count else { return (.joined, made) }
-        fresh[fresh.count - 1].draft.within = .zero
-        return (.there, made)
+        guard let listed else { return (.added, insert(draft)) }
+        return (.there, .entry(listed.id))
     }
 
-    /// What is different where categories are sections: each task is its own, and nothing packed is replaced.
-    private mutating func addToSection(_ draft: ItemDraft, _ thing: Text) -> (Outcome, Place)? {
-        if kind.has(.tasks) {
-            let listed = (table.places(of: thing, .open) + table.places(of: thing, .resting)).map {
-                table.rows[$0]
-            }.first {
-                draft.origin != nil && $0.id.high != Self.unborn
-                    && $0.details.category.words == draft.category.words
-            }
-            return listed.map { (.there, .entry($0.id)) } ?? (.added, make(draft))
+    /// A line such as “[x] milk”.
+    private mutating func addTicked(_ draft: ItemDraft) -> Result {
+        guard draft.said.amount == nil, let same = rows(matching: draft, in: .checked).first else {
+            return (.added, insert(draft))
         }
-        guard kind.has(.keepsTicked), !draft.checked,
-            let row = find(draft, thing, .checked).first.map({ table.rows[$0] }),
-            row.id.high != Self.unborn
-        else { return nil }
-        if draft.origin != nil, row.has(atLeast: draft.said.amount) {
+        return (.there, place(of: table.rows[same].id))
+    }
+
+    /// What is packed is never replaced. Nil if the draft needs an entry of its own.
+    private mutating func addBesideTickedRow(_ draft: ItemDraft) -> Result? {
+        guard let index = rows(matching: draft, in: .checked).first else { return nil }
+        let row = table.rows[index]
+        guard !row.id.isPlaceholder else { return nil }
+        if draft.isFromTemplate, row.has(atLeast: draft.said.amount) {
             return (.there, .entry(row.id))
         }
         guard draft.said.amount == nil, draft.note.isBlank else { return nil }
@@ -172,138 +121,119 @@ package struct Adding: Sendable {
         return (.reopened, .entry(row.id))
     }
 
-    /// Whether it takes the category of the row that it joins.
-    private func yieldsCategory(_ draft: ItemDraft) -> Bool {
-        kind.has(.guesses) || draft.isCategoryGuessed
+    /// A recipe neither recalls the usual amount nor stands in for it. Nil if no recipe is involved.
+    private mutating func addBesideRecipes(
+        _ draft: ItemDraft, to openRows: [Int], of product: Product?
+    ) -> Result? {
+        let outcome: Outcome = openRows.isEmpty ? .added : .joined
+        if !draft.recipe.isBlank { return (outcome, insert(product?.completing(draft) ?? draft)) }
+        let isOpenOnlyForRecipes = openRows.allSatisfy { index in
+            table.rows[index].wishes.allSatisfy { !$0.draft.recipe.isBlank }
+        }
+        guard !openRows.isEmpty, isOpenOnlyForRecipes else { return nil }
+        let wish = apart(from: openRows.map { table.rows[$0] }, draft)
+        return (outcome, insert(product?.recalled(for: wish) ?? wish))
     }
 
-    private func find(_ draft: ItemDraft, _ thing: Text, _ state: ItemRow.State) -> [Int] {
-        table.places(of: thing, state).filter { place in
-            let row = table.rows[place]
-            var asked = draft
-            // The date of what is done says nothing. What repeats is the same on any of its dates.
-            let isOtherDay =
-                draft.repetition?.unit == .week && draft.due?.weekday != row.details.due?.weekday
-                && draft.due != nil && draft.due != author.today && draft.repetition?.days == 0
-            if state == .checked && !draft.checked || row.details.repetition != nil && !isOtherDay {
-                asked.due = nil
-            }
-            return row.agrees(with: asked)
-                && !row.isSortedApart(from: Wish(id: EntryID(high: Self.unborn, low: 0), draft))
+    /// The thing is not open. It gets the details that it had when it was last bought.
+    private mutating func addAsNewRow(
+        _ draft: ItemDraft, inPlaceOf clearedRows: [ItemRow], of product: Product?
+    ) -> Result {
+        guard let recall = Recall(draft, from: clearedRows, by: author) else {
+            return (.added, insert(product?.recalled(for: draft) ?? draft))
         }
+        let productDecides =
+            !kind.has(.guesses) || clearedRows.contains { product?.overrules($0) == true }
+        let wish =
+            productDecides ? product?.recalled(for: draft) : product?.completing(recall.draft)
+        return (.reopened, insert(wish ?? recall.draft, inPlaceOf: recall.place))
+    }
+
+    // MARK: Rows
+
+    /// The indices of the rows that the draft could belong to.
+    private func rows(matching draft: ItemDraft, in state: ItemRow.State) -> [Int] {
+        let wish = Wish(id: EntryID(placeholder: 0), draft)
+        return table.places(of: draft.thing, state).filter { index in
+            let row = table.rows[index]
+            var asked = draft
+            let replacesTickedRow = state == .checked && !draft.checked
+            if replacesTickedRow || isSameSeries(draft, as: row) { asked.due = nil }
+            return row.agrees(with: asked) && !row.isSortedApart(from: wish)
+        }
+    }
+
+    /// What repeats is the same on any of its dates, but “every Monday” is not “every Friday”.
+    private func isSameSeries(_ draft: ItemDraft, as row: ItemRow) -> Bool {
+        guard row.details.repetition != nil else { return false }
+        guard let repetition = draft.repetition, let due = draft.due else { return true }
+        let namesWeekday = repetition.unit == .week && repetition.days == 0 && due != author.today
+        return !namesWeekday || due.weekday == row.details.due?.weekday
     }
 
     /// Takes the ticked rows of the thing off the list, so that next week's is as long as this one.
-    private mutating func retire(for draft: ItemDraft, _ thing: Text) -> [ItemRow] {
+    private mutating func clearTickedRows(matching draft: ItemDraft) -> [ItemRow] {
         guard kind.has(.products) else { return [] }
-        var rows: [ItemRow] = []
-        for index in find(draft, thing, .checked) where table.rows[index].id.high != Self.unborn {
-            let (row, first) = (table.rows[index], rows.first?.details)
-            guard ItemRow.agree(row.details.category.words, first?.category.words),
-                ItemRow.agree(row.details.assignee, first?.assignee),
-                ItemRow.agree(row.details.shops, first?.shops)
-            else { continue }
-            table.close(index, of: thing)
-            edits += Mending.retiring(row.wishes.filter { $0.id.high != Self.unborn })
-            rows.append(row)
+        var cleared: [ItemRow] = []
+        for index in rows(matching: draft, in: .checked) {
+            let row = table.rows[index]
+            let first = cleared.first?.details
+            let agreesWithFirst =
+                ItemRow.agree(row.details.category.words, first?.category.words)
+                && ItemRow.agree(row.details.assignee, first?.assignee)
+                && ItemRow.agree(row.details.shops, first?.shops)
+            guard !row.id.isPlaceholder, agreesWithFirst else { continue }
+            table.close(index, of: draft.thing)
+            edits += Mending.retiring(row.wishes.filter { !$0.id.isPlaceholder })
+            cleared.append(row)
         }
-        return rows
+        return cleared
     }
 
-    /// The wish that says already what the draft asks for: one that repeats, one that the same words
-    /// have recalled, or enough for a template.
-    private func host(for draft: ItemDraft, in row: ItemRow) -> Wish? {
-        let (amount, known) = (draft.said.amount, row.details)
-        guard draft.note.isBlank || !known.note.isBlank else { return nil }
-        let wishes = row.wishes.prefix(Self.lookedAtMax)
-        let isResting = row.state == .resting && row.amounts.first == amount
-        let isEnough =
-            (isResting || draft.origin != nil && row.id.high != Self.unborn)
-            && row.has(atLeast: amount)
-        if known.repetition != nil {
-            return amount == nil || isEnough ? wishes.first { $0.draft.repetition != nil } : nil
+    /// Otherwise the fifth egg of a row that was lowered to 4 would count against the new wish.
+    private mutating func putBackSurplus(inRowsMatching draft: ItemDraft) {
+        for index in rows(matching: draft, in: .open) {
+            for edit in table.rows[index].puttingBackSurplus where !edit.id.isPlaceholder {
+                edits.append(edit)
+                table.rows[index].count(edit)
+            }
         }
-        guard draft.repetition == nil, draft.due == nil || known.due != nil else { return nil }
-        if amount != nil { return isEnough ? wishes.first { $0.draft.said.amount != nil } : nil }
-        return wishes.first { Recall.isKept(in: $0.draft) }
     }
 
-    /// Records the wish without an amount of its own. What repeats is wanted now.
-    private mutating func second(_ host: Wish, in index: Int, with draft: ItemDraft) -> Place {
-        guard host.id.high != Self.unborn else { return place(host.id) }
-        let day = draft.due ?? author.today
-        edits += table.rows[index].each { $0.waking(on: day) }.filter { $0.id.high != Self.unborn }
-        var wish = draft
-        wish.say(draft.said.name, nil)
-        (wish.due, wish.repetition, wish.origin, wish.within) = (nil, nil, nil, host.identity)
-        if yieldsCategory(draft) { wish.category = table.rows[index].details.category }
-        if replaceOwn(in: index, by: wish, within: host.identity) == nil {
-            table.rows[index].wishes.append(Wish(id: unbornID, wish))
-            fresh.append((wish, nil))
-        }
-        return .entry(host.id)
+    // MARK: New entries
+
+    var nextPlaceholderID: EntryID { EntryID(placeholder: newEntries.count) }
+
+    func place(of id: EntryID) -> Place {
+        id.isPlaceholder && id.low < newEntries.count ? .newEntry(Int(id.low)) : .entry(id)
     }
 
-    /// A person's plain wish takes the place of their earlier one, with its details. It is a new
-    /// entry all the same, since somebody may be ticking the old one.
-    private mutating func replaceOwn(in index: Int, by draft: ItemDraft, within: EntryID?) -> Place?
-    {
-        let own = table.rows[index].wishes.suffix(Self.lookedAtMax).lastIndex {
-            (author.owns($0) || $0.id.high == Self.unborn) && $0.draft.said.amount == nil
-                && $0.draft.repetition == nil && $0.draft.acquired == 0 && $0.draft.recipe.isBlank
-                && (draft.isCategoryGuessed || !$0.draft.isCategoryGuessed)
-                && (within == nil || $0.draft.isSeconding && $0.draft.within == within)
-        }
-        guard let own else { return nil }
-        let old = table.rows[index].wishes[own]
-        table.rows[index].details.complete(with: draft)
-        if case .fresh(let made) = place(old.id) {
-            fresh[made].draft.complete(with: draft)
-            return .fresh(made)
-        }
-        var wish = old.draft.loose
-        wish.complete(with: draft)
-        (wish.origin, wish.within, wish.target) = (old.identity, within ?? .zero, nil)
-        table.rows[index].wishes[own] = Wish(id: unbornID, wish)
-        edits.append(EntryEdit(id: old.id, changes: nil))
-        fresh.append((wish, old.id))
-        return .fresh(fresh.count - 1)
-    }
-
-    private var unbornID: EntryID { EntryID(high: Self.unborn, low: UInt64(fresh.count)) }
-
-    private func place(_ id: EntryID) -> Place {
-        id.high == Self.unborn && id.low < fresh.count ? .fresh(Int(id.low)) : .entry(id)
-    }
-
-    private mutating func make(_ draft: ItemDraft, inPlaceOf old: EntryID? = nil) -> Place {
-        table.insert(Wish(id: unbornID, draft))
-        fresh.append((draft, old))
-        return .fresh(fresh.count - 1)
+    mutating func insert(_ draft: ItemDraft, inPlaceOf old: EntryID? = nil) -> Place {
+        table.insert(Wish(id: nextPlaceholderID, draft))
+        newEntries.append((draft, old))
+        return .newEntry(newEntries.count - 1)
     }
 }
 
+extension EntryID {
+    /// The id of a wish that is not stored yet, by its index in `Adding.newEntries`.
+    init(placeholder index: Int) { self.init(high: .max, low: UInt64(index)) }
+
+    var isPlaceholder: Bool { high == .max }
+}
+
+extension ItemDraft {
+    /// Only for a draft that is being added.
+    var isFromTemplate: Bool { origin != nil }
+}
+
 extension ItemRow {
-    fileprivate func has(atLeast amount: Amount?) -> Bool {
-        guard let wanted = amount.map({ Sum($0) }) else { return true }
-        guard let listed = sum(like: wanted) else { return false }
-        return listed.amount.high.times(listed.unit.size)
-            >= wanted.amount.high.times(wanted.unit.size).plus(listed.taken)
-    }
-
-    /// What a template's line has to ask for, if it joins this row. Nil for its own amount.
-    fileprivate func lacking(_ amount: Amount, for line: ItemDraft) -> Amount? {
-        var wanted = Sum(amount)
-        guard details.note.words == line.note.words, details.due == line.due,
-            details.repetition == line.repetition, let listed = sum(like: wanted),
-            let size = wanted.size, let there = listed.size
-        else { return nil }
-        let rest = size.plus(listed.taken) - there
-        wanted.add(listed)
-        return rest > 0 && rest != size ? wanted.amount(of: rest) : nil
-    }
-
-    private func sum(like other: Sum) -> Sum? {
-        sums.first { $0.unit.dimension == other.unit.dimension }
+    /// Follows an edit that takes or puts back.
+    fileprivate mutating func count(_ edit: EntryEdit) {
+        guard let index = wishes.firstIndex(where: { $0.id == edit.id }) else { return }
+        for case .add(.quantity, let count) in edit.changes ?? [] {
+            wishes[index].draft.acquired = wishes[index].draft.acquired.plus(count)
+        }
+        if wishes.count == 1 { details.acquired = wishes[0].draft.acquired }
     }
 }

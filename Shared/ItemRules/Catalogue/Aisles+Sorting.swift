@@ -1,6 +1,6 @@
 package import PlainText
 
-/// Categories for clients that may not know the person's language.
+/// Finds categories by the items of a list, and by the catalogue.
 extension Aisles {
     /// Gives each draft without a category that of a listed item of the same thing, or else its aisle.
     ///
@@ -8,44 +8,48 @@ extension Aisles {
     /// - Parameter languages: those of its items.
     package static func sorting(
         _ drafts: [ItemDraft], among items: [(name: Text, category: Text?)],
-        kind: ListKind = .unspecified, languages: [Language] = []
-    )
-        -> [ItemDraft]
-    {
+        kind: ListKind = .unspecified, languages: [Language] = [],
+        elsewhere: (Text) -> Text? = { _ in nil }
+    ) -> [ItemDraft] {
         var drafts = drafts
-        let unsorted = drafts.indices.filter { drafts[$0].category == nil }
+        let unsorted = drafts.indices.filter { drafts[$0].category.isNil }
         let things = unsorted.map { Sameness.thing(drafts[$0].said.name) }
         let listed = categories(of: Set(things), among: items)
         for (index, thing) in zip(unsorted, things) {
             drafts[index].category = listed[thing]?.string
         }
-        guard drafts.contains(where: { $0.category == nil }) else { return drafts }
+        guard drafts.contains(where: { $0.category.isNil }) else { return drafts }
 
         var seen: Set<Text> = []
         let used = items.compactMap({ $0.category?.nonEmpty }).filter { seen.insert($0).inserted }
         let spoken = language(of: used)
         var all: [Text?] = []
-        for index in unsorted where drafts[index].category == nil {
+        for index in unsorted where drafts[index].category.isNil {
             let typist = Language.named(drafts[index].language.words) ?? .typist
             let find = { (name: Text) in
                 typist.flatMap { Catalogue.find(name, in: [$0], others: [.english]) }
                     ?? guess(name, spoken, languages)
             }
-            guard let good = find(drafts[index].said.name) else { continue }
-            if all.isEmpty {
-                let shops = isShopping(items) { find($0) != nil }
-                all = categories(
-                    used: used, isShopping: shops, spoken ?? typist ?? good.language, kind: kind)
+            let remembered = elsewhere(drafts[index].thing)
+            if let remembered, !isHeading(remembered) {
+                drafts[index].category = remembered.nonEmpty?.string
+                continue
             }
-            (drafts[index].category, drafts[index].language) = (
-                all[good.aisle]?.string, good.language.itemTag
-            )
+            let good = find(drafts[index].said.name)
+            guard let aisle = remembered.flatMap(named) ?? good?.aisle else { continue }
+            if all.isEmpty {
+                let isForShopping = kind == .shopping || isShopping(items) { find($0) != nil }
+                let language = spoken ?? typist ?? good?.language ?? .english
+                all = categories(used: used, isShopping: isForShopping, language, kind: kind)
+            }
+            drafts[index].category = all[aisle]?.string
+            if let good { drafts[index].language = good.language.itemTag }
         }
         return drafts
     }
 
     /// For each thing the category of its last item that has one.
-    private static func categories(of things: Set<Text>, among items: [Listed]) -> [Text: Text] {
+    static func categories(of things: Set<Text>, among items: [Listed]) -> [Text: Text] {
         let initials = Set(things.compactMap({ $0.bytes.first }))
         var found: [Text: Text] = [:]
         for (name, category) in items.reversed() {

@@ -2,36 +2,41 @@ package import PlainText
 
 /// Which category an item gets by itself. Aisles are numbered in the usual order of a shop.
 package enum Aisles {
-    /// Guesses the categories that the drafts lack.
+    /// Guesses the categories that the drafts lack. The first of these decides: the category that was
+    /// chosen for a listed item of the same thing, that of its product, that of any listed item of the
+    /// thing, the one from the person's other lists, and the catalogue.
+    ///
+    /// - Parameter wishes: at least those for the same things, the first of each category, and the
+    ///   `latestMax` last ones.
+    /// - Parameter elsewhere: the category of a thing on other lists, or empty if it is to have none.
     package static func sorting(
         _ drafts: [ItemDraft], beside wishes: [Wish], knowing products: Products = Products([]),
-        kind: ListKind = .unspecified
+        kind: ListKind = .unspecified, elsewhere: (Text) -> Text? = { _ in nil }
     ) -> [ItemDraft] {
         guard kind.has(.products) else { return drafts }
-        let chosen = drafts.map { $0.category ?? products.named($0.said.name)?.details.category }
+        let unsorted = drafts.indices.filter { drafts[$0].category.isNil }
+        let listed = wishes.map { (name: $0.draft.said.name, category: $0.draft.category.words) }
+        let chosen = categories(
+            of: Set(unsorted.map { drafts[$0].thing }),
+            among: zip(listed, wishes).map { ($0.name, $1.draft.chosenCategory) })
+
         var known = drafts
-        for index in known.indices { known[index].category = chosen[index] }
-        let tags = wishes.suffix(latestMax).compactMap { $0.draft.language }
-        var sorted = sorting(
-            known,
-            among: wishes.map { (name: $0.draft.said.name, category: $0.draft.category.words) },
-            kind: kind, languages: Language.all.filter { $0.itemTag.map(tags.contains) == true })
-        for index in sorted.indices where chosen[index]?.isEmpty == true {
-            sorted[index].category = drafts[index].category
+        for index in unsorted {
+            let product = products.named(drafts[index].said.name)
+            known[index].category = chosen[drafts[index].thing]?.string ?? product?.details.category
         }
-        for index in sorted.indices where drafts[index].category == nil {
+        let tags = wishes.suffix(latestMax).compactMap { $0.draft.language.words }
+        let languages = Language.all.filter { $0 != .english && tags.contains($0.code) }
+        var sorted = sorting(
+            known, among: listed, kind: kind, languages: languages, elsewhere: elsewhere)
+        for index in unsorted {
+            sorted[index].category = sorted[index].category.words?.string
             sorted[index].isCategoryGuessed = !kind.has(.guesses)
         }
         return sorted
     }
 
     package typealias Listed = (name: Text, category: Text?)
-
-    package enum Choice {
-        case aisle(Int)
-        /// A person's own word.
-        case own(Text)
-    }
 
     /// How many of the latest items tell what a list is for.
     package static let latestMax = 200
@@ -72,7 +77,7 @@ package enum Aisles {
     /// The category for each aisle on a list that has the categories `used`: the list's own name for
     /// it, in whichever language, or else its heading. A list without a kind gets no new headings if it is not for
     /// shopping, or if it has categories and none of them is an aisle.
-    package static func categories(
+    static func categories(
         used: [Text], isShopping: Bool, _ language: Language, kind: ListKind = .unspecified
     ) -> [Text?] {
         let guesses =
@@ -83,12 +88,11 @@ package enum Aisles {
         return all
     }
 
-    /// - Parameter own: the category that the person gave this name before; empty if they want none.
-    package static func choice(for name: Text, own: Text?, find: (Text) -> Catalogue.Good?)
-        -> Choice?
-    {
-        guard let own else { return find(name).map { .aisle($0.aisle) } }
-        return isHeading(own) ? named(own).map { .aisle($0) } : own.nonEmpty.map { .own($0) }
+    /// Whether the category is the heading that the catalogue gives the item.
+    static func isUsual(_ category: Text, for item: ItemDraft) -> Bool {
+        guard let heading = language(ofHeading: category) else { return false }
+        let languages = [Language.named(item.language.words) ?? heading, heading, .english]
+        return Catalogue.find(item.said.name, in: languages, others: [])?.aisle == named(category)
     }
 }
 

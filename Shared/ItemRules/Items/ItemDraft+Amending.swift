@@ -29,7 +29,9 @@ extension ItemDraft {
         var new = earlier
         new.amendedBy = amendedBy
         new.sign(author)
-        guard target ?? 0 == new.target ?? 0, unit.words == new.unit.words else {
+        // A count that goes on also gets what an offline device takes meanwhile.
+        let keepsCount = target ?? 0 == new.target ?? 0 || new.said.amount != nil
+        guard keepsCount, unit.words == new.unit.words else {
             return amending(to: new, acquired: new.acquired)
         }
         let taken = new.acquired.plus(acquired.times(-1))

@@ -63,7 +63,10 @@ extension ItemDraft {
     /// Takes the note, category, shops, photo, person and dates that it lacks.
     mutating func complete(with other: ItemDraft) {
         if note.isBlank { note = other.note }
-        if category.isBlank { category = other.category }
+        if category.isBlank {
+            category = other.category
+            if !category.isBlank { isCategoryGuessed = other.isCategoryGuessed }
+        }
         (time, turns) = (time ?? other.time, turns ?? other.turns)
         (assignee, due) = (assignee ?? other.assignee, due ?? other.due)
         if shops == nil { shops = other.shops }
@@ -91,6 +94,7 @@ extension ItemDraft {
             (.weekdays, repetition?.weekdays), (.photo, photo?.hex), (.time, time?.text),
             (.turns, turns?.text(on: due)), (.recipe, recipe), (.pasted, isPasted ? "1" : nil),
             (.guessedCategory, isCategoryGuessed ? "1" : nil), (.language, language),
+            (.section, section), (.aisle, aisle), (.calendarProperties, calendarProperties),
         ]
     }
 

@@ -8,6 +8,7 @@ package struct ItemDraft: Hashable, Sendable {
     private struct Values: Hashable {
         var (name, acquired, checked) = ("", Int64(0), false)
         var unit, note, category, series, amendedBy, recipe, language: String?
+        var section, aisle, calendarProperties: String?
         var (isCategoryGuessed, isPasted) = (false, false)
         var time: TimeOfDay?
         var turns: Turns?
@@ -103,6 +104,21 @@ package struct ItemDraft: Hashable, Sendable {
     package var language: String? {
         get { box.values.language }
         set { unshared().values.language = newValue }
+    }
+    /// As `Field.section`. `KindConversion` sets it, like the next one.
+    package var section: String? {
+        get { box.values.section }
+        set { unshared().values.section = newValue }
+    }
+    /// As `Field.aisle`.
+    package var aisle: String? {
+        get { box.values.aisle }
+        set { unshared().values.aisle = newValue }
+    }
+    /// The lines of iCalendar that have no field, such as alarms.
+    package var calendarProperties: String? {
+        get { box.values.calendarProperties }
+        set { unshared().values.calendarProperties = newValue }
     }
     /// See `Series`.
     package var series: String? {

@@ -133,8 +133,8 @@ package enum Undo {
         let (made, has) = (after.texts, now.texts)
         for (index, (field, text)) in before.texts.enumerated()
         where field != .name && field != .unit && field != .within {
-            if text.words != made[index].text.words, has[index].text.words == made[index].text.words
-            {
+            let wasChanged = !field.holdsSame(text, made[index].text)
+            if wasChanged, field.holdsSame(has[index].text, made[index].text) {
                 let isGuess = field == .category && after.isCategoryGuessed
                 // Somebody else has chosen a category since.
                 if field == .guessedCategory, now.category.words != after.category.words {
@@ -172,6 +172,13 @@ package enum Undo {
         else { return nil }
         finest.add(less)
         return finest.amount(of: max(0, size - taken))
+    }
+}
+
+extension Field {
+    /// An empty text is the same as none, except for `section`.
+    fileprivate func holdsSame(_ one: String?, _ other: String?) -> Bool {
+        one.words == other.words && (self != .section || one.isNil == other.isNil)
     }
 }
 

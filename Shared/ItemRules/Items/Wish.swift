@@ -24,6 +24,9 @@ package struct Wish: Sendable {
         )
         (draft.isCategoryGuessed, draft.isPasted) = (item.isCategoryGuessed, item.isPasted)
         draft.language = item.language
+        draft.section = item.section
+        draft.aisle = item.aisle
+        draft.calendarProperties = item.calendarProperties
         draft.origin = item.origin.flatMap { EntryID(hex: $0) }
         draft.within = item.within.flatMap { EntryID(hex: $0) }
         draft.author = item.author.flatMap { ReplicaID(hex: $0) }

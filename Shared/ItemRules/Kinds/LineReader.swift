@@ -40,6 +40,13 @@ package struct LineReader: Sendable {
         return kind.has(.amounts) ? ItemDraft(line: line) : ItemDraft(name: line.string)
     }
 
+    /// The same for text that turns out to be one item.
+    package func items(_ text: Text, isRecipe: Bool?, hasOwnDate: Bool) -> PastedItems {
+        let read = items(text, isRecipe: isRecipe)
+        let hasTwoDates = hasOwnDate && read.drafts.count == 1 && read.drafts[0].due != nil
+        return hasTwoDates ? PastedItems([item(text, hasOwnDate: true)]) : read
+    }
+
     /// - Parameter isRecipe: nil if the person has not said.
     package func items(_ text: Text, isRecipe: Bool? = nil) -> PastedItems {
         if kind.has(.guesses) { return PastedItems(ItemDraft.all(typed: text, today: today)) }
@@ -92,17 +99,18 @@ package struct PastedItems: Sendable {
 
     package init(_ recipe: Recipe, servings: Int64?, for kind: ListKind) {
         self.recipe = recipe
-        for var draft in recipe.ingredients(for: servings) {
-            if !kind.has(.servings) {
-                (draft.recipe, draft.category, draft.checked) = (
-                    (recipe.name ?? "Recipe").string, nil, false
-                )
-                draft.isPasted = true
-            }
+        let conversion = KindConversion(
+            from: .recipe, named: recipe.name ?? "", to: kind, named: "")
+        for var ingredient in recipe.ingredients(for: servings) {
+            // “For the sauce” is no section of a list on which several recipes meet.
+            if kind != .recipe { ingredient.category = nil }
+            var draft = conversion.copy(ingredient)
+            // Adding it guesses its aisle, unless the person chooses one.
+            draft.isCategoryGuessed = false
             if kind.has(.products), Recipe.isTapWater(draft) {
                 unbought.append(draft)
             } else {
-                drafts.append(draft.named(for: kind))
+                drafts.append(draft)
             }
         }
     }
@@ -122,7 +130,7 @@ extension ItemDraft {
     /// Cans of something that is sold fresh are another product: “3 cans peaches (canned)”.
     package func named(for kind: ListKind) -> ItemDraft {
         let (name, unit) = (said.name, storedUnit.one)
-        guard kind.has(.takesRecipes),
+        guard kind == .shopping,
             var word = Self.preserves.first(where: { $0.unit == unit })?.word,
             let good = Catalogue.first({ $0.find(name) }),
             Self.freshAisles.has(Catalogue.aisles[good.aisle].0)

@@ -6,7 +6,6 @@ package enum ListKind: Int, CaseIterable, Sendable {
     case unspecified
     case shopping, tasks, packing, recipe
 
-    /// The app's `core/kinds.ts` has their names in this order.
     package enum Trait: Int, Sendable {
         /// Lines are read for an amount.
         case amounts

@@ -63,6 +63,12 @@ package final class Language: Equatable, Sendable {
         return all.first { $0.code.caseless == tag.caseless } ?? named(tag.cut(atLast: "-")?.head)
     }
 
+    /// The typist's, unless the name is that of a good in English. Nil if the typist's is not known.
+    package static func ofTyped(_ name: Text) -> Language? {
+        guard let typist, typist != english else { return typist }
+        return Catalogue.find(name, in: [typist, english], others: [])?.language ?? typist
+    }
+
     /// For `ItemDraft.language`.
     package var itemTag: String? { index == 0 ? nil : code.string }
 

@@ -1,5 +1,5 @@
 package import ListCRDT
-internal import PlainText
+package import PlainText
 
 /// What wishes become on another list.
 package struct Transfer: Sendable {
@@ -9,28 +9,42 @@ package struct Transfer: Sendable {
         let shops: [ShopView]
         let members: [UserID]
         let kind: ListKind
+        let name: Text
 
         package init(
-            _ id: DocumentID, shops: [ShopView], members: [UserID], kind: ListKind = .unspecified
+            _ id: DocumentID, shops: [ShopView], members: [UserID], kind: ListKind = .unspecified,
+            name: Text = ""
         ) {
-            (self.id, self.shops, self.members, self.kind) = (id, shops, members, kind)
+            self.id = id
+            self.shops = shops
+            self.members = members
+            self.kind = kind
+            self.name = name
         }
-
     }
 
     private let source, target: Side
+    private let conversion: KindConversion
 
     package init(from source: Side, to target: Side) {
-        (self.source, self.target) = (source, target)
+        self.source = source
+        self.target = target
+        conversion = KindConversion(
+            from: source.kind, named: source.name, to: target.kind, named: target.name)
     }
 
     /// The new entries of a copy, at least one. They add to what the list has.
-    package func copies(of row: ItemRow) -> [ItemDraft] { row.summed.map { carried($0.draft) } }
+    package func copies(of row: ItemRow) -> [ItemDraft] {
+        row.copies.map { conversion.copy(translated($0)) }
+    }
+
+    /// What a moved wish says on the target.
+    package func carried(_ wish: Wish) -> ItemDraft { conversion.carry(translated(wish.draft)) }
 
     /// What a template asks for, for `Adding`. Two people who use it at once make twins.
     package func lines(ofTemplate wishes: [Wish], today: CivilDate) -> [ItemDraft] {
         Self.afresh(wishes, today: today, kind: source.kind).map { wish in
-            var draft = carried(wish.draft)
+            var draft = conversion.copy(translated(wish.draft))
             // Not the id that the wish would have after a move.
             draft.origin = EntryID(high: ~wish.id.high, low: id(of: wish.id).low)
             return draft
@@ -41,48 +55,77 @@ package struct Transfer: Sendable {
     package static func afresh(_ wishes: [Wish], today: CivilDate, kind: ListKind = .unspecified)
         -> [Wish]
     {
-        var open = wishes
-        for index in open.indices {
-            (open[index].draft.checked, open[index].draft.acquired, open[index].draft.series) = (
-                false, 0, nil
-            )
-        }
-        return ItemRow.all(open, today: today, kind: kind).flatMap { $0.summed }
+        ItemRow.all(withoutProgress(wishes), today: today, kind: kind).flatMap { $0.summed }
     }
 
-    /// Retires the ticked rows of the target whose things arrive. A ticked row that is moved joins them.
-    package func makingRoom(
-        for wishes: [Wish], among there: [Wish], isCopy: Bool, by author: Author
-    )
-        -> [EntryEdit]
-    {
-        let arriving = wishes.filter { isCopy || !$0.draft.checked }
-        return Adding.makingRoom(
-            for: arriving.map { carried($0.draft) }, among: there, kind: target.kind, by: author)
+    /// The items of a list's duplicate.
+    package static func duplicates(
+        of wishes: [Wish], keepingProgress: Bool, today: CivilDate, kind: ListKind
+    ) -> [ItemDraft] {
+        let wishes = keepingProgress ? wishes : withoutProgress(wishes)
+        return ItemRow.all(wishes, today: today, kind: kind).flatMap { $0.copies }
+    }
+
+    private static func withoutProgress(_ wishes: [Wish]) -> [Wish] {
+        wishes.map { old in
+            var wish = old
+            wish.draft.checked = false
+            wish.draft.acquired = 0
+            wish.draft.series = nil
+            return wish
+        }
     }
 
     /// The edit of the target that moves a wish there; the caller adds a position. The wish keeps
     /// its stamps, and its id is the same whoever moves it, so two moves merge like two edits.
     ///
-    /// - Parameter earlier: the wish as it left the target, if its move is undone.
-    package func moving(_ wish: Wish, backTo earlier: Wish? = nil) -> EntryEdit {
-        var (edit, changes) = (following(wish), [FieldChange.set(.arrived, .null)])
-        if let was = earlier?.draft {
-            let left = Transfer(from: target, to: source).carried(was)
-            if was.shops != nil, wish.draft.shops == left.shops {
-                changes.append(.text(.shops, was.shops?.text))
-            }
-            if was.assignee != nil, wish.draft.assignee == left.assignee {
-                changes.append(.assignee(was.assignee))
-            }
-        }
-        edit.changes = changes
+    /// - Parameter carried: the result of `carried(_:)`, with its aisle guessed.
+    package func moving(_ wish: Wish, as carried: ItemDraft) -> EntryEdit {
+        var edit = adopting(wish)
+        edit.changes = [.set(.arrived, .null)] + wish.draft.changes(carriedAs: carried)
         return edit
     }
 
-    /// Merges a wish into the one that has moved already.
+    /// Undoes a move. The wish gets back what it lost on its way, unless somebody has changed that.
+    ///
+    /// - Parameter earlier: the wish as it left the target.
+    package func moving(_ wish: Wish, backTo earlier: Wish) -> EntryEdit {
+        let was = earlier.draft
+        let arrived = Transfer(from: target, to: source).carried(earlier)
+        var restored = conversion.carry(wish.draft)
+        if wish.draft.chosenCategory == arrived.chosenCategory {
+            restored.category = was.category
+            restored.isCategoryGuessed = was.isCategoryGuessed
+            restored.section = was.section
+            restored.aisle = was.aisle
+        }
+        let hasGuessForNewName = restored.isCategoryGuessed && wish.draft.thing != was.thing
+        if hasGuessForNewName || restored.needsAisle { restored.category = wish.draft.category }
+        restored.recipe = was.recipe
+        restored.isPasted = was.isPasted
+
+        var edit = moving(wish, as: restored)
+        if was.shops != nil, wish.draft.shops == arrived.shops {
+            edit.changes?.append(.text(.shops, was.shops?.text))
+        }
+        if was.assignee != nil, wish.draft.assignee == arrived.assignee {
+            edit.changes?.append(.assignee(was.assignee))
+        }
+        return edit
+    }
+
+    /// Merges a wish into the one that has moved already. A section that it has got since is no aisle either.
     package func following(_ wish: Wish) -> EntryEdit {
-        let draft = carried(wish.draft)
+        var edit = adopting(wish)
+        let section = carried(wish).section
+        if !wish.draft.isCategoryGuessed, !section.isNil {
+            edit.changes = [.text(.section, section)]
+        }
+        return edit
+    }
+
+    private func adopting(_ wish: Wish) -> EntryEdit {
+        let draft = translated(wish.draft)
         let translated: [FieldChange] = [
             .assignee(draft.assignee), .text(.shops, draft.shops?.text),
             .text(.origin, draft.origin.map { id(of: $0).hex }),
@@ -107,7 +150,8 @@ package struct Transfer: Sendable {
 
     package func id(of wish: EntryID) -> EntryID { wish.moved(from: source.id, to: target.id) }
 
-    private func carried(_ given: ItemDraft) -> ItemDraft {
+    /// With the members and the shops of the target.
+    private func translated(_ given: ItemDraft) -> ItemDraft {
         var draft = given
         draft.assignee = target.members.first { $0 == given.assignee }
         let names = source.shops.filter { given.shops?.ids.contains($0.id) == true }.compactMap {

@@ -10,10 +10,11 @@ package struct Recipe: Sendable {
 
     package init(name: Text?) { self.name = name }
 
-    package init(_ list: ListView, today: CivilDate) {
-        (name, servings) = (Text(list.name), list.settings.servings)
-        ingredients = Transfer.afresh(list.items.map(Wish.init), today: today, kind: list.kind).map
-        { $0.draft }
+    /// The recipe that a list keeps.
+    package init(name: Text, servings: Int64?, wishes: [Wish], today: CivilDate) {
+        self.name = name
+        self.servings = servings
+        ingredients = Transfer.afresh(wishes, today: today, kind: .recipe).map { $0.draft }
     }
 
     /// Those of a list that keeps it.

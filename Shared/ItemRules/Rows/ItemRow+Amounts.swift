@@ -77,6 +77,7 @@ extension ItemRow {
         var given = [Amount?](repeating: nil, count: wishes.count)
         for (term, amount) in shares { for member in term.members { given[member] = amount } }
         let host = wishes[shares[0].term.members[0]].identity
+        let hosts = shares.map { wishes[$0.term.members[0]].identity }
         for index in drafts.indices {
             let (name, before) = drafts[index].said
             if let share = given[index] {
@@ -86,7 +87,8 @@ extension ItemRow {
                 if before == nil, share.high > 0 { drafts[index].within = nil }
             } else {
                 if before != nil { (drafts[index].name, drafts[index].target) = (name.string, 0) }
-                if wishes[index].identity != host { drafts[index].within = host }
+                let hasHost = before == nil && drafts[index].within.map(hosts.contains) == true
+                if wishes[index].identity != host, !hasHost { drafts[index].within = host }
             }
         }
         return drafts

@@ -6,6 +6,8 @@ package enum RowAction: Sendable {
     case tick
     /// With `anew`, what was acquired in whole is wanted in whole again.
     case untick(anew: Bool)
+    /// Unticks it, and nothing of it counts as acquired.
+    case startAgain
     /// Counts so many of the row's unit as acquired, or puts them back.
     case take(Int64)
     /// The same within 0 and the target. Taking the last ticks the row.
@@ -36,6 +38,7 @@ extension ItemRow {
         case .untick(let anew):
             let isComplete = counted.map { $0.acquired >= $0.target } ?? false
             return each { $0.unticking(on: author.today, anew: anew && isComplete) }
+        case .startAgain: return each { $0.startingAgain(on: author.today) }
         case .take(let count): return taking(count)
         case .pick(let count):
             guard let whole = counted else { return [] }
@@ -55,6 +58,14 @@ extension ItemRow {
         }
     }
 
+    /// What was taken beyond its amount, as after it was lowered, is put back.
+    var puttingBackSurplus: [EntryEdit] {
+        guard state == .open, wishes.contains(where: { $0.draft.acquired > 0 }), let counted,
+            counted.acquired > counted.target
+        else { return [] }
+        return taking(counted.target - counted.acquired)
+    }
+
     func each(_ changes: (ItemDraft) -> [FieldChange]) -> [EntryEdit] {
         wishes.map { EntryEdit(id: $0.id, changes: changes($0.draft)) }
             .filter { $0.changes?.isEmpty == false }
@@ -70,7 +81,7 @@ extension ItemRow {
             if draft.said.amount != wish.draft.said.amount { draft.sign(author) }
             let restarts = anew && (wishes.count == 1 || draft.acquired != 0)
             // An item that never had days gets no field for them.
-            let own = draft.rescheduling(details, today: author.today).filter {
+            let own = draft.completing(details, today: author.today).filter {
                 $0 != .set(.weekdays, .null) || draft.repetition?.days ?? 0 != 0
             }
             let changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own

@@ -26,7 +26,7 @@ package struct ItemRow: Sendable {
         -> [ItemRow]
     {
         let table = RowTable(wishes, today: today, kind: kind)
-        return kind.has(.takesRecipes) ? table.rowsByThing : table.rows
+        return kind == .shopping ? table.rowsByThing : table.rows
     }
 
     /// What a bare name can mean: rows of one thing are taken together, unless they contradict
@@ -51,7 +51,9 @@ package struct ItemRow: Sendable {
 
     init(_ wish: Wish, named name: Text, _ state: State, on kind: ListKind) {
         (self.state, wishes, self.name) = (state, [wish], name)
-        (details, sorter, listKind) = (wish.draft, wish.replica, kind)
+        details = wish.draft.shown(on: kind)
+        sorter = wish.replica
+        listKind = kind
     }
 
     mutating func join(_ wish: Wish, named spelling: Text) {
@@ -68,7 +70,10 @@ package struct ItemRow: Sendable {
         if details.recipe.words != wish.draft.recipe.words {
             (details.recipe, details.isPasted) = (nil, true)
         }
-        details.complete(with: wish.draft)
+        details.complete(with: wish.draft.shown(on: listKind))
+        if details.calendarProperties.isBlank {
+            details.calendarProperties = wish.draft.calendarProperties
+        }
     }
 
     /// Whether neither has a note, shop, person or date that contradicts the other's.
@@ -87,7 +92,9 @@ package struct ItemRow: Sendable {
                 && !Self.agree(details.category.words, wish.draft.category.words)
         }
         if listKind.has(.tasks) { return wish.task == .zero || wish.task != wishes[0].task }
-        if listKind.has(.sections) { return details.category.words != wish.draft.category.words }
+        if listKind.has(.sections) {
+            return details.category.words != wish.draft.shown(on: listKind).category.words
+        }
         return !Self.agree(details.chosenCategory, wish.draft.chosenCategory)
     }
 
@@ -138,6 +145,8 @@ package struct ItemRow: Sendable {
 }
 
 extension String? {
+    /// Comparing a string, even to nil, would bring Unicode's tables into WebAssembly.
+    package var isNil: Bool { map { _ in false } ?? true }
     var isBlank: Bool { self?.isEmpty ?? true }
     var words: Text? { flatMap { Text($0).nonEmpty } }
 }

@@ -6,7 +6,7 @@ extension ItemDraft {
 
     /// The changes with what follows from them: a time needs a date, and another date or repetition
     /// leaves it the same member's turn.
-    package func rescheduling(_ given: [FieldChange], today: CivilDate) -> [FieldChange] {
+    func rescheduling(_ given: [FieldChange], today: CivilDate) -> [FieldChange] {
         var changes = given
         func new(_ wanted: Field) -> Value? {
             for case .set(wanted, let value) in given { return value }

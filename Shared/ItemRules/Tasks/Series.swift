@@ -56,6 +56,11 @@ extension ItemDraft {
             + (anew && acquired != 0 ? [.setTarget(.quantity, target ?? 0)] : [])
     }
 
+    func startingAgain(on today: CivilDate) -> [FieldChange] {
+        let reset: [FieldChange] = acquired == 0 ? [] : [.setTarget(.quantity, target ?? 0)]
+        return unticking(on: today, anew: false) + reset
+    }
+
     /// Makes an item that repeats due on `day` for once, if it is due later. Its series goes on.
     func waking(on day: CivilDate) -> [FieldChange] {
         guard let repetition, let due, due > day else { return [] }

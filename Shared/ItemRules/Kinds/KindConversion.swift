@@ -1,0 +1,119 @@
+package import ListCRDT
+package import PlainText
+
+/// What an item becomes on a list of another kind. Moves, copies, templates, recipes, imports and a
+/// change of a list's kind all use it.
+package struct KindConversion: Sendable {
+    private let source, target: ListKind
+    private let sourceName, targetName: Text
+
+    package init(
+        from source: ListKind, named sourceName: Text, to target: ListKind, named targetName: Text
+    ) {
+        self.source = source
+        self.sourceName = sourceName
+        self.target = target
+        self.targetName = targetName
+    }
+
+    /// An item whose aisle is still to be guessed has `needsAisle`.
+    package func carry(_ item: ItemDraft) -> ItemDraft {
+        var draft = item
+        if source.has(.sections), target.has(.products) { leaveSection(&draft) }
+        if source.has(.products), target.has(.sections) { leaveAisle(&draft) }
+        if source == .recipe, target != .recipe {
+            draft.recipe = (sourceName.nonEmpty ?? "Recipe").string
+            draft.isPasted = true
+        } else if target == .recipe, draft.recipe.words == targetName {
+            draft.recipe = nil
+            draft.isPasted = false
+        }
+        return draft
+    }
+
+    /// The same for a new item, which may also get another name.
+    package func copy(_ item: ItemDraft) -> ItemDraft {
+        var draft = carry(item).shown(on: target)
+        draft.section = draft.section.words?.string
+        return source == target ? draft : draft.named(for: target)
+    }
+
+    /// What a wish needs if its own list changes its kind. Nil if it stays as it is.
+    ///
+    /// - Parameter carried: the result of `carry(_:)`, with its aisle guessed.
+    package static func edit(of wish: Wish, carriedAs carried: ItemDraft) -> EntryEdit? {
+        let changes = wish.draft.changes(carriedAs: carried)
+        return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
+    }
+
+    /// A section, such as a child's name, is no aisle. The item remembers it for its way back.
+    private func leaveSection(_ draft: inout ItemDraft) {
+        if let category = draft.chosenCategory {
+            let isAisle = category == draft.aisle.words || Aisles.isHeading(category)
+            if isAisle { return }
+        }
+        if !draft.isCategoryGuessed { draft.section = draft.category ?? "" }
+        draft.category = nil
+        draft.isCategoryGuessed = true
+    }
+
+    /// A chosen aisle becomes a section, and `shown(on:)` hides a guessed one.
+    private func leaveAisle(_ draft: inout ItemDraft) {
+        guard let category = draft.chosenCategory else { return }
+        // A list without a kind does not mark its guesses.
+        if source.has(.guesses), Aisles.isUsual(category, for: draft) {
+            draft.isCategoryGuessed = true
+        } else {
+            draft.aisle = category.string
+        }
+    }
+}
+
+extension ItemDraft {
+    package var needsAisle: Bool { isCategoryGuessed && category.isNil }
+
+    /// On a list with sections, a guessed aisle gives way to the item's former section, if any. This is
+    /// not stored, so it also holds for what a device adds before it learns of a change of kind.
+    package func shown(on kind: ListKind) -> ItemDraft {
+        guard isCategoryGuessed, kind.has(.sections) else { return self }
+        var draft = self
+        draft.category = section.words?.string
+        draft.isCategoryGuessed = false
+        draft.section = nil
+        return draft
+    }
+
+    /// What turns a stored item into its `carried` form. It never writes `category`, so that a choice
+    /// which somebody makes at the same time wins.
+    func changes(carriedAs carried: ItemDraft) -> [FieldChange] {
+        var changes: [FieldChange] = []
+        let hasNewSection =
+            section.isNil != carried.section.isNil
+            || section.words != carried.section.words
+        if hasNewSection {
+            changes.append(.text(.section, carried.section))
+        } else if isCategoryGuessed != carried.isCategoryGuessed {
+            changes.append(.text(.guessedCategory, carried.isCategoryGuessed ? "1" : nil))
+        }
+        let hasNewGuess = !isCategoryGuessed || category.words != carried.category.words
+        if carried.isCategoryGuessed, hasNewGuess {
+            changes.append(.text(.laterGuess, carried.category ?? ""))
+        }
+        if aisle.words != carried.aisle.words { changes.append(.text(.aisle, carried.aisle)) }
+        if recipe.words != carried.recipe.words { changes.append(.text(.recipe, carried.recipe)) }
+        if isPasted != carried.isPasted {
+            changes.append(.text(.pasted, carried.isPasted ? "1" : nil))
+        }
+        return changes
+    }
+
+    /// The changes with what follows from them, such as the date that a time needs.
+    package func completing(_ given: [FieldChange], today: CivilDate) -> [FieldChange] {
+        var changes = rescheduling(given, today: today)
+        // Otherwise a chosen category that equals the former section would count as a guess.
+        for case .set(.category, _) in given where !section.isNil {
+            changes.append(.text(.section, nil))
+        }
+        return changes
+    }
+}

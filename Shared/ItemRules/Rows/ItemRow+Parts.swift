@@ -1,0 +1,52 @@
+internal import ListCRDT
+internal import PlainText
+
+extension ItemRow {
+    /// For each of `summed`, the shares that different recipes, pasted text and people have in it.
+    package var parts: [[Wish]] {
+        let members = sums.map { $0.members }
+        return summed.enumerated().map { index, sum in
+            let wishes = index < members.count ? members[index].map { self.wishes[$0] } : wishes
+            let groups = Self.groupedBySource(wishes)
+            guard groups.count > 1 else { return [sum] }
+            return groups.compactMap { ItemRow(seen: $0)?.part(of: sum) }
+        }
+    }
+
+    /// The fewest new items that say the same, and still tell what is for which recipe.
+    package var copies: [ItemDraft] { parts.flatMap { $0.map { $0.draft } } }
+
+    /// The sum with the amount and the source of this row.
+    private func part(of sum: Wish) -> Wish {
+        let own = summed[0].draft
+        var part = sum
+        part.draft.say(sum.draft.said.name, own.said.amount)
+        part.draft.acquired = own.acquired
+        part.draft.recipe = wishes[0].draft.recipe
+        part.draft.isPasted = wishes[0].draft.isPasted
+        return part
+    }
+
+    /// A wish that was lowered to nothing goes with the first that has an amount, and so does a twin
+    /// with its twin. So the groups add up to the whole.
+    private static func groupedBySource(_ wishes: [Wish]) -> [[Wish]] {
+        let measured = wishes.filter { $0.draft.said.amount != nil }
+        let leading = measured.isEmpty ? wishes : measured
+        var groups: [[Wish]] = []
+        var groupBySource: [Text: Int] = [:]
+        var groupByIdentity: [EntryID: Int] = [:]
+        for wish in leading {
+            let source = Text(wish.draft.recipe ?? "") + (wish.draft.isPasted ? "+" : "-")
+            let twinGroup = wish.identity == .zero ? nil : groupByIdentity[wish.identity]
+            let index = twinGroup ?? groupBySource[source] ?? groups.count
+            if index == groups.count {
+                groups.append([])
+                groupBySource[source] = index
+            }
+            groupByIdentity[wish.identity] = index
+            groups[index].append(wish)
+        }
+        if !measured.isEmpty { groups[0] += wishes.filter { $0.draft.said.amount == nil } }
+        return groups
+    }
+}
