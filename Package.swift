@@ -344,7 +344,7 @@ let package = Package(
             .target(name: "RowLaws", path: "Tests/Rows/Laws", swiftSettings: settings),
             .target(
                 name: "RowChecker",
-                dependencies: ["CalDAVTasks", "MemoryStorage", "RowLaws"],
+                dependencies: ["CalDAVTasks", "GatewayLists", "MemoryStorage", "RowLaws"],
                 path: "Tests/Rows/Checker", swiftSettings: settings),
             tests("Rows", ["RowChecker", "RowLaws", "TestSupport"], in: "Rows/Checks"),
             tests("SocketIO", ["SocketIO"]),
@@ -416,7 +416,8 @@ let package = Package(
             tests(
                 "ReplicaStore",
                 [
-                    "ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "ReplicaCore",
+                    "ItemRules", "Larder", "ListCRDT", "ListFiles", "MemoryStorage", "PlainText",
+                    "ReplicaCore",
                     "ReplicaStore", "SyncProtocol", "TestSupport", grdb,
                 ]),
             .target(
@@ -454,10 +455,10 @@ let package = Package(
                 "Integration",
                 [
                     "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "LarderKit", "ListCRDT",
-                    "Redis",
+                    "MemoryStorage", "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", logging,
                 ],
-                excluding: ["OpenAPI"]),
+                excluding: ["OpenAPI", "SameRows/app.mjs", "SameRows/play-in-app"]),
             .executableTarget(
                 name: "larder-kit-0.4", dependencies: ["LarderKit"],
                 path: "Tests/Compatibility/KitProgram", packageAccess: false),

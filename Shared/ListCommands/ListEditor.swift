@@ -1,13 +1,10 @@
 package import ItemRules
 package import ListCRDT
 package import PlainText
-package import ReplicaCore
-
-/// Why a command has written nothing.
-package enum CommandError: Int64, Error { case tooManyItems, invalidAmount, shopExists, malformed }
+internal import ReplicaCore
 
 /// Runs list commands against a store. The host checks permissions, makes an editor for one
-/// transaction, calls commands, and then `commit()`. The commands are in the folders beside this file.
+/// transaction, calls `run` for each `ListCommand`, and then `commit()`.
 package final class ListEditor<Store: ListStore> {
     package var store: Store
     package let author: Author
@@ -72,6 +69,10 @@ package final class ListEditor<Store: ListStore> {
         return kind
     }
 
+    func name(of list: DocumentID) -> Text {
+        Text(store.entry(.head, in: list)?.shown[.name]?.text ?? "")
+    }
+
     func entries(of collection: DocumentCollection, in list: DocumentID) -> [(
         id: EntryID, fields: Fields
     )] {
@@ -98,7 +99,7 @@ package final class ListEditor<Store: ListStore> {
     }
 
     /// Changes or removes one entry, without any rule.
-    package func write(_ intent: Intent, to key: EntryKey, in list: DocumentID) {
+    func write(_ intent: Intent, to key: EntryKey, in list: DocumentID) {
         perform(EntryWrite(list: list, key: key, intent: intent))
     }
 

@@ -25,6 +25,7 @@ protocol TranscriptHost: AnyObject {
     func run(_ command: JSON) async throws -> UndoStep
     func undo(_ step: UndoStep, isRedo: Bool) async throws -> UndoStep
     func wishes(in list: DocumentID) async throws -> [Wish]
+    func kind(of list: DocumentID) async throws -> ListKind
     func outbox(of list: DocumentID) async throws -> [PendingOperation]
     func pack(_ exchange: Exchange) async throws -> Exchange
     func store(_ response: SyncResponse, to exchange: Exchange) async throws
@@ -44,7 +45,7 @@ final class MemoryHost: TranscriptHost {
 
     func run(_ command: JSON) throws -> UndoStep {
         try edit {
-            _ = try $0.run(command)
+            try $0.run(ListCommand(command), on: command["list"].id)
             return $0.undoStep
         }
     }
@@ -57,6 +58,8 @@ final class MemoryHost: TranscriptHost {
     }
 
     func wishes(in list: DocumentID) -> [Wish] { edit { $0.wishes(in: list) } }
+    func kind(of list: DocumentID) -> ListKind { memory.document(list).listKind }
+
     func outbox(of list: DocumentID) -> [PendingOperation] {
         memory.lists.filter { $0.standing.id == list }.flatMap(\.outbox)
     }
@@ -97,7 +100,9 @@ final class SQLiteHost: TranscriptHost {
 
     func run(_ command: JSON) async throws -> UndoStep {
         try await database.edit { [today] writer in
-            try writer.run(editing: [], today: today) { try $0.run(command) }
+            try writer.run(editing: [], today: today) {
+                try $0.run(ListCommand(command), on: command["list"].id)
+            }
             return writer.undoStep
         }
     }
@@ -109,6 +114,10 @@ final class SQLiteHost: TranscriptHost {
     func wishes(in list: DocumentID) async throws -> [Wish] {
         try await database.document(list)?.list.items.map(Wish.init) ?? []
     }
+    func kind(of list: DocumentID) async throws -> ListKind {
+        try await database.document(list)?.listKind ?? .unspecified
+    }
+
     func outbox(of list: DocumentID) async throws -> [PendingOperation] {
         try await database.edit { try $0.pending(of: list) }
     }

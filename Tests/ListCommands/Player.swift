@@ -23,7 +23,6 @@ struct Player {
     private var devices: [any TranscriptHost] = []
     private var (undos, redos): ([[UndoStep]], [[UndoStep]]) = ([[], []], [[], []])
     private var server = [documents[0]: Document(kind: .shelf)]
-    private var kinds: [DocumentID: ListKind] = [:]
     private var writes = SHA256()
 
     /// Returns the digest of all operations.
@@ -45,18 +44,13 @@ struct Player {
         let (device, lists) = (devices[who], Self.ids[parts[1]].map { [$0] } ?? Self.documents)
         if call == "sync" { return try await sync(device, lists) }
         clock.advance()
-        if let name = given["set"]["84"].string { kinds[lists[0]] = ListKind(named: name) }
-        let kind = kinds[lists[0]] ?? .unspecified
+        let kind = try await device.kind(of: lists[0])
         let rows = ItemRow.all(
             try await device.wishes(in: lists[0]), today: clock.today, kind: kind)
         switch call {
-        case "shows":
-            #expect(
-                rows.map {
-                    Self.words($0)
-                        + ($0.details.category.flatMap { kind.name == nil ? nil : " #\($0)" } ?? "")
-                } == given.all.compactMap(\.string),
-                "\(type(of: device)): \(line)")
+        case "shows", "details":
+            let shown = rows.map { call == "shows" ? Self.words($0) : Self.details($0) }
+            #expect(shown == given.all.compactMap(\.string), "\(type(of: device)): \(line)")
         case "undo":
             redos[who].append(try await device.undo(undos[who].removeLast(), isRedo: false))
         case "redo":
@@ -65,20 +59,13 @@ struct Player {
             let text = String(
                 repeating: given["text"].string ?? "", count: Int(given["times"].integer ?? 1))
             let named = try given["rows"].all.map { name in
-                try #require(rows.first { $0.name == name.text })
+                let row = rows.first { $0.name == name.text || Self.words($0) == name.string }
+                return try #require(row, "\(line)")
             }
             let command: [JSON.Member] = [
                 ("call", JSON(call)), ("list", JSON(lists[0].hex)),
                 ("rows", .array(named.map { JSON(ids: $0.ids) })),
-                (
-                    "drafts",
-                    .array(
-                        given["drafts"].elements
-                            ?? LineReader(kind, today: clock.today).items(Text(text)).drafts.map {
-                                JSON(draft: $0)
-                            }
-                    )
-                ),
+                ("text", given["text"].isNull ? .null : JSON(text)),
             ]
             let rest = (given.members ?? []).map { key, value in
                 (key, Self.ids[value.string ?? ""].map { JSON($0.hex) } ?? value)
@@ -89,14 +76,28 @@ struct Player {
 
     private static func words(_ row: ItemRow) -> String {
         let (amount, taken) = (row.counted, row.counted?.acquired ?? 0)
+        let isChosen = row.listKind != .unspecified && !row.details.isCategoryGuessed
+        let chosen = isChosen ? row.details.category : nil
+        let uneven = amount == nil ? row.amounts.map(\.words).joined(" + ").nonEmpty?.string : nil
         let head = [
-            row.state == .open ? nil : "✓", amount.map { "\($0.target)" }, amount?.unit,
+            row.state == .open ? nil : "✓", amount.map { "\($0.target)" }, amount?.unit, uneven,
             row.name.string,
         ]
         return [
             head.compactMap(\.self).joined(separator: " "), taken == 0 ? nil : "\(taken) taken",
             row.details.note,
-        ].compactMap(\.self).joined(separator: ", ")
+        ].compactMap(\.self).joined(separator: ", ") + (chosen.map { " #\($0)" } ?? "")
+    }
+
+    /// Also with a guessed aisle, the plan and the recipes.
+    private static func details(_ row: ItemRow) -> String {
+        let details = row.details
+        let parts = [
+            row.name.string, details.category.map { "#\($0)" }, details.due?.text,
+            details.time?.text,
+            details.repetition?.rule,
+        ]
+        return (parts.compactMap(\.self) + row.recipes.map { "for \($0)" }).joined(separator: " ")
     }
 
     private mutating func sync(_ device: any TranscriptHost, _ lists: [DocumentID]) async throws {

@@ -8,6 +8,13 @@ import Testing
 struct TranscriptTests {
     private static let folder = Checkout.file("Tests/ListCommands/transcripts")
 
+    private static func names() throws -> [String] {
+        let files = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+        return files.filter { $0.hasSuffix(".txt") && $0 != "start.txt" }.map {
+            String($0.dropLast(4))
+        }.sorted()
+    }
+
     private static func read(_ name: String) throws -> [[String]] {
         try String(contentsOf: folder.appending(path: name), encoding: .utf8)
             .split(separator: "\n\n").map { $0.split(separator: "\n").map(String.init) }
@@ -15,7 +22,7 @@ struct TranscriptTests {
 
     @Test(
         "Transcripts give the same rows and writes in memory and with SQLite",
-        arguments: ["items", "moves", "kinds"])
+        arguments: try names())
     func transcripts(name: String) async throws {
         var digests: [String] = []
         for transcript in try Self.read("\(name).txt") {

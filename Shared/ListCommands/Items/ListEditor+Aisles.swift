@@ -1,32 +1,49 @@
 internal import ItemRules
-package import ListCRDT
-package import PlainText
+internal import ListCRDT
+internal import PlainText
 internal import ReplicaCore
 
-/// A guessed aisle is guessed again for a new name. Call these before the rename, since conflicts are
-/// found in an item's last operation.
 extension ListEditor {
-    /// Guesses by the list's products and its latest items.
-    package func guessCategory(of ids: [EntryID], renamedTo name: Text, in list: DocumentID) {
-        replaceGuess(of: ids, in: list) {
-            let draft = ItemDraft(name: name.string)
-            let latest = wishes(
-                Array(store.itemIDs(for: nil, in: list).suffix(Aisles.latestMax)), in: list)
-            return Aisles.sorting(
-                [draft], beside: latest, knowing: store.products(for: [draft.thing], in: list),
-                kind: kind(of: list))[0].category
+    /// Guesses the aisle of each draft that has no category. An empty category means none.
+    ///
+    /// - Parameter wishes: those of the list, if they are not yet stored as they will be.
+    /// - Parameter isWanted: selects the drafts that are to get one.
+    func withAisles(
+        _ given: [ItemDraft], in list: DocumentID, beside wishes: [Wish]? = nil,
+        where isWanted: (ItemDraft) -> Bool = { _ in true }
+    ) -> [ItemDraft] {
+        var drafts = given
+        let unsorted = drafts.indices.filter { drafts[$0].category.isNil && isWanted(drafts[$0]) }
+        for index in drafts.indices where drafts[index].category?.isEmpty == true {
+            drafts[index].category = nil
         }
+        guard !unsorted.isEmpty, kind(of: list).has(.products) else { return drafts }
+
+        let things = unsorted.map { drafts[$0].thing }
+        let listed =
+            wishes
+            ?? store.wishesForGuessing(things, in: list).filter {
+                !moves.contains(ItemAddress(list, $0.id)) || item($0.id, in: list) != nil
+            }
+        let sorted = Aisles.sorting(
+            unsorted.map { drafts[$0] }, beside: listed,
+            knowing: store.products(for: things, in: list), kind: kind(of: list)
+        ) { store.categoryOnOtherLists(of: $0) }
+        for (index, draft) in zip(unsorted, sorted) { drafts[index] = draft }
+        return drafts
     }
 
-    func replaceGuess(of ids: [EntryID], in list: DocumentID, with guess: () -> String?) {
-        guard kind(of: list).has(.takesRecipes), let row = row(ids, in: list),
-            row.details.isCategoryGuessed
-        else { return }
-        let category = guess()
-        for wish in row.wishes where Text(wish.draft.category ?? "") != Text(category ?? "") {
-            write(
-                .change([.text(.laterGuess, category ?? "")]), to: EntryKey(.items, wish.id),
-                in: list)
+    /// A guessed aisle is guessed again for another thing's name. Call this before the rename, since conflicts are
+    /// found in an item's last operation.
+    func guessAisle(of row: ItemRow, renamedTo name: Text, in list: DocumentID) {
+        let renamed = ItemDraft(name: name.string)
+        let isOtherThing = renamed.thing != row.details.thing
+        guard kind(of: list) == .shopping, row.details.isCategoryGuessed, isOtherThing else {
+            return
+        }
+        let guess = withAisles([renamed], in: list)[0].category ?? ""
+        for wish in row.wishes where Text(wish.draft.category ?? "") != Text(guess) {
+            write(.change([.text(.laterGuess, guess)]), to: EntryKey(.items, wish.id), in: list)
         }
     }
 }

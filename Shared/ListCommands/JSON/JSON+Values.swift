@@ -27,6 +27,9 @@ extension JSON {
         draft.turns = self["turns"].string.flatMap { Turns($0, on: draft.due, draft.repetition) }
         (draft.isCategoryGuessed, draft.isPasted) = (self["guessed"].isTrue, self["pasted"].isTrue)
         draft.language = self["language"].string
+        draft.section = self["section"].text?.string
+        draft.aisle = self["aisle"].string
+        draft.calendarProperties = self["calendarProperties"].string
         return draft
     }
 
@@ -44,6 +47,8 @@ extension JSON {
             ("recipe", JSON(draft.recipe)),
             ("guessed", JSON(flag: draft.isCategoryGuessed)),
             ("pasted", JSON(flag: draft.isPasted)), ("language", JSON(draft.language)),
+            ("section", JSON(draft.section)), ("aisle", JSON(draft.aisle)),
+            ("calendarProperties", JSON(draft.calendarProperties)),
         ]
         self.init(members: members + more)
     }

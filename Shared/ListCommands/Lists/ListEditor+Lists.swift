@@ -1,27 +1,44 @@
-package import ItemRules
-package import ListCRDT
+internal import ItemRules
+internal import ListCRDT
 internal import PlainText
 internal import ReplicaCore
 
 /// Whole lists and their shops. A shelf is the document that names a person's lists.
 extension ListEditor {
-    package func createList(
-        _ list: DocumentID, named name: String, owner: UserID, username: String, shelf: DocumentID,
-        now: Int64, settings: ListSettings = ListSettings()
-    ) {
-        let (name, role) = (
-            FieldChange.set(.name, .string(name)), FieldChange.set(.role, .int(Role.owner.rawValue))
-        )
-        write(
-            .change([name, .set(.createdMilliseconds, .int(now))] + settings.changes), to: .head,
-            in: list)
-        write(
-            .change([role, .set(.memberName, .string(username))]), to: EntryKey(.members, owner),
-            in: list)
-        write(.change([name, role]), to: EntryKey(.items, list), in: shelf)
+    func createList(_ list: DocumentID, as new: NewList) {
+        let name = FieldChange.set(.name, .string(new.name))
+        let role = FieldChange.set(.role, .int(Role.owner.rawValue))
+        let created = FieldChange.set(.createdMilliseconds, .int(new.createdMilliseconds))
+        let username = FieldChange.set(.memberName, .string(new.username))
+        write(.change([name, created] + new.settings.changes), to: .head, in: list)
+        write(.change([role, username]), to: EntryKey(.members, new.owner), in: list)
+        write(.change([name, role]), to: EntryKey(.items, list), in: new.shelf)
     }
 
-    package func renameList(_ list: DocumentID, to name: String, shelf: DocumentID) {
+    func changeSettings(of list: DocumentID, _ changes: [FieldChange]) {
+        let old = kind(of: list)
+        write(.change(changes), to: .head, in: list)
+        convertItems(of: list, from: old)
+    }
+
+    /// A store may refuse some of the writes for lack of room. A second call then goes on with those.
+    func convertItems(of list: DocumentID, from old: ListKind) {
+        let new = kind(of: list)
+        // A list without a kind shows every category as it is.
+        guard new != old, new != .unspecified else { return }
+
+        let name = name(of: list)
+        let conversion = KindConversion(from: old, named: name, to: new, named: name)
+        let wishes = wishes(in: list)
+        let carried = wishes.map { Wish(id: $0.id, conversion.carry($0.draft)) }
+        let sorted = withAisles(carried.map { $0.draft }, in: list, beside: carried) {
+            $0.needsAisle
+        }
+        let edits = zip(wishes, sorted).compactMap { KindConversion.edit(of: $0, carriedAs: $1) }
+        apply(optional: edits, to: list)
+    }
+
+    func renameList(_ list: DocumentID, to name: String, shelf: DocumentID) {
         let (intent, shelved) = (
             Intent.change([.set(.name, .string(name))]), EntryKey(.items, list)
         )
@@ -30,20 +47,20 @@ extension ListEditor {
     }
 
     /// Keeps what a pasted recipe says besides its ingredients. Servings and a method that the list has stay.
-    package func describe(_ list: DocumentID, as pasted: ListSettings) {
+    func describe(_ list: DocumentID, as pasted: ListSettings) {
         let own = ListSettings(head: store.entry(.head, in: list))
         let (old, new) = (Text(own.note ?? ""), Text(pasted.note ?? ""))
         let note = new.isEmpty || old.contains(new) ? nil : (old + "\n\n" + new).trimmed.string
         let changes = ListSettings(
             servings: own.servings == nil ? pasted.servings : nil, note: note
         ).changes
-        if own.kind.has(.servings), !changes.isEmpty {
+        if own.kind == .recipe, !changes.isEmpty {
             write(.change(changes), to: .head, in: list)
         }
     }
 
     /// The new shop begins with the order of aisles that `model` has.
-    package func addShop(named name: String, like model: EntryID = .zero, to list: DocumentID)
+    func addShop(named name: String, like model: EntryID, to list: DocumentID)
         throws(CommandError) -> EntryID
     {
         let shops = shops(of: list)
@@ -56,7 +73,7 @@ extension ListEditor {
         return id
     }
 
-    package func renameShop(_ id: EntryID, to name: String, in list: DocumentID)
+    func renameShop(_ id: EntryID, to name: String, in list: DocumentID)
         throws(CommandError)
     {
         guard shops(of: list).isFree(name, for: id) else { throw .shopExists }

@@ -1,12 +1,11 @@
-package import ItemRules
-package import ListCRDT
-package import PlainText
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
 
 extension ListEditor {
     /// Gives a product all its details. The items for it follow, unless they have their own. With the
     /// name of another product, the two are merged.
-    package func editProduct(_ name: Text, to draft: ItemDraft, isHidden: Bool, in list: DocumentID)
-    {
+    func editProduct(_ name: Text, to draft: ItemDraft, isHidden: Bool, in list: DocumentID) {
         changeProducts(in: list) { products in
             let listed = wishes(forProduct: name, among: products, in: list)
             apply(products.edit(name, to: draft, listed: listed, kind: kind(of: list)), to: list)
@@ -16,18 +15,14 @@ extension ListEditor {
         }
     }
 
-    package func renameProduct(_ name: Text, to new: Text, in list: DocumentID) {
+    func renameProduct(_ name: Text, to new: Text, in list: DocumentID) {
         changeProducts(in: list) { products in
             let listed = wishes(forProduct: name, among: products, in: list)
             apply(products.rename(name, to: new, listed: listed, by: author), to: list)
         }
     }
 
-    package func forgetProduct(_ name: Text, in list: DocumentID) {
-        changeProducts(in: list) { $0.forget(name) }
-    }
-
-    package func importProducts(
+    func importProducts(
         _ all: [(product: Product, aliases: [String])], into list: DocumentID
     ) {
         changeProducts(in: list) {
@@ -57,7 +52,7 @@ extension ListEditor {
     }
 
     /// Near the limit all products are read, because the least used have to go.
-    @inline(never) package func changeProducts(
+    @inline(never) func changeProducts(
         for things: [Text]? = nil, in list: DocumentID, _ change: (inout Products) -> Void
     ) {
         let hasRoom =

@@ -1,34 +1,43 @@
 internal import ItemRules
 package import ListCRDT
+internal import PlainText
 internal import ReplicaCore
 
 extension ListEditor {
-    /// Moves or copies items to the end of another list, and returns their ids there.
-    @discardableResult
-    package func transfer(
-        _ ids: [EntryID], from source: DocumentID, to target: DocumentID, isCopy: Bool
-    )
-        throws(CommandError) -> [EntryID]
+    /// Moves or copies rows to the end of another list.
+    func transfer(_ rows: [ShownRow], from source: DocumentID, to target: DocumentID, isCopy: Bool)
+        throws(CommandError) -> ListCommandResult
     {
-        let (transfer, leaving) = (transfer(from: source, to: target), wishes(ids, in: source))
-        let listed = wishes(for: leaving.map { $0.draft.thing }, in: target)
-        let copies =
+        var named: Set<EntryID> = []
+        let ids = rows.flatMap { $0.items }.filter { named.insert($0).inserted }
+        let leaving = wishes(ids, in: source)
+        let transfer = transfer(from: source, to: target)
+        let carried =
             isCopy
             ? ItemRow.all(leaving, today: author.today, kind: kind(of: source)).flatMap(
-                transfer.copies) : []
-        let moved = isCopy ? [] : leaving.map { transfer.moving($0) }
-        let room = transfer.makingRoom(for: leaving, among: listed, isCopy: isCopy, by: author)
-        let arriving = copies.count + moved.count { store.entry($0.key, in: target) == nil }
-        try requireRoom(for: arriving, after: room, in: target)
+                transfer.copies)
+            : leaving.map(transfer.carried)
+        let arriving = withAisles(carried, in: target) { $0.needsAisle }
+
+        // A ticked row that is moved joins the ticked ones there.
+        let replacing = arriving.filter { isCopy || !$0.checked }
+        let listed = wishes(for: arriving.map { $0.thing }, in: target)
+        let room = Adding.makingRoom(
+            for: replacing, among: listed, kind: kind(of: target), by: author)
+        let moved = isCopy ? [] : zip(leaving, arriving).map { transfer.moving($0, as: $1) }
+        let newCount =
+            isCopy ? arriving.count : moved.count { store.entry($0.key, in: target) == nil }
+        try requireRoom(for: newCount, after: room, in: target)
+
         var gap = gap(at: .end, in: target)
         apply(room, to: target)
-        let made = copies.map { place($0.changes, in: &gap, of: target) }
+        let copies = isCopy ? arriving.map { place($0.changes, in: &gap, of: target) } : []
         for edit in moved {
             beginMove(edit, from: source, to: target, gap: gap)
             gap.left = store.entry(edit.key, in: target)?.position
         }
         learnProducts(from: room, to: listed, in: target)
-        return made + moved.map { $0.id }
+        return ListCommandResult(created: copies + moved.map { $0.id })
     }
 
     func transfer(from source: DocumentID, to target: DocumentID) -> Transfer {
@@ -36,9 +45,9 @@ extension ListEditor {
     }
 
     private func side(_ list: DocumentID) -> Transfer.Side {
-        let members = entries(of: .members, in: list).filter { $0.fields[.role]?.integer != nil }
-        return Transfer.Side(
-            list, shops: shops(of: list), members: members.map { $0.id }, kind: kind(of: list))
+        Transfer.Side(
+            list, shops: shops(of: list), members: members(of: list).map { $0.user },
+            kind: kind(of: list), name: name(of: list))
     }
 
     /// Writes the copy, and hides the item until that is durable. Returns whether it has.

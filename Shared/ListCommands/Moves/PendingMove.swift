@@ -58,6 +58,10 @@ final class PendingMoves {
         }
     }
 
+    func contains(_ address: ItemAddress) -> Bool {
+        (slotsByItem[address.id] ?? []).contains { slots[$0]?.source == address }
+    }
+
     func append(_ move: PendingMove) {
         slotsByItem[move.source.id, default: []].append(slots.count)
         slots.append(move)

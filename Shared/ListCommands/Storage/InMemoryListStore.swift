@@ -1,3 +1,4 @@
+package import ItemRules
 package import ListCRDT
 package import PlainText
 
@@ -22,6 +23,10 @@ extension InMemoryListStore {
 
     package func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
         document(list).list.items.map { $0.id }
+    }
+
+    package func wishesForGuessing(_ things: [Text], in list: DocumentID) -> [Wish] {
+        document(list).list.items.map(Wish.init)
     }
 
     package func lastPosition(in list: DocumentID) -> [UInt8] { document(list).lastPosition }

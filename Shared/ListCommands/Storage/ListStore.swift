@@ -20,15 +20,22 @@ package protocol ListStore {
     mutating func ids(of collection: DocumentCollection, in list: DocumentID) -> [EntryID]
     mutating func count(of collection: DocumentCollection, in list: DocumentID) -> Int
 
-    // A command asks these four before it writes what they concern, so an index may answer them.
+    // A command asks these five before it writes what they concern, so an index may answer them.
 
     /// At least the items for these things, or all for nil, in the order of the list.
     mutating func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID]
     /// At least the products for these things and those merged with them, or all for nil.
     mutating func products(for things: [Text]?, in list: DocumentID) -> Products
+    /// What `Aisles.sorting` needs for these things, in the order of the list. Of each wish it reads only
+    /// the name, the category, whether that is a guess, and the language.
+    mutating func wishesForGuessing(_ things: [Text], in list: DocumentID) -> [Wish]
     /// Empty if there is no item.
     mutating func lastPosition(in list: DocumentID) -> [UInt8]
     mutating func position(after position: [UInt8], in list: DocumentID) -> [UInt8]?
+
+    /// The category that the person's other lists have for a thing, or empty if it is to have none. Only
+    /// the app's store has an index for this. The others answer nil.
+    mutating func categoryOnOtherLists(of thing: Text) -> Text?
 
     /// Makes one operation. Nil if the document does not take it.
     mutating func perform(_ write: EntryWrite) -> (key: EntryKey, dot: Dot)?
@@ -44,6 +51,8 @@ extension ListStore {
     package mutating func products(_ ids: [EntryID], in list: DocumentID) -> Products {
         Products(ids.compactMap { Product($0, entry(EntryKey(.products, $0), in: list)) })
     }
+
+    package func categoryOnOtherLists(of thing: Text) -> Text? { nil }
 
     package func accepts(optional edit: EntryEdit) -> Bool { true }
 }

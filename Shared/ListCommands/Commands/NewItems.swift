@@ -1,0 +1,95 @@
+package import ItemRules
+package import ListCRDT
+package import PlainText
+
+/// What somebody adds to a list.
+package struct NewItems: Sendable {
+    package enum Source: Sendable {
+        /// Typed or pasted texts, with bullets, headings and recipes.
+        ///
+        /// - Parameter isRecipe: nil if the person has not said.
+        case texts([(text: Text, isRecipe: Bool?)])
+        /// One line that is an item, whatever it begins with.
+        case line(Text)
+        /// Items that a preview has shown. An empty category means that there is to be none.
+        ///
+        /// - Parameter recipe: the servings and the method that came with them.
+        case drafts([ItemDraft], recipe: ListSettings? = nil)
+        /// The ingredients of a list that is a recipe, for its own servings or for so many.
+        case ingredients(of: DocumentID, servings: Int64?)
+    }
+
+    package var source: Source
+    package var details = GivenDetails()
+    package var placement = ItemPlacement.end
+    /// The time on the person's clock. See `LineReader.now`.
+    package var now: TimeOfDay?
+    /// Each becomes an item as it is: it gets no aisle, joins no row, and replaces nothing.
+    package var isLiteral = false
+    /// Whether a list that is a recipe may take a pasted recipe's servings and method. Guests may not.
+    package var mayDescribeList = true
+    /// With a date among the `details`, words such as “tomorrow” stay in the name. The API drops them.
+    package var keepsDateWords = true
+
+    package init(_ source: Source) { self.source = source }
+
+    package init(text: Text) { source = .texts([(text, nil)]) }
+
+    package init(literal drafts: [ItemDraft]) {
+        source = .drafts(drafts)
+        isLiteral = true
+    }
+}
+
+/// Fields that are given beside the lines, such as options of the command line. They go before what a
+/// line says.
+package struct GivenDetails: Sendable {
+    package var target, acquired: Int64?
+    package var unit, note, category, recipe, calendarProperties: String?
+    package var isChecked: Bool?
+    package var shops: ShopSet?
+    package var assignee: UserID?
+    package var turns: Turns?
+    package var due: CivilDate?
+    package var time: TimeOfDay?
+    package var repetition: Repetition?
+    /// For a line without a date.
+    package var defaultDue: CivilDate?
+
+    package init() {}
+
+    func applied(to line: ItemDraft, isTyped: Bool, today: CivilDate) throws(CommandError)
+        -> ItemDraft
+    {
+        var draft = line
+        if isTyped, target != nil || !unit.isNil, let typed = line.said.amount {
+            guard let amount = typed.replacing(number: target, unit: unit) else {
+                throw .invalidAmount
+            }
+            draft.say(line.said.name, amount)
+        } else {
+            draft.target = target ?? line.target
+            draft.unit = unit ?? line.unit
+        }
+        draft.acquired = acquired ?? line.acquired
+        draft.checked = isChecked ?? line.checked
+        draft.note = note ?? line.note
+        draft.category = category ?? line.category
+        if !category.isNil { draft.isCategoryGuessed = false }
+        draft.recipe = recipe ?? line.recipe
+        draft.calendarProperties = calendarProperties ?? line.calendarProperties
+        draft.shops = shops ?? line.shops
+        draft.assignee = assignee ?? line.assignee
+        draft.turns = turns ?? line.turns
+        draft.time = time ?? line.time
+        draft.repetition = repetition ?? line.repetition
+        draft.due = date(for: line, today: today)
+        return draft
+    }
+
+    private func date(for line: ItemDraft, today: CivilDate) -> CivilDate? {
+        if let due { return due }
+        if let fitting = repetition?.date(inPlaceOf: line.due, today: today) { return fitting }
+        return line.due ?? defaultDue ?? (time == nil ? nil : today)
+    }
+}

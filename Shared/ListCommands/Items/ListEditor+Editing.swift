@@ -1,0 +1,143 @@
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+internal import ReplicaCore
+
+extension ListEditor {
+    func edit(_ shown: [ShownRow], _ entered: RowEdit, in list: DocumentID) {
+        var edited: [ItemRow] = []
+        var newName: Text?
+        for each in shown {
+            guard let row = row(each.items, in: list) else { continue }
+            let edit = interpreting(entered, for: row, shownAs: each)
+            newName = edit.newName
+            if let newName, !edit.setsCategory { guessAisle(of: row, renamedTo: newName, in: list) }
+            write(edit, to: row, in: list)
+            if each.wasOpen, edit.tick == nil { reopenRaised(row.wishes, in: list) }
+            if let count = edit.taken { perform(.take(count), on: [each], in: list) }
+            if let tick = edit.tick { setTick(tick, of: each, after: edit, to: row, in: list) }
+            edited.append(row)
+        }
+        correctProducts(of: edited, name: newName, details: entered.details, in: list)
+    }
+
+    /// The edit with the name and the amount that its line stands for.
+    private func interpreting(_ entered: RowEdit, for row: ItemRow, shownAs shown: ShownRow)
+        -> RowEdit
+    {
+        var edit = entered
+        // The date and the tick of an occurrence that is over say nothing about the next one.
+        if edit.tick != nil, hasPassed(shown, row) {
+            edit.tick = nil
+            edit.details.removeAll { $0.field == .due }
+        }
+        guard let line = entered.line else { return edit }
+        var reading = row.reading(line)
+        if let amounts = shown.amounts, let name = shown.name {
+            reading = row.reading(line, having: amounts, named: name)
+        }
+        if case .change(let name, let amount, _) = reading {
+            edit.name = name
+            edit.amount = amount
+        }
+        return edit
+    }
+
+    /// Writes only what differs, with one operation for each item: conflicts are found in the last one.
+    private func write(_ edit: RowEdit, to row: ItemRow, in list: DocumentID) {
+        let amountWishes = row.wishes.filter { edit.amountItems?.contains($0.id) ?? true }
+        let amountRow = ItemRow(seen: amountWishes) ?? row
+        let wording =
+            amountRow.edits(.change(name: edit.name, amount: edit.amount), by: author)
+            + row.edits(.change(name: edit.name), by: author)
+        for wish in row.wishes {
+            let details = wish.draft.completing(edit.details, today: author.today)
+            let changes = wording.first { $0.id == wish.id }?.changes ?? []
+            update(wish.id, details, after: changes, in: list)
+        }
+    }
+
+    /// Sets those of the fields that have another value.
+    func update(
+        _ id: EntryID, _ details: [FieldChange], after others: [FieldChange] = [],
+        in list: DocumentID
+    ) {
+        guard let stored = item(id, in: list)?.shown else { return }
+        var changed: [Field] = []
+        for case .set(let field, let value) in details {
+            let confirmsGuess = field == .category && stored.isCategoryGuessed
+            guard stored[field] ?? .null != value || confirmsGuess else { continue }
+            changed += field == .weekdays ? [field, .repetition] : [field]
+        }
+        var changes = others
+        for case .set(let field, let value) in details where changed.contains(field) {
+            changes.append(.set(field, value))
+        }
+        if !changes.isEmpty { write(.change(changes), to: EntryKey(.items, id), in: list) }
+    }
+
+    /// Opens the ticked items that ask for more than they did `before`.
+    private func reopenRaised(_ before: [Wish], in list: DocumentID) {
+        let now = row(before.map { $0.id }, in: list)
+        apply(now?.reopening(beyond: before, by: author) ?? [], to: list)
+    }
+
+    /// - Parameter before: the row before the edit.
+    private func setTick(
+        _ tick: RowEdit.Tick, of shown: ShownRow, after edit: RowEdit, to before: ItemRow,
+        in list: DocumentID
+    ) {
+        var seen = shown
+        seen.occurrence = nil
+        switch tick {
+        case .ticked:
+            seen.amounts = amounts(shown.amounts, after: edit.amount)
+            _ = self.tick([seen], in: list)
+        case .unticked(let unticking):
+            // Unticking a resting row would take back the date that was sent along.
+            if edit.confirmsDate || edit.details.contains(where: { $0.field == .due }) {
+                seen.items = before.wishes.filter { $0.draft.checked }.map { $0.id }
+            }
+            untick([seen], unticking, in: list)
+        }
+    }
+
+    /// Who gives a row an amount has seen that one. Nil stands for all that the row has.
+    private func amounts(_ shown: [Amount]?, after new: NewAmount?) -> [Amount]? {
+        switch new {
+        case nil: shown
+        case .replaced(let pairs): shown.map { pairs.map { $0.new } + $0 }
+        case .typed, .written, .stored: nil
+        }
+    }
+
+    /// Writes the field again, even with the value that it has, which ends the conflict on all devices.
+    func resolveConflict(
+        of disputed: [EntryID], in shown: ShownRow, as choice: RowEdit, in list: DocumentID
+    ) {
+        let row = row(shown.items, in: list)
+        let edits = row?.edits(.change(amount: choice.amount), by: author) ?? []
+        apply(edits, to: list)
+        for wish in wishes(disputed, in: list) where !edits.contains(where: { $0.id == wish.id }) {
+            let changes =
+                choice.amount == nil ? choice.details : [.moveTarget(wish.draft.target ?? 0)]
+            write(.change(changes), to: EntryKey(.items, wish.id), in: list)
+        }
+    }
+}
+
+extension RowEdit {
+    fileprivate var newName: Text? {
+        for case .set(.name, .string(let literal)) in details { return Text(literal) }
+        return name
+    }
+
+    fileprivate var setsCategory: Bool { details.contains { $0.field == .category } }
+}
+
+extension FieldChange {
+    /// The register that it sets.
+    fileprivate var field: Field? {
+        if case .set(let field, _) = self { field } else { nil }
+    }
+}

@@ -1,0 +1,100 @@
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+
+/// Ticking, taking and removing.
+extension ListEditor {
+    func perform(_ action: RowAction, on shown: [ShownRow], in list: DocumentID) {
+        for row in shown.compactMap({ row($0.items, in: list) }) {
+            apply(row.edits(action, by: author), to: list)
+        }
+    }
+
+    func tick(_ shown: [ShownRow], in list: DocumentID) -> ListCommandResult {
+        let earlier = tickedBeside(shown, in: list)
+        for each in shown {
+            guard let row = row(each.items, in: list), !hasPassed(each, row) else { continue }
+            let edits =
+                each.amounts.map { row.ticking(having: $0, by: author) }
+                ?? row.edits(.tick, by: author)
+            apply(edits, to: list)
+        }
+        replace(earlier, by: shown, in: list)
+        return ListCommandResult(nextDates: shown.map { nextDate(of: $0, in: list) })
+    }
+
+    func untick(_ shown: [ShownRow], _ unticking: ListCommand.Unticking, in list: DocumentID) {
+        let current = shown.filter { each in
+            row(each.items, in: list).map { !hasPassed(each, $0) } == true
+        }
+        perform(.untick(anew: unticking == .resetsCompleteCount), on: current, in: list)
+    }
+
+    func take(
+        _ count: Int64, of shown: [ShownRow], _ taking: ListCommand.Taking, in list: DocumentID
+    )
+        -> ListCommandResult
+    {
+        guard taking == .ticksWithLast else {
+            perform(.take(count), on: shown, in: list)
+            return ListCommandResult()
+        }
+        let earlier = tickedBeside(shown, in: list)
+        perform(.pick(count), on: shown, in: list)
+        replace(earlier, by: shown, in: list)
+        let isDone = wishes(shown.flatMap { $0.items }, in: list).contains {
+            $0.draft.checked || $0.draft.isResting(on: author.today)
+        }
+        return ListCommandResult(hasTicked: count > 0 && isDone)
+    }
+
+    func clearTicked(among shown: [ShownRow]?, in list: DocumentID) {
+        guard !kind(of: list).has(.keepsTicked) else { return }
+        let listed = shown.map { wishes($0.flatMap { $0.items }, in: list) } ?? wishes(in: list)
+        remove(listed.filter { $0.draft.checked }, from: list)
+    }
+
+    /// The list remembers the ticked ones as products.
+    func remove(_ wishes: [Wish], from list: DocumentID) {
+        let edits = Mending.removing(wishes)
+        apply(edits, to: list)
+        learnProducts(from: edits, to: wishes, in: list)
+    }
+
+    /// Whether somebody has ticked the occurrence that the person saw.
+    func hasPassed(_ shown: ShownRow, _ row: ItemRow) -> Bool {
+        shown.occurrence.map { row.hasPassed($0.due) } ?? false
+    }
+
+    private func nextDate(of shown: ShownRow, in list: DocumentID) -> CivilDate? {
+        wishes(shown.items, in: list).first { $0.draft.isResting(on: author.today) }?.draft.due
+    }
+
+    // MARK: Earlier ticks
+
+    /// The other wishes for the things of these rows that are ticked already.
+    private func tickedBeside(_ shown: [ShownRow], in list: DocumentID) -> [Wish] {
+        let ids = shown.filter { !$0.isSingleItem }.flatMap { $0.items }
+        guard kind(of: list).has(.products), !ids.isEmpty else { return [] }
+        let things = wishes(ids, in: list).filter { !$0.draft.checked }.map { $0.draft.thing }
+        guard !things.isEmpty else { return [] }
+        let own = Set(shown.flatMap { $0.items })
+        let others = store.itemIDs(for: things, in: list).filter { !own.contains($0) }
+        return wishes(others, in: list).filter { $0.draft.checked }
+    }
+
+    /// A row that is ticked replaces the ticked one that it would join, as an add does. Otherwise
+    /// unticking it would ask for both.
+    private func replace(_ earlier: [Wish], by shown: [ShownRow], in list: DocumentID) {
+        guard !earlier.isEmpty else { return }
+        let own = shown.filter { !$0.isSingleItem }.flatMap { $0.items }
+        let ticked = wishes(own, in: list).filter { $0.draft.checked }
+        let tickedIDs = Set(ticked.map { $0.id })
+        let earlierIDs = Set(earlier.map { $0.id })
+        let listed = wishes(for: ticked.map { $0.draft.thing }, in: list)
+        let joined = ItemRow.all(listed, today: author.today, kind: kind(of: list)).filter { row in
+            row.ids.contains(where: tickedIDs.contains)
+        }
+        remove(joined.flatMap { $0.wishes }.filter { earlierIDs.contains($0.id) }, from: list)
+    }
+}
