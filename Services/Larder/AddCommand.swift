@@ -2,6 +2,7 @@ import ArgumentParser
 import ItemRules
 import LarderKit
 import ListCRDT
+import ListCommands
 import PlainText
 import ReplicaStore
 
@@ -45,31 +46,15 @@ struct AddCommand: AsyncParsableCommand {
         let kept = items.isEmpty ? recipe : nil
         let copy = try await options.open(pulling: .named([list] + [kept].compactMap(\.self)))
         let command = self
-        let (list, (added, leftOut)) = try await copy.choosing(list) { choice in
-            try await copy.kit.add(to: choice) { writer, list in
-                let reader = try writer.reader(for: list)
-                var texts =
-                    try kept.map {
-                        [
-                            try writer.ingredients(
-                                of: writer.list(named: $0), servings: command.servings, for: list)
-                        ]
-                    }
-                    ?? command.items.map { text in
-                        try Language.typing(in: command.language.chosen) {
-                            try command.read(text, with: reader)
-                        }
-                    }
-                var given = ItemDraft(name: "")
-                given.assignee = try command.plan.assignee(in: list, writer)
-                given.turns = try command.plan.turns(in: list, writer)
-                given.shops = try command.shops.chosen(in: list, writer)
-                for index in texts.indices {
-                    texts[index].drafts = texts[index].drafts.map { command.completed($0, given) }
-                }
-                return texts
+        let (list, result) = try await copy.edit(list) { writer, list in
+            var items = NewItems(try command.source(writer))
+            items.details = try command.details(in: list, writer)
+            items.keepsDateWords = command.plan.due != nil
+            return try Language.typing(in: command.language.chosen) {
+                try writer.add(items, to: list)
             }
         }
+        let added = result.added
         let showsDates =
             try await added.contains { $0.draft.due != nil }
             ? copy.store.document(list)?.listKind == .tasks : false
@@ -77,38 +62,37 @@ struct AddCommand: AsyncParsableCommand {
             list, items: added.map(\.item),
             added.map {
                 Self.words($0.outcome, $0.draft) + (showsDates ? Self.dates(of: $0.draft) : "")
-            } + leftOut.map { "left out: \($0)" })
+            } + result.leftOut.map { "left out: \($0)" })
     }
 
-    private func read(_ text: String, with reader: LineReader) throws -> PastedItems {
-        guard target == nil, unit == nil else {
-            return PastedItems([
-                ItemDraft(
-                    name: try ReplicaWriter.checked(text, of: "item"), target: target, unit: unit)
-            ])
+    private func source(_ writer: ReplicaWriter) throws -> NewItems.Source {
+        if items.isEmpty, let recipe {
+            return .ingredients(of: try writer.list(named: recipe), servings: servings)
         }
-        let read = try reader.checkedItems(
-            text, isRecipe: text.contains(where: \.isNewline) ? recipe.map { !$0.isEmpty } : nil)
-        let hasTwoDates = plan.due != nil && read.drafts.count == 1 && read.drafts[0].due != nil
-        return hasTwoDates ? PastedItems([reader.item(Text(text), hasOwnDate: true)]) : read
+        guard target == nil, unit == nil else {
+            return .drafts(try items.map { try ReplicaWriter.checked(ItemDraft(name: $0)) })
+        }
+        return .texts(
+            items.map { text in
+                let isRecipe = text.contains(where: \.isNewline) ? recipe.map { !$0.isEmpty } : nil
+                return (Text(text), isRecipe)
+            })
     }
 
-    /// Options go before what a line says.
-    private func completed(_ line: ItemDraft, _ given: ItemDraft) -> ItemDraft {
-        var draft = line
-        draft.language = line.language ?? language.chosen?.itemTag
-        (draft.note, draft.category, draft.shops) = (
-            note ?? line.note, category ?? line.category, given.shops
-        )
-        (draft.assignee, draft.turns) = (given.assignee ?? line.assignee, given.turns ?? line.turns)
-        (draft.time, draft.repetition) = (
-            plan.timeOfDay ?? line.time, plan.repetition ?? line.repetition
-        )
-        draft.due =
-            plan.date ?? plan.date(inPlaceOf: line.due) ?? line.due
-            ?? draft.time.map { _ in .today }
-        if let recipe, !recipe.isEmpty, !items.isEmpty { draft.recipe = recipe }
-        return draft
+    private func details(in list: DocumentID, _ writer: ReplicaWriter) throws -> GivenDetails {
+        var details = GivenDetails()
+        details.target = target
+        details.unit = unit
+        details.note = note
+        details.category = category
+        details.shops = try shops.chosen(in: list, writer)
+        details.assignee = try plan.assignee(in: list, writer)
+        details.turns = try plan.turns(in: list, writer)
+        details.due = plan.date ?? plan.dateOfNamedDays
+        details.time = plan.timeOfDay
+        details.repetition = plan.repetition
+        if let recipe, !recipe.isEmpty, !items.isEmpty { details.recipe = recipe }
+        return details
     }
 
     private static func dates(of task: ItemDraft) -> String {

@@ -12,41 +12,34 @@ struct ItemOptions: ParsableArguments {
     @Argument(help: "The list.") var list: String
     @Argument(help: "The items.") var items: [String] = []
 
-    /// Applies `body` to each of the items in one transaction, and reports it.
+    /// Runs a command on the named items, and reports it.
     ///
     /// - Parameter done: which is meant if a thing is both open and done.
-    /// - Parameter body: returns what else to say of the item, or nil.
-    func each(
+    func run(
         _ word: String, done: Bool = false, to purpose: NameChoice.Purpose = .use,
-        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, ItemRow) throws -> String?
-    ) async throws {
-        try await all(word, done: done, to: purpose) { writer, list, rows in
-            try rows.map { row in
-                try row.name.string + (body(&writer, list, row).map { " (\($0))" } ?? "")
-            }
-        }
-    }
-
-    /// - Parameter body: returns what to say of each.
-    func all(
-        _ word: String, done: Bool = false, to purpose: NameChoice.Purpose = .use,
-        _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID, [ItemRow]) throws -> [String]
+        _ command: @escaping @Sendable ([ShownRow]) -> ListCommand
     ) async throws {
         guard !items.isEmpty else {
             throw DeviceError(.usage, "no_item", "Name at least one item.")
         }
         let copy = try await options.open(pulling: .named([list]))
         let items = items
-        let (list, (ids, names)) = try await copy.edit(list, to: purpose) { writer, list in
+        let (list, (rows, result)) = try await copy.edit(list, to: purpose) { writer, list in
             let rows = try writer.rows(named: items, in: list, done: done, to: purpose)
-            return (rows.map(\.id), try body(&writer, list, rows))
+            return (rows, try writer.run(command(rows.map(ShownRow.init)), on: list))
         }
-        try await copy.finish(list, items: ids, ["\(word) " + names.joined(separator: ", ")])
+        var names = rows.map(\.name.string)
+        for case (let index, let date?) in result.nextDates.enumerated() {
+            names[index] += " (due again on \(date.text))"
+        }
+        try await copy.finish(
+            list, items: rows.map(\.id), ["\(word) " + names.joined(separator: ", ")])
     }
 
     /// Acts on the entries that an option has selected, in place of named items.
-    func perform(
-        _ action: RowAction, _ word: String, orRefuse refusal: String? = nil,
+    func run(
+        _ word: String, _ command: @escaping @Sendable ([ShownRow]) -> ListCommand,
+        orRefuse refusal: String? = nil,
         where isMeant: @escaping @Sendable (ItemDraft) -> Bool
     ) async throws {
         guard items.isEmpty else {
@@ -58,7 +51,7 @@ struct ItemOptions: ParsableArguments {
                 ItemRow(seen: $0.wishes.filter { isMeant($0.draft) })
             }
             if rows.isEmpty, let refusal { throw DeviceError.refused("unknown_item", refusal) }
-            try writer.perform(action, on: rows, of: list)
+            try writer.run(command(rows.map(ShownRow.init)), on: list)
             return rows
         }
         try await copy.finish(
@@ -75,9 +68,7 @@ struct CheckCommand: AsyncParsableCommand {
     @OptionGroup var items: ItemOptions
 
     func run() async throws {
-        try await items.each("checked") { writer, list, item in
-            try writer.check(item, of: list, on: .today).map { "due again on \($0.text)" }
-        }
+        try await items.run("checked") { .tick($0) }
     }
 }
 
@@ -85,18 +76,15 @@ struct UncheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "uncheck", abstract: "Open checked items again.")
     @OptionGroup var items: ItemOptions
-    @Flag(help: "All of them, to start again.") var all = false
+    @Flag(help: "All of them, to start again. Nothing counts as taken any more.") var all = false
 
     func run() async throws {
         if all {
-            return try await items.perform(.untick(anew: true), "unchecked") {
-                $0.checked || $0.isResting(on: .today)
+            return try await items.run("unchecked", ListCommand.startAgain) {
+                $0.checked || $0.acquired != 0 || $0.isResting(on: .today)
             }
         }
-        try await items.each("unchecked", done: true) { writer, list, item in
-            try writer.perform(.untick(anew: false), on: [item], of: list)
-            return nil
-        }
+        try await items.run("unchecked", done: true) { .untick($0, .keepsCount) }
     }
 }
 
@@ -109,16 +97,13 @@ struct RemoveCommand: AsyncParsableCommand {
 
     func run() async throws {
         if let recipe {
-            return try await items.perform(
-                .remove, "removed", orRefuse: "Nothing is open for “\(recipe)”."
+            return try await items.run(
+                "removed", ListCommand.remove, orRefuse: "Nothing is open for “\(recipe)”."
             ) {
                 !$0.checked && $0.recipe.map { Text($0).caseless } == Text(recipe).caseless
             }
         }
-        try await items.all("removed", to: .destroy) { writer, list, rows in
-            try writer.perform(.remove, on: rows, of: list)
-            return rows.map(\.name.string)
-        }
+        try await items.run("removed", to: .destroy) { .remove($0) }
     }
 }
 
@@ -139,8 +124,8 @@ struct TakeCommand: AsyncParsableCommand {
         let (item, count) = (item, count)
         let (list, before) = try await copy.edit(list) { writer, list in
             let row = try writer.rows(named: [item], in: list)[0]
-            try writer.perform(
-                .take(row.counted?.count(taking: count) ?? count), on: [row], of: list)
+            let taken = row.counted?.count(taking: count) ?? count
+            try writer.run(.take([ShownRow(row)], count: taken, .onlyCounts), on: list)
             return row
         }
         let document = try await copy.store.document(list)
@@ -216,7 +201,8 @@ struct EditCommand: AsyncParsableCommand {
                 try others + plan.changes(of: row, in: list, writer)
                 + shops.changes(in: list, writer)
             let amount = try Self.amount(of: row, target: target, unit: unit)
-            try writer.perform(.change(amount: amount, details: details), on: [row], of: list)
+            try writer.run(
+                .edit([ShownRow(row)], RowEdit(amount: amount, details: details)), on: list)
             return row
         }
         // With several units, a bare number does not say what it has become.
@@ -257,7 +243,7 @@ struct MoveCommand: AsyncParsableCommand {
         let (list, (id, names)) = try await copy.edit(list) { writer, list in
             let rows = try writer.rows(named: [item] + (after.map { [$0] } ?? []), in: list)
             let placement: ItemPlacement = rows.count > 1 ? .after(rows[1].id) : .top
-            try writer.run(editing: [list]) { $0.reorder([rows[0].ids], to: placement, in: list) }
+            try writer.run(.reorder([ShownRow(rows[0])], to: placement), on: list)
             return (rows[0].id, rows.map(\.name.string))
         }
         let place = names.dropFirst().first.map { "after \($0)" } ?? "to the top"

@@ -2,6 +2,7 @@ import ArgumentParser
 import ItemRules
 import LarderKit
 import ListCRDT
+import ListCommands
 import ListFiles
 import PlainText
 import ReplicaStore
@@ -115,7 +116,7 @@ struct RenameCommand: AsyncParsableCommand {
             } else {
                 let row = try writer.rows(named: [rest[0]], in: list, to: .destroy)[0]
                 let name = try ReplicaWriter.checked(rest[1], of: "item")
-                try writer.perform(.change(name: Text(name)), on: [row], of: list)
+                try writer.run(.edit([ShownRow(row)], RowEdit(name: Text(name))), on: list)
             }
         }
         try await copy.finish(list, ["renamed to \(rest.last ?? "")"])

@@ -156,16 +156,8 @@ final class LocalCopy {
         _ name: String, to purpose: NameChoice.Purpose = .use,
         _ body: @escaping @Sendable (inout ReplicaWriter, DocumentID) throws -> Result
     ) async throws -> (list: DocumentID, result: Result) {
-        try await choosing(name, to: purpose) { try await kit.edit($0, body) }
-    }
-
-    /// Runs an edit of the library on the list with this name.
-    func choosing<Result>(
-        _ name: String, to purpose: NameChoice.Purpose = .use,
-        _ edit: (LarderStore.Choice) async throws -> (list: DocumentID, result: Result)
-    ) async throws -> (list: DocumentID, result: Result) {
         let edited = try await find(in: [name]) {
-            try await edit(.name(name, to: purpose, exactly: exact))
+            try await kit.edit(.name(name, to: purpose, exactly: exact), body)
         }
         used?.insert(edited.list)
         return edited

@@ -48,8 +48,10 @@ struct PlanOptions: ParsableArguments {
         return Plan("every " + Text(every), today: .today)
     }
 
+    var dateOfNamedDays: CivilDate? { due == nil ? named?.due : nil }
+
     /// The date that the days of --every ask for, if the item needs another and --due gives none.
-    func date(inPlaceOf old: CivilDate?) -> CivilDate? {
+    private func date(inPlaceOf old: CivilDate?) -> CivilDate? {
         due == nil ? named?.due ?? repetition?.date(inPlaceOf: old, today: .today) : nil
     }
 

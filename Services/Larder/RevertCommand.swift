@@ -10,7 +10,7 @@ struct RevertCommand: AsyncParsableCommand {
         abstract: "Put a list back as it was, or take back what one person or link has done.",
         discussion: """
             For owners. It makes ordinary edits, and prints how to undo them. Members, links and the trash stay as \
-            they are, and so does the copy of an item that was moved to another list. \
+            they are, and an item that was moved stays on the list that has it now. \
             Example: larder revert Party --since "2027-01-31 14:05" --by Gil --dry-run
             """)
 
@@ -85,7 +85,16 @@ struct RevertCommand: AsyncParsableCommand {
                 "\(counted(names.count, "item")) \(dryRun ? "would be " : "")\(word): \(names.listed)"
             )
         }
-        if answer.edits == 0 {
+        if let names = answer.movedHere, !names.isEmpty {
+            lines.append("moved here from another list, and staying: \(names.listed)")
+        }
+        if let moved = answer.movedAway, !moved.isEmpty {
+            let names = moved.map { "\($0.item) (\($0.list))" }
+            lines.append("moved to another list, and staying there: \(names.listed)")
+        }
+        if answer.edits == 0, answer.undo != nil {
+            lines.append("the changes are taken back")
+        } else if answer.edits == 0 {
             let isAhead = Double(time ?? 0) > Date().timeIntervalSince1970 * 1_000
             lines.append("nothing to take back\(isAhead ? ": that time is still to come" : "")")
         }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ItemRules
 import ListCRDT
+import ListCommands
 import PlainText
 import ReplicaStore
 
@@ -32,7 +33,8 @@ struct TransferCommand: AsyncParsableCommand {
         let (source, (made, words, photos)) = try await local.edit(named, to: purpose) {
             writer, source in
             let rows = try writer.rows(named: items, in: source, to: purpose)
-            let made = try writer.transfer(rows, from: source, to: target, copying: copy)
+            let command = ListCommand.transfer(rows.map(ShownRow.init), to: target, isCopy: copy)
+            let made = try writer.run(command, on: source).created
             let names = rows.map(\.name.string).joined(separator: ", ")
             let words = "\(copy ? "copied" : "moved") \(names) to \(try writer.name(of: target))"
             return (made, words, rows.flatMap(\.wishes).compactMap(\.draft.photo))

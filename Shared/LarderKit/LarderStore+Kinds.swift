@@ -1,5 +1,6 @@
 internal import ItemRules
 internal import ListCRDT
+internal import ListCommands
 internal import ReplicaStore
 
 extension LarderStore {
@@ -10,7 +11,7 @@ extension LarderStore {
             try await LarderError.catching { try await newList(named: name, settings: settings) })
     }
 
-    /// Changes what a list is for. Its items stay as they are.
+    /// Changes what a list is for. Sections do not become aisles, nor guessed aisles sections.
     public func setKind(_ kind: List.Kind?, of list: List.ID) async throws(LarderError) {
         try await edit(list) { try $0.changeHead(of: $1, [.text(.kind, kind?.rawValue)]) }
     }
@@ -19,13 +20,7 @@ extension LarderStore {
     public func addIngredients(of recipe: List.ID, servings: Int? = nil, to list: List.ID)
         async throws(LarderError)
     {
-        _ = try await LarderError.catching {
-            try await add(to: .id(list.document)) {
-                [
-                    try $0.ingredients(
-                        of: recipe.document, servings: servings.map(Int64.init), for: $1)
-                ]
-            }
-        }
+        let items = NewItems(.ingredients(of: recipe.document, servings: servings.map(Int64.init)))
+        try await edit(list) { _ = try $0.add(items, to: $1) }
     }
 }

@@ -61,6 +61,9 @@ extension DeviceError {
             case .tooManyItems:
                 .refused("limit_exceeded", "A list holds at most \(ListLimits.items) items.")
             case .shopExists: .refused("shop_exists", "Another shop of this list has that name.")
+            case .noItems: .refused("empty_name", "These lines have only headings, and no item.")
+            case .noRecipe:
+                .refused("no_recipe", "That list is no recipe with something to add to this one.")
             case .invalidAmount, .malformed: .refused("unexpected", "\(error)")
             }
     }

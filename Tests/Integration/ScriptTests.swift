@@ -95,6 +95,10 @@ extension Integration {
                     #expect(refused.status == 1 && refused.errors.contains("type it"), "\(words)")
                 }
 
+                try await stack.patiently("add", "Shop", "bananas", as: "ana")
+                let plural = try await stack.patiently("rm", "Shop", "banana", "--exact", as: "ana")
+                #expect(plural.status == 1, "\(plural)")
+
                 try await stack.patiently(
                     "add", "Party", "2 kg rice", "500 g rice", "1 cup rice", as: "ana")
                 let taken = try await stack.patiently("take", "Party", "ri", as: "ana").output

@@ -1,5 +1,6 @@
 import ItemRules
 import ListCRDT
+import ListCommands
 import PlainText
 import ReplicaStore
 import Testing

@@ -1,5 +1,6 @@
 import ReplicaCore
 import ListCommands
+import MemoryStorage
 import Foundation
 import ItemRules
 import ListCRDT
@@ -125,25 +126,48 @@ struct Device: Sendable {
 
 func base64(_ bytes: [UInt8]) -> String { Data(bytes).base64EncodedString() }
 
-/// Edits of one operation each.
 extension ReplicaWriter {
+    /// Adds them without guessing an aisle.
+    mutating func add(_ drafts: [ItemDraft], to list: DocumentID, on today: CivilDate) throws
+        -> [ListCommandResult.AddedItem]
+    {
+        var drafts = drafts
+        for index in drafts.indices { drafts[index].category = drafts[index].category ?? "" }
+        return try run(.add(NewItems(.drafts(drafts))), on: list, today: today).added
+    }
+
+    mutating func perform(_ action: RowAction, on rows: [ItemRow], of list: DocumentID) throws {
+        try run(ListCommand(action, on: rows), on: list)
+    }
+
+    /// Returns the date on which it is due again.
+    mutating func check(_ row: ItemRow, of list: DocumentID, on today: CivilDate) throws
+        -> CivilDate?
+    {
+        try run(.tick([ShownRow(row)]), on: list, today: today).nextDates[0]
+    }
+
+    mutating func transfer(
+        _ rows: [ItemRow], from source: DocumentID, to target: DocumentID, copying: Bool
+    ) throws -> [EntryID] {
+        try run(.transfer(rows.map(ShownRow.init), to: target, isCopy: copying), on: source).created
+    }
+
+    // MARK: Edits of one operation each
+
     mutating func add(_ item: ItemDraft, to list: DocumentID) throws -> EntryID {
-        try run(editing: [list]) { try $0.insert([Self.checked(item)], into: list)[0] }
+        try run(.add(NewItems(literal: [Self.checked(item)])), on: list).created[0]
     }
 
     mutating func change(_ item: EntryID, of list: DocumentID, _ changes: [FieldChange]) throws {
-        try run(editing: [list]) {
-            $0.write(.change(changes), to: EntryKey(.items, item), in: list)
-        }
+        try run(.write(.change(changes), to: EntryKey(.items, item)), on: list)
     }
 
     mutating func removeItem(_ item: EntryID, of list: DocumentID) throws {
-        try run(editing: [list]) { $0.write(.remove, to: EntryKey(.items, item), in: list) }
+        try run(.write(.remove, to: EntryKey(.items, item)), on: list)
     }
 
     mutating func move(_ item: EntryID, of list: DocumentID, after: EntryID?) throws {
-        try run(editing: [list]) {
-            $0.reorder([[item]], to: after.map { .after($0) } ?? .top, in: list)
-        }
+        try run(.reorder([ShownRow([item])], to: after.map { .after($0) } ?? .top), on: list)
     }
 }

@@ -65,7 +65,7 @@ struct TransferTests {
             try await device.transfer("milk", from: home, to: party)
         } else {
             try await device.store.edit { [home, milk] writer in
-                try writer.run(editing: [home]) { $0.clearTicked(among: [milk], in: home) }
+                _ = try writer.run(.clearTicked([ShownRow([milk])]), on: home)
             }
         }
         try await device.sync()

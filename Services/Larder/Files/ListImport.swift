@@ -93,10 +93,9 @@ package struct ListImport: Sendable {
     private func make(_ list: FileList, _ writer: inout ReplicaWriter) throws {
         let id = try writer.newList(
             named: name(of: list), username: username, settings: list.settings)
-        try writer.run(editing: [id]) {
-            try $0.insert(list.drafts.map(ReplicaWriter.checked), into: id)
-            if !list.products.isEmpty { $0.importProducts(list.products, into: id) }
-        }
+        let items = NewItems(literal: try list.drafts.map(ReplicaWriter.checked))
+        try writer.run(.add(items), on: id)
+        if !list.products.isEmpty { try writer.run(.importProducts(list.products), on: id) }
         for shop in list.shops {
             let name = shop.name.map { FieldChange.set(.name, .string($0)) }
             let aisles = FieldChange.set(

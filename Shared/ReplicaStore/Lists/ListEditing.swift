@@ -15,11 +15,10 @@ extension ReplicaWriter {
         try checkMayMakeLists()
         let id = DocumentID(ofListBy: user, random: .random(in: .min ... .max))
         keep(DocumentRow(id: id, kind: .list))
-        try run(editing: []) { [user, now] in
-            $0.createList(
-                id, named: name, owner: user, username: username, shelf: Shelf.document(of: user),
-                now: Int64(clamping: now), settings: settings)
-        }
+        let new = NewList(
+            named: name, settings: settings, owner: user, username: username,
+            shelf: Shelf.document(of: user), createdMilliseconds: Int64(clamping: now))
+        try run(editing: []) { try $0.run(.createList(new), on: id) }
         return id
     }
 
@@ -27,9 +26,7 @@ extension ReplicaWriter {
         let name = try Self.checked(name, of: "list")
         try editable(list)
         try checkHasAccount()
-        try run(editing: []) { [user] in
-            $0.renameList(list, to: name, shelf: Shelf.document(of: user))
-        }
+        try run(.renameList(name, shelf: Shelf.document(of: user)), on: list)
     }
 
     package mutating func setTrashed(_ list: DocumentID, _ trashed: Bool) throws {
@@ -39,7 +36,7 @@ extension ReplicaWriter {
     package mutating func changeHead(of list: DocumentID, _ changes: [FieldChange]) throws {
         try editable(list)
         try checkHasAccount()
-        try edit(list, .head, changes)
+        try run(.changeSettings(changes), on: list)
     }
 
     // MARK: Checks

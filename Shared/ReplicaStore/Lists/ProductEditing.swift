@@ -20,22 +20,24 @@ extension ReplicaWriter {
         guard !products.isAlias(Text(name)) else {
             throw DeviceError.refused("alias", "“\(name)” is another name of “\(old.string)”.")
         }
-        try run(editing: [list]) { $0.renameProduct(old, to: new, in: list) }
+        try run(.renameProduct(old, to: new), on: list)
         return old
     }
 
     /// Returns the name of the product or alias that is gone.
     package mutating func forgetProduct(named name: String, of list: DocumentID) throws -> Text {
         let products = try products(of: list)
-        let old =
-            try products.isAlias(Text(name)) ? Text(name) : product(named: name, among: products)
-        try run(editing: [list]) { $0.forgetProduct(old, in: list) }
+        let isAlias = products.isAlias(Text(name)) && isSpelledOut(name, among: products)
+        let old = try isAlias ? Text(name) : product(named: name, among: products)
+        try run(.forgetProduct(old), on: list)
         return old
     }
 
     /// The name that the product has.
     private func product(named name: String, among products: Products) throws -> Text {
-        if let known = products.named(Text(name)) { return Text(known.details.name) }
+        if let known = products.named(Text(name)), isSpelledOut(name, among: products) {
+            return Text(known.details.name)
+        }
         let all = products.all.map {
             NameChoice.Candidate(id: $0.product.id, name: $0.product.details.name)
         }
@@ -44,12 +46,18 @@ extension ReplicaWriter {
         return Text(all.first { $0.id == id }?.name ?? name)
     }
 
+    /// With exact names, “banana” does not mean “bananas”.
+    private func isSpelledOut(_ name: String, among products: Products) -> Bool {
+        let names = products.all.flatMap { [$0.product.details.name] + $0.aliases }
+        return !takesExactNames || names.contains { Text($0).caseless == Text(name).caseless }
+    }
+
     /// Returns false if the list has a shop of this name already.
     package mutating func addShop(named name: String, to list: DocumentID) throws -> Bool {
         try editable(list)
         let name = Text(try Self.checked(name, of: "shop")).trimmed.string
         return try run(editing: []) {
-            do { _ = try $0.addShop(named: name, to: list) } catch CommandError.shopExists {
+            do { try $0.run(.addShop(name: name), on: list) } catch CommandError.shopExists {
                 return false
             }
             return true
@@ -69,13 +77,11 @@ extension ReplicaWriter {
         let id = try NameChoice.choose(
             name, "shop", from: all, to: .destroy, exactly: takesExactNames)
         if let new {
-            try run(editing: []) {
-                try $0.renameShop(id, to: Self.checked(new, of: "shop"), in: list)
-            }
+            try run(.renameShop(id, to: Self.checked(new, of: "shop")), on: list)
         } else if id == .zero {
             throw DeviceError.refused("usual_shop", "Every list keeps its usual shop.")
         } else {
-            try operate(list, EntryKey(.shops, id), .remove)
+            try run(.write(.remove, to: EntryKey(.shops, id)), on: list)
         }
         return all.first { $0.id == id }?.name ?? name
     }

@@ -44,7 +44,10 @@ struct RowIndex {
             }
         }
         let thing = ItemDraft(name: text).thing
-        if let same = byThing[thing], same.count == 1 { return same[0].row }
+        if let same = byThing[thing], same.count == 1, !exactly || same[0].row.hasWish(named: text)
+        {
+            return same[0].row
+        }
         let candidates = named.map { row, own in
             let section = own == thing && row.listKind.has(.sections) ? row.details.category : nil
             return NameChoice.Candidate(
@@ -53,5 +56,13 @@ struct RowIndex {
         let id = try NameChoice.choose(
             text, "item", from: candidates, to: purpose, exactly: exactly)
         return named.first { $0.row.id == id }?.row ?? named[0].row
+    }
+}
+
+extension ItemRow {
+    /// Whatever the case, but not in another number: “banana” is not “bananas”.
+    fileprivate func hasWish(named text: String) -> Bool {
+        let names = [name] + wishes.flatMap { [Text($0.draft.name), $0.draft.said.name] }
+        return names.contains { $0.caseless == Text(text).caseless }
     }
 }

@@ -47,12 +47,16 @@ package struct GatewayClient: Sendable {
     func send(
         _ method: HTTPMethod, _ path: String, token: String? = nil,
         contentType: String = "application/json",
-        body: [UInt8]? = nil, cookie: String? = nil, timeout: TimeAmount = patience
+        body: [UInt8]? = nil, cookie: String? = nil, idempotencyKey: String? = nil,
+        timeout: TimeAmount = patience
     ) async throws -> Answer {
         var request = HTTPClientRequest(url: server + path)
         request.method = method
         request.headers.add(name: "User-Agent", value: Self.userAgent)
         if let token { request.headers.add(name: "Authorization", value: "Bearer \(token)") }
+        if let idempotencyKey {
+            request.headers.add(name: "Idempotency-Key", value: idempotencyKey)
+        }
         if let cookie { request.headers.add(name: "Cookie", value: cookie) }
         if let body {
             request.headers.add(name: "Content-Type", value: contentType)

@@ -16,8 +16,15 @@ package struct RevertAnswer: Codable, Sendable {
         package let note, category, due: String?
     }
 
+    package struct MovedItem: Codable, Sendable {
+        package let item, list: String
+    }
+
     package let list: List
     package let restored, changed, removed: [String]
+    /// Servers up to 0.5.0 send neither of these two.
+    package let movedHere: [String]?
+    package let movedAway: [MovedItem]?
     package let edits, unknown: Int
     package let undo: String?
 }
@@ -28,11 +35,26 @@ extension ReplicaStore {
         async throws -> RevertAnswer
     {
         let (path, timeout) = ("/v1/lists/\(list.hex)/revert", TimeAmount.minutes(5))
-        guard isPreview else { return try await ask(.POST, path, fields, timeout: timeout) }
+        guard isPreview else { return try await postOnce(path, fields, timeout: timeout) }
         let query = fields.map {
             "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")"
         }
         return try await ask(
             .GET, path + "?" + query.sorted().joined(separator: "&"), timeout: timeout)
+    }
+
+    /// Repeats the request with the same key if its answer is lost, since only that has the token for undoing.
+    private func postOnce(_ path: String, _ fields: [String: String], timeout: TimeAmount)
+        async throws -> RevertAnswer
+    {
+        let key = UUID().uuidString
+        for seconds in [1, 2, 4] {
+            do {
+                return try await ask(.POST, path, fields, idempotencyKey: key, timeout: timeout)
+            } catch let error where DeviceError(explaining: error).kind == .tryAgain {
+                try await Task.sleep(for: .seconds(seconds))
+            }
+        }
+        return try await ask(.POST, path, fields, idempotencyKey: key, timeout: timeout)
     }
 }

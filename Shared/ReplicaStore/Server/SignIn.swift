@@ -157,21 +157,23 @@ extension ReplicaStore {
 
     func ask<Content: Encodable, Result: Decodable>(
         _ method: HTTPMethod, _ path: String, _ content: Content? = GatewayClient.Nothing?.none,
-        timeout: TimeAmount = GatewayClient.patience
+        idempotencyKey: String? = nil, timeout: TimeAmount = GatewayClient.patience
     ) async throws -> Result {
         let body = try content.map { [UInt8](try JSONEncoder().encode($0)) }
-        return try await gateway().decode(send(method, path, body: body, timeout: timeout))
+        return try await gateway().decode(
+            send(method, path, body: body, idempotencyKey: idempotencyKey, timeout: timeout))
     }
 
     /// Sends a request with this person's access token. If the token has expired, it refreshes the
     /// session and tries once more.
     func send(
         _ method: HTTPMethod, _ path: String, contentType: String = "application/json",
-        body: [UInt8]?, timeout: TimeAmount
+        body: [UInt8]?, idempotencyKey: String? = nil, timeout: TimeAmount
     ) async throws -> GatewayClient.Answer {
         func send(_ token: String?) async throws -> GatewayClient.Answer {
             try await gateway().send(
-                method, path, token: token, contentType: contentType, body: body, timeout: timeout)
+                method, path, token: token, contentType: contentType, body: body,
+                idempotencyKey: idempotencyKey, timeout: timeout)
         }
         let token = try await accessToken()
         let answer = try await send(token)

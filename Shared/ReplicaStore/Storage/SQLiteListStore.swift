@@ -1,4 +1,4 @@
-internal import ItemRules
+package import ItemRules
 internal import GRDB
 package import ListCRDT
 package import ListCommands
@@ -7,6 +7,8 @@ package import ReplicaCore
 
 /// A transaction as `ListEditor` uses it. It keeps its first error, and does nothing after that.
 package struct SQLiteListStore: ListStore {
+    private static let latestForGuessing = 1_000
+
     fileprivate var writer: ReplicaWriter
     fileprivate var failure: (any Error)?
 
@@ -37,6 +39,17 @@ package struct SQLiteListStore: ListStore {
         return select("id, name", .items, list, "AND name IS NOT NULL ORDER BY position, id") {
             try things?.contains(ItemDraft(name: $0.decode(forColumn: "name")).thing) == false
                 ? nil : $0.identifier("id")
+        }
+    }
+
+    /// The latest items stand in for the first of each category, which has no index.
+    package mutating func wishesForGuessing(_ things: [Text], in list: DocumentID) -> [Wish] {
+        let all = itemIDs(for: nil, in: list)
+        let latest = all.suffix(Self.latestForGuessing)
+        let isLong = all.count > latest.count
+        let earlier = isLong ? itemIDs(for: things, in: list).filter { !latest.contains($0) } : []
+        return (earlier + latest).compactMap { id in
+            entry(EntryKey(.items, id), in: list).map { Wish(ItemView(id, $0)) }
         }
     }
 
