@@ -1,3 +1,4 @@
+internal import ItemRules
 internal import ListCRDT
 internal import Ring
 
@@ -58,6 +59,11 @@ struct EntryPast {
         for field in changed where field != .quantity {
             values.apply(.set(field, after[field] ?? .null), stamp: stamp)
         }
+        if after.isCategoryGuessed != before.isCategoryGuessed, !after.isCategoryGuessed {
+            // Choosing the guessed aisle changes no value.
+            values.apply(.set(.category, after[.category] ?? .null), stamp: stamp)
+            values.apply(.set(.guessedCategory, .null), stamp: stamp)
+        }
         guard changed.contains(.quantity) || changed.contains(.unit) else { return }
         // A count and a target mean nothing without their unit.
         let isOnlyTaken =
@@ -81,8 +87,8 @@ extension Fields {
     /// The fields whose values differ, without those that only record how an entry was edited.
     func differing(from other: Fields) -> [Field] {
         let fields = Set((registers + other.registers).map(\.field)).sorted().filter {
-            (!$0.isBookkeeping || [.series, .origin, .within].contains($0))
-                && value($0) != other.value($0)
+            let isReverted = FieldPolicy($0)?.isReverted ?? !$0.isBookkeeping
+            return isReverted && value($0) != other.value($0)
         }
         return fields + (amounts == other.amounts ? [] : [.quantity])
     }

@@ -1,16 +1,24 @@
-internal import ItemRules
-internal import ListCRDT
-internal import ReplicaCore
-internal import Ring
+package import ItemRules
+package import ListCRDT
+package import ReplicaCore
+package import Ring
 
 /// The new edits that take back some operations of a list. Pure.
-struct RevertPlan {
-    struct Step {
-        let key: EntryKey
-        let intent: Intent
+///
+/// It changes one list, so it takes back no move: that would leave the item on neither list, or on both.
+package struct RevertPlan {
+    package struct Step {
+        package let key: EntryKey
+        package let intent: Intent
         /// The entry as it is, or as it was before its removal.
         let last: Entry
         let isRestoring: Bool
+
+        /// Devices would take a restored item for a late edit of one that has left, so these go.
+        package var outdatedRecords: [EntryKey] {
+            guard isRestoring, key.collection == .items else { return [] }
+            return [EntryKey(.retired, key.id), EntryKey(.moved, key.id)]
+        }
 
         /// Nil after a removal.
         var result: Entry? {
@@ -26,12 +34,16 @@ struct RevertPlan {
     }
 
     /// Removals come first, because they make room.
-    private(set) var steps: [Step] = []
+    package private(set) var steps: [Step] = []
     /// How many entries stay as they are, because the log lacks what they were.
     private(set) var unknownCount = 0
+    /// The items that were moved here by the reverted operations, and stay.
+    private(set) var movedHere: [EntryID] = []
+    /// The items that were moved away, and stay on the list that has them now.
+    private(set) var movedAway: [(item: Wish, list: DocumentID)] = []
 
     /// - Parameter log: oldest first.
-    init(
+    package init(
         reverting isReverted: (LoggedOperation) -> Bool, in log: [LoggedOperation],
         of list: Document, by author: Author
     ) {
@@ -40,10 +52,16 @@ struct RevertPlan {
         for key in Set(log.filter(isReverted).map(\.key)).sorted()
         where collections.contains(key.collection) {
             let now = list.entries[key]
-            guard
-                let past = EntryPast(
-                    byEntry[key, default: []].map { ($0.delta, isReverted($0)) }, now: now)
-            else {
+            let operations = byEntry[key, default: []]
+            // An item that has come and gone again stays away.
+            let arrivals = now == nil ? [] : Self.arrivals(among: operations)
+            let entryLog = operations.map {
+                ($0.delta, isReverted($0) && !arrivals.contains($0.dot))
+            }
+            let wasMovedHere = operations.contains { isReverted($0) && arrivals.contains($0.dot) }
+            if wasMovedHere { movedHere.append(key.id) }
+            guard entryLog.contains(where: \.1) else { continue }
+            guard let past = EntryPast(entryLog, now: now) else {
                 unknownCount += 1
                 continue
             }
@@ -55,6 +73,41 @@ struct RevertPlan {
         steps = steps.filter(\.intent.removes) + steps.filter { !$0.intent.removes }
     }
 
+    /// The operations that have brought an item from another list. Each has a new stamp in `Field.arrived`.
+    private static func arrivals(among operations: [LoggedOperation]) -> Set<Dot> {
+        var stamps: Set<Stamp> = []
+        var dots: Set<Dot> = []
+        for operation in operations {
+            for version in operation.delta.versions where version.dot == operation.dot {
+                guard let stamp = version.fields.register(.arrived)?.stamp else { continue }
+                let isNew = stamps.insert(stamp).inserted
+                if isNew, stamp == version.fields.latestStamp { dots.insert(operation.dot) }
+            }
+        }
+        return dots
+    }
+
+    /// The next list that `leaveMovedItems` needs, or nil if it has all.
+    func listToRead(for id: DocumentID, given lists: [DocumentID: Document]) -> DocumentID? {
+        steps.lazy.compactMap { $0.whereabouts(from: id, in: lists) }.first { lists[$0] == nil }
+    }
+
+    /// Brings back no item that is on another list now.
+    ///
+    /// - Parameter lists: this one, and those to which items have moved. One that the person cannot
+    ///   use is empty, so that what was moved there does come back.
+    package mutating func leaveMovedItems(of id: DocumentID, in lists: [DocumentID: Document]) {
+        var remaining: [Step] = []
+        for step in steps {
+            if let list = step.whereabouts(from: id, in: lists), lists[list] != nil {
+                movedAway.append((Wish(ItemView(step.key.id, step.last)), list))
+            } else {
+                remaining.append(step)
+            }
+        }
+        steps = remaining
+    }
+
     /// Fields that go back get new stamps, so that they win against the copy on a device that is offline.
     /// The others keep theirs, so that its own edits win.
     private static func intent(
@@ -64,8 +117,13 @@ struct RevertPlan {
             return exists && key != .head ? .removeAsOf(past.last) : nil
         }
         let last = past.last.shown
-        let fields = wanted.differing(from: last).filter {
+        var fields = wanted.differing(from: last).filter {
             key != .head || Field.ofEditors.contains($0)
+        }
+        // Whether a category is a guess depends on which of these two was written last.
+        let isGuessed = wanted.isCategoryGuessed
+        if isGuessed != last.isCategoryGuessed || isGuessed && fields.contains(.category) {
+            fields.append(isGuessed ? .guessedCategory : .category)
         }
         var changes: [FieldChange] = exists ? [] : [.adopt([last])]
         if key.collection == .items, let dot = past.last.latest?.dot {
@@ -78,6 +136,10 @@ struct RevertPlan {
             changes.append(
                 .set(field, wanted[field] ?? (last[field] == .bool(true) ? .bool(false) : .null)))
         }
+        let hasOutdatedMark = !isGuessed && wanted[.guessedCategory] != nil
+        if hasOutdatedMark, fields.contains(.guessedCategory) {
+            changes.append(.set(.guessedCategory, .null))
+        }
         return exists && fields.isEmpty ? nil : .change(changes)
     }
 
@@ -85,5 +147,27 @@ struct RevertPlan {
         var entries = Dictionary(uniqueKeysWithValues: list.entries.map { ($0.key, $0.value) })
         for step in steps { entries[step.key] = step.result }
         return Document(kind: .list, context: list.context, entries: entries)
+    }
+}
+
+extension RevertPlan.Step {
+    private static let movesMax = 8
+
+    /// For an item that it would bring back: the other list that has it, or the first on its way that
+    /// is not among `lists`.
+    fileprivate func whereabouts(from start: DocumentID, in lists: [DocumentID: Document])
+        -> DocumentID?
+    {
+        guard isRestoring, key.collection == .items else { return nil }
+        var list = start
+        for _ in 0...Self.movesMax {
+            guard let document = lists[list] else { return list }
+            let id = key.id.moved(from: start, to: list)
+            if document.item(id) != nil { return list }
+            let record = document.entries[EntryKey(.moved, id)]?.shown[.movedTo]?.text
+            guard let next = record.flatMap({ DocumentID(hex: $0) }) else { return nil }
+            list = next
+        }
+        return nil
     }
 }

@@ -1,37 +1,27 @@
+internal import Accounts
 internal import Bus
 internal import GatewayDocuments
-internal import PlainText
 package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
-internal import ReplicaCore
 internal import Ring
+
+/// A plan, with what was read for it.
+struct PreparedRevert {
+    let plan: RevertPlan
+    /// The list as it will be, with the version that it has now.
+    let result: DocumentReading
+    /// The list as it is, and those to which its items have moved.
+    let lists: [DocumentID: Document]
+}
 
 /// The route `/v1/lists/{list}/revert`: `GET` shows what `POST` would make of the list.
 package struct RevertRoutes: Sendable {
-    private struct Reverted: JSONObject {
-        let list: ListAnswer
-        var restored: [String] = []
-        var changed: [String] = []
-        var removed: [String] = []
-        var edits = 0
-        var unknown = 0
-        var undo: String?
-
-        func writeFields(to json: inout JSONWriter) {
-            json.field("changed", changed)
-            json.field("edits", Int64(edits))
-            json.field("list", list)
-            json.field("removed", removed)
-            json.field("restored", restored)
-            json.field("undo", undo)
-            json.field("unknown", Int64(unknown))
-        }
-    }
-
     private static let path = ListRoutes.path + "/revert"
+    /// Items that have moved to further lists come back.
+    private static let otherListsMax = 32
 
     private let handler: ListHandler
     /// A log takes much memory, so a gateway reads one at a time.
@@ -44,21 +34,23 @@ package struct RevertRoutes: Sendable {
             .signedIn(.get, Self.path) { call, caller in
                 let query = call.request.uri.queryParameters
                 let request = RevertRequest(since: query.get("since"), by: query.get("by"))
-                let (plan, reading) = try await plan(request, for: call.list, by: caller)
-                return .json(
-                    Self.answer(
-                        ListAnswer(try call.list, reading, role: .owner, today: today), plan))
+                let prepared = try await prepare(request, for: call.list, by: caller)
+                let list = ListAnswer(try call.list, prepared.result, role: .owner, today: today)
+                return .json(RevertAnswer(list, prepared))
             },
             .signedIn(.post, Self.path) { call, caller in
                 let list = try call.list
                 let (request, key) = try await call.keyedJSON(RevertRequest.self, by: caller)
+                let writer = RevertWriter(handler: handler, list: list, key: key, caller: caller)
                 guard try await handler.earlierEdit(of: key, by: caller) == nil else {
-                    return .json(Reverted(list: try await handler.answer(list, for: caller)))
+                    var answer = RevertAnswer(try await handler.answer(list, for: caller))
+                    answer.undo = try await writer.recordedOperations()
+                    return .json(answer)
                 }
-                let (plan, _) = try await plan(request, for: list, by: caller)
-                let written = try await write(plan, to: list, once: key, by: caller)
-                var answer = Self.answer(try await handler.answer(list, for: caller), plan)
-                answer.undo = written.isEmpty ? nil : written.base64
+                let prepared = try await prepare(request, for: list, by: caller)
+                let written = try await writer.write(prepared.plan)
+                var answer = RevertAnswer(try await handler.answer(list, for: caller), prepared)
+                answer.undo = written
                 return .json(answer)
             },
         ]
@@ -66,94 +58,38 @@ package struct RevertRoutes: Sendable {
 
     private var today: CivilDate { CivilDate(milliseconds: handler.library.now()) }
 
-    /// Also returns the list as it will be, with the version that it has now.
-    private func plan(_ request: RevertRequest, for list: DocumentID, by caller: Caller)
-        async throws -> (RevertPlan, DocumentReading)
+    private func prepare(_ request: RevertRequest, for list: DocumentID, by caller: Caller)
+        async throws -> PreparedRevert
     {
         var reading = try await handler.library.whole(list, trace: caller.trace)
         try Require.owner(caller, in: reading)
-        let plan = try await turns.withLock(.init(document: .zero, entry: .head)) {
+        var plan = try await turns.withLock(.init(document: .zero, entry: .head)) {
             let log = try await ListLog(
                 of: list, reading.document, in: handler.library, for: caller)
             return RevertPlan(
                 reverting: try request.selection(in: log), in: log.operations, of: reading.document,
                 by: Author(caller.user, on: today))
         }
+
+        var lists = [list: reading.document]
+        while lists.count <= Self.otherListsMax, let next = plan.listToRead(for: list, given: lists)
+        {
+            lists[next] = try await usableList(next, for: caller)
+        }
+        plan.leaveMovedItems(of: list, in: lists)
+
         reading.document = plan.applied(to: reading.document)
         guard reading.document.entries.range(of: .items).count <= ListLimits.items else {
             throw APIError.tooManyItems
         }
-        return (plan, reading)
+        return PreparedRevert(plan: plan, result: reading, lists: lists)
     }
 
-    /// Returns the operations. Only the last write takes the key, so that a repeat finishes a partial revert.
-    private func write(
-        _ plan: RevertPlan, to list: DocumentID, once key: KeyedRequest?, by caller: Caller
-    ) async throws -> Context {
-        var (rest, written) = (plan.steps[...], Context())
-        repeat {
-            let batch = Self.nextBatch(of: rest)
-            rest = rest.dropFirst(batch.count)
-            do {
-                _ = try await handler.edit(
-                    once: rest.isEmpty ? key : nil, list, at: .head, and: batch.map(\.key),
-                    reading: .whole, by: caller
-                ) { edit in
-                    try Require.owner(caller, in: edit.reading)
-                    for step in batch { edit.perform(step) }
-                    written.formUnion(edit.delta.context)
-                    return .head
-                }
-            } catch let error as APIError where batch.startIndex > 0 {
-                throw APIError(
-                    error.code,
-                    "Only a part is reverted; repeat the request for the rest. \(error.message)")
-            }
-        } while !rest.isEmpty
-        if plan.steps.contains(where: { $0.key == .head }) {
-            try await handler.shelves.keep(caller.user, list, username: caller.username, by: caller)
-        }
-        return written
-    }
-
-    /// As much as one push holds. A step takes up to three operations.
-    private static func nextBatch(of steps: ArraySlice<RevertPlan.Step>) -> ArraySlice<
-        RevertPlan.Step
-    > {
-        var bytes = 0
-        return steps.prefix(ListLimits.operationsInPush / 3).prefix { step in
-            defer { bytes += step.result?.weight ?? 0 }
-            return bytes < GatewayLimits.bodyBytesMax / 2
-        }
-    }
-
-    private static func answer(_ list: ListAnswer, _ plan: RevertPlan) -> Reverted {
-        var answer = Reverted(list: list, edits: plan.steps.count, unknown: plan.unknownCount)
-        for step in plan.steps where step.key.collection != .products {
-            let names: WritableKeyPath<Reverted, [String]> =
-                step.isRestoring ? \.restored : step.intent.removes ? \.removed : \.changed
-            // The amount tells apart the items of one row.
-            let (name, amount) = Wish(ItemView(step.key.id, step.result ?? step.last)).draft.said
-            if !name.isEmpty {
-                answer[keyPath: names].append(
-                    (amount.map { $0.words.string + " " } ?? "") + name.string)
-            }
-        }
-        return answer
-    }
-}
-
-extension DocumentEdit {
-    fileprivate mutating func perform(_ step: RevertPlan.Step) {
-        // Somebody has removed or restored it since the plan was made.
-        guard step.isRestoring == (document.entries[step.key] == nil) else { return }
-        observe(step.last.shown.latestStamp)
-        operate(step.key) { $0.perform(step.intent, on: step.key, dot: $1, stamp: $2) }
-        guard step.isRestoring, step.key.collection == .items else { return }
-        // Devices would take it for a late edit of an item that has left.
-        for key in [EntryKey(.retired, step.key.id), EntryKey(.moved, step.key.id)]
-        where document.entries[key] != nil {
-            remove(key)
-        }
+    /// Empty if it is in the trash, or the caller could not move anything back from there.
+    private func usableList(_ id: DocumentID, for caller: Caller) async throws -> Document {
+        guard !id.isDerived, caller.covers(id) else { return Document(kind: .list) }
+        let document = try await handler.library.whole(id, trace: caller.trace).document
+        let isUsable = document.role(of: caller)?.canEdit == true && document.trashed == nil
+        return isUsable ? document : Document(kind: .list)
     }
 }
