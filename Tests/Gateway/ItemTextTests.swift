@@ -60,6 +60,28 @@ struct ItemTextTests {
         }
     }
 
+    @Test("Starting again resets what is partly taken, and one request removes a whole row")
+    func startAgainAndRemove() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"3 shirts"}"#)
+            try await list.add(#"{"text":"2 shirts\nsocks"}"#)
+            let shirts = try await list.rows()[0]
+            try await list.change(shirts, #""acquire":3"#)
+            #expect(try await list.rows()[0]["remaining"] is [String: Any])
+            try await list.change(shirts, #""startAgain":true"#)
+            #expect(try await list.rows()[0]["remaining"] is NSNull)
+            #expect(try await list.shown() == ["5 shirts", "socks"])
+
+            let wishes = try #require(shirts["wishes"] as? [String])
+            for (query, status) in [("nonsense", 422), (wishes.joined(separator: ","), 204)] {
+                let path = "\(list.path)/items/\(wishes[0])?wishes=\(query)"
+                #expect(
+                    try await list.gateway.send("DELETE", path, token: list.token).status == status)
+            }
+            #expect(try await list.shown() == ["socks"])
+        }
+    }
+
     @Test("A text without items, or beyond the limit, adds nothing")
     func refused() async throws {
         try await run { list in

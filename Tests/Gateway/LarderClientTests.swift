@@ -5,6 +5,7 @@ import Foundation
 import HTTPTypes
 import Hummingbird
 import ListCRDT
+import ListCommands
 import Logging
 import Observability
 import Redis
@@ -93,16 +94,13 @@ struct LarderClientTests {
             let engine = SyncEngine(store: store, transport: GatewayTransport(store))
             let list = try await store.edit { try $0.newList(named: "Camp", username: "ada") }
             let note = String(repeating: "n", count: 9_000)
-            _ = try await store.edit {
-                try $0.add(
-                    (1...30).map { ItemDraft(name: "heavy no\($0)", note: note) }, to: list,
-                    on: .today)
-            }
+            let drafts = (1...30).map { ItemDraft(name: "heavy no\($0)", note: note) }
+            _ = try await store.edit { try $0.add(NewItems(.drafts(drafts)), to: list) }
             _ = try await engine.run(.everything, patience: .seconds(30))
             let heavy = try #require(harness.ring.document(list)).list.items.map(\.id)
             let names = (1...500).map { "peg no\($0)" }
             try await store.edit { writer in
-                _ = try writer.add(names.map { ItemDraft(name: $0) }, to: list, on: .today)
+                _ = try writer.add(NewItems(.drafts(names.map { ItemDraft(name: $0) })), to: list)
                 try writer.edit(list, EntryKey(.items, heavy[0]), [.set(.checked, .bool(true))])
             }
             let exchanges = Atomic(0)
@@ -115,8 +113,7 @@ struct LarderClientTests {
             #expect(harness.ring.document(list)?.item(heavy[0])?.checked == true)
 
             try await store.edit { writer in
-                try writer.perform(
-                    .remove, on: writer.rows(named: heavy.map(\.hex), in: list), of: list)
+                _ = try writer.run(.remove([ShownRow(heavy)]), on: list)
             }
             _ = try await engine.run(.everything, patience: .seconds(30))
             #expect(harness.ring.document(list)?.list.items.map(\.name) == names)

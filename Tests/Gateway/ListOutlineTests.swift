@@ -63,8 +63,9 @@ struct ListOutlineTests {
                 let same = wishes.filter { Sameness.thing($0.draft.said.name) == thing }
                 #expect(outline.wishes(like: [draft]).map(\.id) == same.map(\.id))
             }
+            let telling = outline.wishesForGuessing(Self.asked.map(\.thing))
             #expect(
-                outline.sorting(Self.asked).map(\.category)
+                Aisles.sorting(Self.asked, beside: telling).map(\.category)
                     == Aisles.sorting(Self.asked, beside: wishes).map(\.category))
         }
     }

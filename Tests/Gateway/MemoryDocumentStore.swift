@@ -29,6 +29,8 @@ final class MemoryDocumentStore: DocumentStore {
         var kept: [DocumentID: Kept] = [:]
         var unreachable: Set<DocumentID> = []
         var unwritable: Set<DocumentID> = []
+        /// How many more writes a document takes before it becomes unwritable.
+        var writesLeft: [DocumentID: Int] = [:]
         var takesReturns = true
         var reads: [ReadPayload] = []
         var submissions: [Submission] = []
@@ -59,6 +61,10 @@ final class MemoryDocumentStore: DocumentStore {
         state.withLock { state in
             if writable { state.unwritable.remove(id) } else { state.unwritable.insert(id) }
         }
+    }
+
+    func failWrites(of id: DocumentID, after count: Int) {
+        state.withLock { $0.writesLeft[id] = count }
     }
 
     /// Sets whether devices may return what the ring has lost, as if it had been restored.
@@ -146,6 +152,13 @@ final class MemoryDocumentStore: DocumentStore {
         state.withLock { state in
             state.submissions.append(submission)
             return submission.writes.map { write in
+                if let left = state.writesLeft.removeValue(forKey: write.document) {
+                    if left > 0 {
+                        state.writesLeft[write.document] = left - 1
+                    } else {
+                        state.unwritable.insert(write.document)
+                    }
+                }
                 guard !state.unwritable.contains(write.document),
                     !state.unreachable.contains(write.document)
                 else {

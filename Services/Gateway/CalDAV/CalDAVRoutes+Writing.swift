@@ -25,7 +25,7 @@ extension CalDAVRoutes {
                 key: list.hex + file.string + String(decoding: body, as: UTF8.self), content: [],
                 by: request.caller) : nil
         let edited = try await edit(list, at: wish ?? newID, once: once, request) {
-            tasks, editor, outline in
+            tasks, editor in
             let collections: [DocumentCollection] = [.items, .moved, .retired]
             if collections.allSatisfy({ editor.store.entry(EntryKey($0, newID), in: list) == nil })
             {
@@ -33,9 +33,7 @@ extension CalDAVRoutes {
             }
             return try Language.typing(in: .named(request.caller.scope?.language.map { Text($0) }))
             {
-                try tasks.put(
-                    todo, as: file, if: request.conditions, now: request.now,
-                    sorting: outline.sorting)
+                try tasks.put(todo, as: file, if: request.conditions, now: request.now)
             }
         }
         guard edited.key.collection == .items else { return .noContent }
@@ -47,7 +45,7 @@ extension CalDAVRoutes {
         guard let wish = try await editableWish(named: file, of: list, request) else {
             throw TodoError.notFound
         }
-        _ = try await edit(list, at: wish, once: nil, request) { tasks, _, _ in
+        _ = try await edit(list, at: wish, once: nil, request) { tasks, _ in
             try tasks.delete(file, if: request.conditions)
             return nil
         }
@@ -71,7 +69,7 @@ extension CalDAVRoutes {
     /// - Parameter commands: returns the wish that it has added, which is then the result's `key`.
     private func edit(
         _ list: DocumentID, at wish: EntryID, once: KeyedRequest?, _ request: DAVRequest,
-        _ commands: (TaskEditor<RequestStore>, ListEditor<RequestStore>, ListOutline) throws ->
+        _ commands: (TaskEditor<RequestStore>, ListEditor<RequestStore>) throws ->
             EntryID?
     ) async throws -> ListHandler.Edited {
         try await handler.edit(
@@ -85,7 +83,7 @@ extension CalDAVRoutes {
             return try edit.run(by: request.caller.user, today: request.now.date.text) {
                 editor, _ in
                 editor.store.outline = outline
-                return try commands(TaskEditor(tasks, editor), editor, outline).map {
+                return try commands(TaskEditor(tasks, editor), editor).map {
                     EntryKey(.items, $0)
                 } ?? .head
             }

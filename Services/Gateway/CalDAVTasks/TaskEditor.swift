@@ -1,4 +1,4 @@
-package import ItemRules
+internal import ItemRules
 package import ListCRDT
 package import ListCommands
 internal import ListFiles
@@ -19,12 +19,9 @@ package struct TaskEditor<Store: ListStore> {
     }
 
     /// Returns the wish that it has added, if the resource is new.
-    ///
-    /// - Parameter sorting: gives drafts their aisles.
     @discardableResult
     package func put(
-        _ todo: Todo, as file: Text, if conditions: Preconditions, now: Moment,
-        sorting: ([ItemDraft]) -> [ItemDraft]
+        _ todo: Todo, as file: Text, if conditions: Preconditions, now: Moment
     ) throws -> EntryID? {
         let found = try find(file, if: conditions)
         guard tasks.names.wish(uid: todo.uid) == found?.wish else { throw TodoError.uidConflict }
@@ -35,7 +32,7 @@ package struct TaskEditor<Store: ListStore> {
             if let seen = conditions.namesVersion ? current : seen {
                 try update(to: todo, from: seen, namedBy: wish)
             } else if todo.isDone {
-                tickOnly(wish, of: row, as: todo)
+                try tickOnly(wish, as: todo)
             } else if current.isDone
                 || digest(of: todo) != tasks.names[wish].digest
                     && !current.changedParts(of: todo).isSubset(of: [.category])
@@ -53,18 +50,19 @@ package struct TaskEditor<Store: ListStore> {
             // A client that moves a task back deletes it from the other list, even if this fails.
             let isFromOtherList = todo.seen != nil && seen == nil
             guard isFromOtherList || !tasks.names.hasLeft(todo.uid) else { throw TodoError.gone }
-            return try add(sorting([draft(of: todo, now: now)]), for: todo, as: file)
+            return try add(todo, as: file, now: now)
         }
         return nil
     }
 
     /// Without `If-Match`, the client may not have seen an open row's other wishes. “Delete completed tasks” arrives
     /// here too, so a row that looks done is only cleared, which ends no chore and empties no suitcase.
-    package func delete(_ file: Text, if conditions: Preconditions) throws(TodoError) {
+    package func delete(_ file: Text, if conditions: Preconditions) throws {
         guard tasks.wish(named: file) != nil, let (wish, row) = try find(file, if: conditions)
-        else { throw .notFound }
-        guard row.state == .open else { return editor.clearTicked(among: row.ids, in: list) }
-        editor.perform(.remove, on: [conditions.namesVersion ? row.ids : [wish]], in: list)
+        else { throw TodoError.notFound }
+        let removed = conditions.namesVersion ? ShownRow(row) : ShownRow([wish])
+        let isOpen = row.state == .open
+        try editor.run(isOpen ? .remove([removed]) : .clearTicked([ShownRow(row)]), on: list)
     }
 
     private func find(_ file: Text, if conditions: Preconditions) throws(TodoError) -> (
@@ -88,18 +86,19 @@ package struct TaskEditor<Store: ListStore> {
         Text((todo.digests + [todo.rule ?? ""]).joined(" ").digest.hex)
     }
 
-    private func draft(of todo: Todo, now: Moment) -> ItemDraft {
-        let reader = LineReader(for: tasks.document, today: today, now: now.time)
-        var draft = reader.item(todo.line, hasOwnDate: todo.due != nil)
+    private func newItems(for todo: Todo, now: Moment) -> NewItems {
         let (repetition, note) = repetition(of: todo, note: todo.note)
-        (draft.checked, draft.note, draft.category) = (
-            todo.isDone, note.nonEmpty?.string, todo.category.nonEmpty?.string
-        )
-        draft.repetition =
-            repetition ?? draft.repetition ?? (todo.isDone ? nil : todo.seen?.repetition)
-        draft.due = todo.due?.date ?? draft.due ?? repetition?.first(from: today)
-        (draft.time, draft.language) = (todo.due?.time ?? draft.time, Language.typist?.itemTag)
-        return draft
+        var items = NewItems(.line(todo.line))
+        items.now = now.time
+        items.details.isChecked = todo.isDone
+        items.details.note = note.nonEmpty?.string
+        items.details.category = todo.category.nonEmpty?.string
+        // A chore that its client moves here keeps its repetition.
+        items.details.repetition = repetition ?? (todo.isDone ? nil : todo.seen?.repetition)
+        items.details.due = todo.due?.date
+        items.details.defaultDue = repetition?.first(from: today)
+        items.details.time = todo.due?.time
+        return items
     }
 
     /// As in an import, a rule that says more than a repetition can is also kept in the note.
@@ -110,14 +109,12 @@ package struct TaskEditor<Store: ListStore> {
         return (found, isWhole || note.contains(rule) ? note : (note + "\nRRULE: " + rule).trimmed)
     }
 
-    private func add(_ drafts: [ItemDraft], for todo: Todo, as file: Text) throws(CommandError)
-        -> EntryID
-    {
-        let joined = try editor.add(drafts, to: list)[0].item
-        let wish =
-            editor.undoStep.changes.first { $0.key.collection == .items && $0.before == nil }?.key
-            .id ?? joined
-        guard !tasks.names.isGiven(wish) else { return wish }
+    private func add(_ todo: Todo, as file: Text, now: Moment) throws(CommandError) -> EntryID {
+        let result = try editor.run(.add(newItems(for: todo, now: now)), on: list)
+        let wish = result.created.first ?? result.added[0].item
+        // A packed item that is unticked instead takes the new name, so that a repeat finds it.
+        let isReopened = result.added[0].outcome == .reopened
+        guard isReopened || !tasks.names.isGiven(wish) else { return wish }
         var changes: [FieldChange] = [
             .text(
                 .calendarResource,
@@ -126,57 +123,44 @@ package struct TaskEditor<Store: ListStore> {
         if !todo.extras.isEmpty {
             changes.append(.text(.calendarProperties, todo.extras.joined("\n").string))
         }
-        editor.update(wish, changes, in: list)
+        try editor.run(.edit([ShownRow([wish])], RowEdit(details: changes)), on: list)
         return wish
     }
 
     // MARK: Editing
 
     /// The task's own line and date are all that tells what its sender saw.
-    private func tickOnly(_ wish: EntryID, of row: ItemRow, as todo: Todo) {
-        guard !row.hasPassed(todo.due?.date), let own = editor.row([wish], in: list) else { return }
-        editor.tick(
-            [wish], having: ItemDraft(line: todo.line).said.amount.map { [$0] } ?? own.amounts,
-            in: list)
+    private func tickOnly(_ wish: EntryID, as todo: Todo) throws(CommandError) {
+        var shown = ShownRow([wish])
+        shown.amounts = ItemDraft(line: todo.line).said.amount.map { [$0] }
+        shown.occurrence = ShownRow.Occurrence(due: todo.due?.date)
+        shown.isSingleItem = true
+        try editor.run(.tick([shown]), on: list)
     }
 
-    private func update(to todo: Todo, from seen: SeenTodo, namedBy wish: EntryID?)
-        throws(TodoError)
-    {
-        guard let row = editor.row(seen.wishes, in: list) else { throw .gone }
+    private func update(to todo: Todo, from seen: SeenTodo, namedBy wish: EntryID?) throws {
+        guard let row = editor.row(seen.wishes, in: list) else { throw TodoError.gone }
         var parts = seen.changedParts(of: todo)
         // A client that drops unknown properties may drop categories too.
         if todo.seen == nil, todo.category.isEmpty { parts.remove(.category) }
-        let isLate = todo.isDone != seen.isDone && row.hasPassed(seen.due)
-        if isLate { parts.remove(.date) }
+        if parts.contains(.extras) {
+            let extras = FieldChange.text(.calendarProperties, todo.extras.joined("\n").string)
+            try editor.run(
+                .edit([ShownRow([wish ?? row.id])], RowEdit(details: [extras])), on: list)
+        }
+
+        var shown = ShownRow(row)
+        shown.amounts = seen.amounts
+        shown.name = seen.name
+        shown.wasOpen = !seen.isDone && !todo.isDone
+        shown.occurrence = ShownRow.Occurrence(due: seen.due)
 
         var edit = RowEdit(details: details(of: todo, parts, on: row))
-        var amounts = seen.amounts
-        if parts.contains(.summary),
-            case .change(let name, let amount, _) = row.reading(
-                todo.line, having: seen.amounts, named: seen.name)
-        {
-            (edit.name, edit.amount, edit.wasOpen) = (name, amount, !seen.isDone && !todo.isDone)
-            if let name, !parts.contains(.category) {
-                editor.guessCategory(of: row.ids, renamedTo: name, in: list)
-            }
-            if case .written(let typed) = amount { amounts = [typed] }
-            if case .replaced(let pairs) = amount { amounts = pairs.map(\.new) + amounts }
+        if parts.contains(.summary) { edit.line = todo.line }
+        if todo.isDone != seen.isDone {
+            edit.tick = todo.isDone ? .ticked : .unticked(.resetsCompleteCount)
         }
-        if parts.contains(.extras) {
-            editor.update(
-                wish ?? row.id, [.text(.calendarProperties, todo.extras.joined("\n").string)],
-                in: list)
-        }
-        if edit.name != nil || edit.amount != nil || !edit.details.isEmpty {
-            editor.edit([row.ids], edit, in: list)
-        }
-        guard todo.isDone != seen.isDone, !isLate else { return }
-        if todo.isDone {
-            editor.tick(row.ids, having: amounts, in: list)
-        } else {
-            editor.perform(.untick(anew: true), on: [row.ids], in: list)
-        }
+        try editor.run(.edit([shown], edit), on: list)
     }
 
     private func details(of todo: Todo, _ parts: Set<SeenTodo.Part>, on row: ItemRow)

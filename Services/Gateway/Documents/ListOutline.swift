@@ -67,10 +67,10 @@ package struct ListOutline: Sendable {
         return lines.filter { isWanted[$0.thing] }.map(\.id)
     }
 
-    /// As `Aisles.sorting` beside all wishes. That depends only on those for the same things, on the
-    /// first of each category, and on the latest.
-    package func sorting(_ drafts: [ItemDraft]) -> [ItemDraft] {
-        let isWanted = marks(for: drafts.map(\.thing))
+    /// The wishes on which `Aisles.sorting` depends: those for the same things, the first of each
+    /// category, and the latest.
+    package func wishesForGuessing(_ things: [Text]) -> [Wish] {
+        let isWanted = marks(for: things)
         var isMet = [Bool](repeating: false, count: numbers.count)
         var telling: [Line] = []
         let latest = lines.count - Aisles.latestMax
@@ -80,8 +80,7 @@ package struct ListOutline: Sendable {
             }
             isMet[line.category] = true
         }
-        return Aisles.sorting(
-            drafts, beside: wishes(telling), knowing: products, kind: document.listKind)
+        return wishes(telling)
     }
 
     private func marks(for things: [Text]) -> [Bool] {

@@ -1,6 +1,7 @@
 internal import GatewayHTTP
 internal import ItemRules
 internal import ListCRDT
+internal import ListCommands
 
 /// Who does an item, when, and how often: the part of both bodies whose texts have a form.
 struct ItemPlan: Sendable {
@@ -56,14 +57,15 @@ struct ItemPlan: Sendable {
         return date.map { [.set(.due, .string($0.text))] } ?? []
     }
 
-    /// An item that has these, and nothing else.
-    func draft(in list: Document) throws -> ItemDraft {
-        var draft = ItemDraft(name: "")
-        draft.assignee = try assignee?.value.flatMap { try member($0, list).user }
-        draft.due = try due?.value.map { try Self.date($0, "due") }
-        draft.repetition = try askedRepetition()
-        (draft.time, draft.turns) = try (Self.time(time?.value, "time"), askedTurns(in: list))
-        return draft
+    /// For new items.
+    func details(in list: Document) throws -> GivenDetails {
+        var details = GivenDetails()
+        details.assignee = try assignee?.value.flatMap { try member($0, list).user }
+        details.due = try due?.value.map { try Self.date($0, "due") }
+        details.repetition = try askedRepetition()
+        details.time = try Self.time(time?.value, "time")
+        details.turns = try askedTurns(in: list)
+        return details
     }
 
     private func askedTurns(in list: Document) throws -> Turns? {

@@ -32,7 +32,7 @@ package struct ItemRoutes: Sendable {
                 return .json(try await change(item, of: list, changes, once: request, by: caller))
             },
             .signedIn(.delete, Self.path + "/{item}") { call, caller in
-                try await remove(call.item, of: call.list, by: caller)
+                try await remove(call.item, with: call.wishes, of: call.list, by: caller)
                 return .noContent
             },
         ]
@@ -53,10 +53,11 @@ package struct ItemRoutes: Sendable {
         ) { edit in
             try Require.editor(caller, in: edit.reading)
             let outline = item.text.map { _ in handler.library.outline(of: edit.document, list) }
-            return try edit.run(by: caller.user, today: item.today) {
-                EntryKey(
-                    .items, try $0.add(item, to: $1, outline: outline, mayDescribe: mayDescribe))
+            let command = try item.command(in: edit.document, mayDescribe: mayDescribe)
+            let result = try Language.typing(in: item.language) {
+                try edit.run(command, by: caller.user, today: item.today, outline: outline)
             }
+            return EntryKey(.items, result.added[0].item)
         }
         guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
         // A repeated request has read only its first entry.
@@ -64,7 +65,8 @@ package struct ItemRoutes: Sendable {
             request == nil
             ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
         let today = try ItemPlan.day(item.today, now: handler.library.now())
-        let (typed, kind) = (try item.typed(in: reading.document, today), reading.document.listKind)
+        let typed = item.typed(in: reading.document, today)
+        let kind = reading.document.listKind
         let wishes = handler.library.outline(of: reading.document, list).wishes(like: typed.drafts)
         var first = try answer(edited.key, reading, caller)
         first.rows = ItemRow.all(wishes, today: today, kind: kind).map(RowAnswer.init)
@@ -78,10 +80,12 @@ package struct ItemRoutes: Sendable {
         once request: KeyedRequest?, by caller: Caller
     ) async throws -> ItemAnswer {
         let key = EntryKey(.items, item)
-        let ids = try changes.entries(with: item)
+        let ids = try entries(named: changes.wishes, with: item)
         let keys = ids.map { EntryKey(.items, $0) }
+        // The tick of a row replaces an earlier one of the same thing.
+        let ticksRow = changes.checked == true && changes.isAboutRow
         let what: ReadPayload.What =
-            if changes.after != nil || changes.shops != nil {
+            if changes.after != nil || changes.shops != nil || ticksRow {
                 .whole
             } else if changes.category != nil || changes.note.map({ $0.value ?? "" }) == "" {
                 try await withProducts(keys, of: list, by: caller) { _ in true }
@@ -101,8 +105,12 @@ package struct ItemRoutes: Sendable {
                 ([key] + keys).first { list.entries[$0] != nil } ?? key
             }
             try require(first(in: edit.document), edit.reading)
-            try edit.run(by: caller.user, today: changes.today) {
-                try $0.change(ids, changes, in: $1)
+            let today = try ItemPlan.day(changes.today, now: edit.now)
+            let outline = what == .whole ? handler.library.outline(of: edit.document, list) : nil
+            try Language.typing(in: changes.language) {
+                for command in try changes.commands(for: item, in: edit.document, today: today) {
+                    try edit.run(command, by: caller.user, today: changes.today, outline: outline)
+                }
             }
             return first(in: edit.document)
         }
@@ -119,15 +127,25 @@ package struct ItemRoutes: Sendable {
         return result
     }
 
-    private func remove(_ item: EntryID, of list: DocumentID, by caller: Caller) async throws {
-        let key = EntryKey(.items, item)
-        let what = try await withProducts([key, EntryKey(.retired, item)], of: list, by: caller) {
-            $0.item(item)?.checked == true
+    /// - Parameter wishes: further items, such as the others of its row. Those that are gone are ignored.
+    private func remove(
+        _ item: EntryID, with wishes: [String], of list: DocumentID, by caller: Caller
+    )
+        async throws
+    {
+        let ids = try entries(named: wishes, with: item)
+        let keys = ids.map { EntryKey(.items, $0) }
+        let retired = ids.map { EntryKey(.retired, $0) }
+        let what = try await withProducts(keys + retired, of: list, by: caller) { document in
+            ids.contains { document.item($0)?.checked == true }
         }
-        _ = try await handler.edit(list, at: key, reading: what, by: caller) { edit in
+        _ = try await handler.library.edit(list, at: keys[0], and: keys, reading: what, by: caller)
+        { edit in
             try Require.editor(caller, in: edit.reading)
-            try require(key, edit.reading)
-            try edit.run(by: caller.user) { $0.perform(.remove, on: [[item]], in: $1) }
+            guard keys.contains(where: { edit.document.entries[$0] != nil }) else {
+                throw APIError.noSuchItem
+            }
+            try edit.run(.remove([ShownRow(ids)]), by: caller.user)
         }
     }
 
@@ -159,4 +177,8 @@ package struct ItemRoutes: Sendable {
 
 extension Call {
     var item: EntryID { get throws { try identifier("item", orElse: .itemNotFound) } }
+
+    fileprivate var wishes: [String] {
+        request.uri.queryParameters.get("wishes")?.split(separator: ",").map(String.init) ?? []
+    }
 }

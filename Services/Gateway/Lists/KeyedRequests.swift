@@ -17,7 +17,7 @@ package struct KeyedRequest: Sendable {
     let fingerprint: String
     /// Where its receipt is kept, and under which id.
     package let document: DocumentID
-    package let id: EntryID
+    package private(set) var id: EntryID
 
     init?(_ request: Request, body: some DataProtocol, by caller: Caller) {
         guard let key = Self.header.flatMap({ request.headers[$0] }), !key.isEmpty else {
@@ -35,6 +35,13 @@ package struct KeyedRequest: Sendable {
         let own = (caller.guest == nil ? "" : caller.user.hex) + key
         id = EntryID(bytes: Array(SHA256.hash(data: Data(own.utf8)).prefix(16))) ?? .zero
         fingerprint = Self.digest(Data(content))
+    }
+
+    /// The same request with another id, under which it can keep a second receipt.
+    var companion: KeyedRequest {
+        var request = self
+        request.id = EntryID(high: id.high, low: ~id.low)
+        return request
     }
 
     /// Throws unless the request that had this key before was the same.

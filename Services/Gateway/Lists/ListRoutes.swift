@@ -5,12 +5,14 @@ internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
 package import ListCRDT
+internal import ListCommands
+internal import Ring
 
 /// The routes `/v1/lists` and `/v1/lists/{list}`.
 package struct ListRoutes: Sendable {
     package static let path = "/v1/lists/{list}"
 
-    private struct NewList: Decodable {
+    private struct NewListBody: Decodable {
         var name: String
         var id: String?
         var settings: ListSettingsBody
@@ -56,7 +58,7 @@ package struct ListRoutes: Sendable {
                 .json(ListsAnswer(lists: try await summaries(for: $1)))
             },
             .signedIn(.post, "/v1/lists") { call, caller in
-                let (list, request) = try await call.keyedJSON(NewList.self, by: caller)
+                let (list, request) = try await call.keyedJSON(NewListBody.self, by: caller)
                 return .json(try await create(list, once: request, by: caller), status: .created)
             },
             .signedIn(.get, Self.path) { call, caller in
@@ -110,7 +112,7 @@ package struct ListRoutes: Sendable {
         } catch { return .failure(APIError(error)) }
     }
 
-    private func create(_ wanted: NewList, once request: KeyedRequest?, by caller: Caller)
+    private func create(_ wanted: NewListBody, once request: KeyedRequest?, by caller: Caller)
         async throws -> ListAnswer
     {
         let name = try Require.name(wanted.name, of: "a list")
@@ -157,7 +159,10 @@ package struct ListRoutes: Sendable {
         async throws
     {
         let checked = try name.map { try Require.name($0, of: "a list") }
-        _ = try await handler.edit(list, at: .head, by: caller) { edit in
+        // Another kind may change every item.
+        let what: ReadPayload.What = settings?.hasKind == true ? .whole : .access
+        var unfinished: ListKind?
+        _ = try await handler.edit(list, at: .head, reading: what, by: caller) { edit in
             let head = edit.document.entries[.head]?.shown
             var changes: [FieldChange] = []
             if let trashed, trashed != (head?[.trashed]?.truth ?? false) {
@@ -177,10 +182,29 @@ package struct ListRoutes: Sendable {
                 changes += try settings.changes(
                     to: ListSettings(head: edit.document.entries[.head]))
             }
-            if !changes.isEmpty { edit.change(.head, changes) }
+            guard !changes.isEmpty else { return }
+            let kind = edit.document.listKind
+            try edit.run(.changeSettings(changes), by: caller.user)
+            if edit.isFull { unfinished = kind }
         }
+        if let unfinished { try await convertItems(of: list, from: unfinished, by: caller) }
         if name != nil {
             try await handler.shelves.keep(caller.user, list, username: caller.username, by: caller)
+        }
+    }
+
+    /// One write holds only a part of a long list.
+    private func convertItems(of list: DocumentID, from kind: ListKind, by caller: Caller)
+        async throws
+    {
+        for _ in 0..<(ListLimits.items / ListLimits.operationsInPush) {
+            var isFinished = false
+            _ = try await handler.edit(list, at: .head, reading: .whole, by: caller) { edit in
+                try Require.editor(caller, in: edit.reading)
+                try edit.run(.convertItems(from: kind), by: caller.user)
+                isFinished = !edit.isFull
+            }
+            if isFinished { return }
         }
     }
 

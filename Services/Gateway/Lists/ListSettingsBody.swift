@@ -15,6 +15,7 @@ struct ListSettingsBody: Decodable, Sendable {
         servings = try fields.given(Int64.self, .servings)
     }
 
+    var hasKind: Bool { kind != nil }
     var isEmpty: Bool { kind == nil && note == nil && servings == nil }
 
     /// Leaves out what the list has already.

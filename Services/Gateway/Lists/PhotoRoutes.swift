@@ -127,9 +127,8 @@ package struct PhotoRoutes: Sendable {
             try Require.editor(caller, in: edit.reading)
             let row = try row(item, edit.document)
             guard photo != nil || row.details.photo != nil else { return }
-            try edit.run(by: caller.user) {
-                $0.perform(.change(details: [.text(.photo, photo?.hex)]), on: [row.ids], in: $1)
-            }
+            let change = RowEdit(details: [.text(.photo, photo?.hex)])
+            try edit.run(.edit([ShownRow(row)], change), by: caller.user)
         }
         guard let view = reading.document.item(item) else { throw APIError.noSuchItem }
         return ItemAnswer(view, lastEditor: caller.username)

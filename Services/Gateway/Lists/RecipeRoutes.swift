@@ -43,22 +43,23 @@ package struct RecipeRoutes: Sendable {
         try caller.requireScope(covering: id)
         let source = try await handler.library.whole(id, trace: caller.trace)
         _ = try Require.role(of: caller, in: source)
-        let recipe = Recipe(
-            source.document.list, today: CivilDate(milliseconds: handler.library.now()))
-        _ = try await handler.edit(
-            once: request, list, at: EntryKey(.items, .random()), reading: .whole, by: caller
-        ) { edit in
-            try Require.editor(caller, in: edit.reading)
-            let drafts = PastedItems(recipe, servings: body.servings, for: edit.document.listKind)
-                .drafts
-            guard source.document.listKind.has(.servings),
-                1...GatewayLimits.textLinesMax ~= drafts.count
-            else { throw noRecipe }
-            let outline = handler.library.outline(of: edit.document, list)
-            return try edit.run(by: caller.user) {
-                $0.store.outline = outline
-                return EntryKey(.items, try $0.add(outline.sorting(drafts), to: $1)[0].item)
+        let rows = source.document.list.rows(on: CivilDate(milliseconds: handler.library.now()))
+        guard rows.count <= GatewayLimits.textLinesMax else { throw noRecipe }
+        let command = ListCommand.add(NewItems(.ingredients(of: id, servings: body.servings)))
+        do {
+            _ = try await handler.edit(
+                once: request, list, at: EntryKey(.items, .random()), reading: .whole, by: caller
+            ) { edit in
+                try Require.editor(caller, in: edit.reading)
+                let outline = handler.library.outline(of: edit.document, list)
+                return try edit.run(by: caller.user) { editor, list in
+                    editor.store.outline = outline
+                    editor.store.other = source.document
+                    return EntryKey(.items, try editor.run(command, on: list).added[0].item)
+                }
             }
+        } catch CommandError.noRecipe {
+            throw noRecipe
         }
     }
 }

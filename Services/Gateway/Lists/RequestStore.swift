@@ -32,11 +32,16 @@ package struct RequestStore: InMemoryListStore {
     }
 
     package func itemIDs(for things: [Text]?, in list: DocumentID) -> [EntryID] {
-        things.flatMap { outline?.ids(for: $0) } ?? document(list).list.items.map(\.id)
+        if list == edit.id, let things, let outline { return outline.ids(for: things) }
+        return document(list).list.items.map(\.id)
     }
 
     package func products(for things: [Text]?, in list: DocumentID) -> Products {
         outline?.products ?? Products(of: document(list))
+    }
+
+    package func wishesForGuessing(_ things: [Text], in list: DocumentID) -> [Wish] {
+        outline?.wishesForGuessing(things) ?? document(list).list.items.map(Wish.init)
     }
 
     package func lastPosition(in list: DocumentID) -> [UInt8] {
@@ -67,9 +72,7 @@ package struct RequestStore: InMemoryListStore {
     /// As much as one push has room for. On a full account a product may still let go of its photo, or
     /// that would never be deleted.
     package func accepts(optional change: EntryEdit) -> Bool {
-        guard edit.hasProducts,
-            edit.delta.operationCount(of: edit.life.replica) < ListLimits.operationsInPush
-        else { return false }
+        guard edit.hasProducts, !edit.isFull else { return false }
         let had = edit.document.entries[change.key]?.shown
         return edit.hasRoom
             || (change.changes ?? []).allSatisfy {
@@ -82,6 +85,9 @@ package struct RequestStore: InMemoryListStore {
 }
 
 extension DocumentEdit {
+    /// Whether it has as many operations as one push holds.
+    var isFull: Bool { delta.operationCount(of: life.replica) >= ListLimits.operationsInPush }
+
     /// Runs list commands on this list.
     ///
     /// - Parameter today: as the request gives it.
@@ -101,11 +107,28 @@ extension DocumentEdit {
             throw APIError.tooManyItems
         } catch CommandError.shopExists {
             throw APIError(.invalidField, "Another shop of this list has this `name`.")
+        } catch CommandError.noItems {
+            throw APIError(.invalidField, "The field `text` has no item.")
+        } catch CommandError.invalidAmount {
+            throw APIError.unitDoesNotFit
+        }
+    }
+
+    /// - Parameter outline: that of this list, if the request has read all of it.
+    @discardableResult
+    mutating func run(
+        _ command: ListCommand, by user: UserID, today: String? = nil, outline: ListOutline? = nil
+    ) throws -> ListCommandResult {
+        try run(by: user, today: today) { editor, list in
+            editor.store.outline = outline
+            return try editor.run(command, on: list)
         }
     }
 }
 
 extension APIError {
+    static let unitDoesNotFit = APIError(
+        .invalidField, "The field `unit` does not go with the amount in `text`.")
     static let tooManyItems = APIError(
         .limitExceeded, "A list holds at most \(ListLimits.items) items.")
 }

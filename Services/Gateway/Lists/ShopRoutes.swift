@@ -40,9 +40,7 @@ package struct ShopRoutes: Sendable {
                         throw APIError(
                             .limitExceeded, "A list has at most \(GatewayLimits.shopsMax) shops.")
                     }
-                    id = try edit.run(by: caller.user) {
-                        try $0.addShop(named: name.text ?? "", to: $1)
-                    }
+                    id = try edit.run(.addShop(name: name.text ?? ""), by: caller.user).created[0]
                     isNew = true
                 }
                 return .json(try Self.answer(id, in: list), status: isNew ? .created : .ok)
@@ -53,9 +51,7 @@ package struct ShopRoutes: Sendable {
                 let list = try await edit(call, by: caller) { edit, shops in
                     guard try Self.answer(id, in: shops).name != given else { return }
                     let name = try Require.name(given ?? "", of: "a shop")
-                    try edit.run(by: caller.user) {
-                        try $0.renameShop(id, to: name.text ?? "", in: $1)
-                    }
+                    try edit.run(.renameShop(id, to: name.text ?? ""), by: caller.user)
                 }
                 return .json(try Self.answer(id, in: list))
             },

@@ -138,8 +138,8 @@ extension DocumentEdit {
         return try run(by: caller.user, today: body.today) {
             $0.store.other = items
             $0.store.lastID = EntryID(high: .random(in: ReplicaID.ofServers), low: 0)
-            return EntryKey(
-                .items, try $0.transfer(ids, from: source, to: $1, isCopy: body.copy)[0])
+            let command = ListCommand.transfer([ShownRow(ids)], to: $1, isCopy: body.copy)
+            return EntryKey(.items, try $0.run(command, on: source).created[0])
         }
     }
 }

@@ -34,6 +34,8 @@ EDITING = (
 )
 DATES = TodoListEntityFeature.SET_DUE_DATE_ON_ITEM
 TIMES = TodoListEntityFeature.SET_DUE_DATETIME_ON_ITEM
+# How many wishes one request removes.
+WISHES_MAX = 100
 # The kinds of lists that have no dates, and keep what is ticked.
 REUSED = ("packing", "recipe")
 
@@ -146,7 +148,14 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         if self._kind in REUSED and any(row["checked"] for row in rows):
             raise _refusal("This list keeps what is ticked. Untick an item to remove it.")
         wishes = [wish for row in rows if not row["resting"] for wish in row["wishes"]]
-        await self._edit(*(("DELETE", f"{self._path}/{wish}", None) for wish in wishes))
+        batches = [wishes[start : start + WISHES_MAX] for start in range(0, len(wishes), WISHES_MAX)]
+        paths = [f"{self._path}/{batch[0]}?wishes={','.join(batch)}" for batch in batches]
+        await self._edit(*(("DELETE", path, None) for path in paths))
+        # Servers up to 0.5.0 remove only the item in the path.
+        listed = {wish for row in self._rows.values() for wish in row["wishes"]}
+        left = [wish for batch in batches for wish in batch[1:] if wish in listed]
+        if left:
+            await self._edit(*(("DELETE", f"{self._path}/{wish}", None) for wish in left))
 
     async def async_move_todo_item(self, uid: str, previous_uid: str | None = None) -> None:
         """Move a row behind another one, or to the top. A row is where its first wish is."""

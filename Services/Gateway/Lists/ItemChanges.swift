@@ -1,0 +1,108 @@
+internal import Bus
+internal import GatewayDocuments
+package import GatewayHTTP
+internal import ItemRules
+internal import ListCRDT
+internal import PlainText
+
+/// The request body that changes an item. A missing field stays as it is. Null removes what an item
+/// need not have, such as its unit.
+package struct ItemChanges: Decodable, Sendable {
+    package let name, text: String?
+    /// The wishes of the item's row, as the caller saw them.
+    let wishes: [String]
+    let seen: SeenRow?
+    package let checked: Bool?
+    /// Unticks, and nothing counts as acquired any more.
+    let startsAgain: Bool
+    /// The date where the person is.
+    let today: String?
+    let unit, note, category: Given<String>?
+    let language: Language?
+    let plan: ItemPlan
+    let shops: ItemShops?
+    var target, acquire: Int64?
+    private let counted: Int64?
+    private let updatedAt: String?
+    package let after: Given<String>?
+
+    package init(from decoder: any Decoder) throws {
+        let fields = try decoder.container(keyedBy: ItemKey.self)
+        name = try fields.present(String.self, .name)
+        let line = try fields.present(String.self, .text)
+        text = name == nil ? line : nil
+        wishes = try fields.present([String].self, .wishes) ?? []
+        seen = try fields.present(SeenRow.self, .seen)
+        checked = try fields.present(Bool.self, .checked)
+        // Releases up to 0.5.0 ignore it, whatever it holds.
+        startsAgain = (try? fields.decode(Bool.self, forKey: .startAgain)) ?? false
+        today = try fields.present(String.self, .today)
+        unit = try fields.given(String.self, .unit)
+        note = try fields.given(String.self, .note)
+        category = try fields.given(String.self, .category)
+        (plan, language) = (try ItemPlan(fields), fields.language)
+        shops = try ItemShops(fields)
+        target = try fields.present(Int64.self, .target)
+        acquire = try fields.present(Int64.self, .acquire)
+        // Releases up to 0.4.0 ignore these two, whatever they hold.
+        counted =
+            (try? fields.decode([String: Int64].self, forKey: .quantity))?["target"]
+            ?? (try? fields.decode(Int64.self, forKey: .quantity))
+        updatedAt = try? fields.decode(String.self, forKey: .updatedAt)
+        after = try fields.given(String.self, .after)
+    }
+
+    /// Takes a changed `quantity` for a `target`, unless it comes with an outdated copy of the item.
+    func takingQuantity(of item: ItemView?) -> ItemChanges {
+        guard let item, target == nil, text == nil, wishes.count <= 1,
+            counted != item.quantity?.target,
+            updatedAt == nil || updatedAt == timeText(item.updated.milliseconds)
+        else { return self }
+        var changes = self
+        changes.target = counted
+        return changes
+    }
+
+    /// Whether the caller speaks of a row, and not of one item.
+    var isAboutRow: Bool { !wishes.isEmpty || seen != nil }
+
+    func line() throws -> Text? {
+        guard let words = text.map({ Text($0).trimmed }) else { return nil }
+        guard !words.isEmpty, words.count <= GatewayLimits.textBytesMax, words.lines.count == 1
+        else {
+            throw APIError(.invalidField, "The field `text` is one line, and not empty.")
+        }
+        return words
+    }
+
+    func checkedTarget() throws -> Int64? { try target.map { try quantity($0, "target", from: 0) } }
+
+    func checkedAcquire() throws -> Int64? {
+        try acquire.map { try quantity($0, "acquire", from: -GatewayLimits.quantityMax) }
+    }
+
+    /// What is the same for each wish, whatever it holds.
+    ///
+    /// - Parameter shown: the item or the row. What it says already is accepted, and left out.
+    func details(in list: Document, beyond shown: ItemDraft) throws -> [FieldChange] {
+        var changes: [FieldChange] = []
+        if let name, name != shown.name {
+            changes.append(.set(.name, try Require.name(name, of: "an item")))
+        }
+        if let note { changes.append(.set(.note, note.value.map { .string($0) } ?? .null)) }
+        if let category {
+            changes.append(.set(.category, category.value.map { .string($0) } ?? .null))
+        }
+        if let shops {
+            changes.append(
+                .set(.shops, try shops.chosen(in: list).map { .string($0.text) } ?? .null))
+        }
+        changes += try plan.changes(in: list, of: shown).map(FieldChange.set)
+        var stored = Fields()
+        for change in shown.changes { stored.apply(change, stamp: .zero) }
+        return changes.filter {
+            guard case .set(let field, let value) = $0 else { return true }
+            return stored[field] ?? .null != value
+        }
+    }
+}
