@@ -63,6 +63,8 @@ class Device {
     }
 }
 
+export const oneDevice = () => Device.open([]);
+
 /** Syncs the devices in this order, until each has everything. */
 export async function sync(...devices) {
     const [{ log }] = devices;

@@ -10,7 +10,12 @@ import "./withRules.mjs";
 
 useLanguages("en", "pt", "de", "ar");
 const [en, pt, de, ar] = ["en", "pt", "de", "ar"].map((language) => new Catalogue(language));
-const categoryFor = (catalogue, items, name, own) => catalogue.categoriser(items)(name, own);
+function categoryFor(catalogue, items, name, own) {
+    useLanguages(catalogue.language, "en", "pt", "de", "ar");
+    const [category] = catalogue.categories([name], items, null, { products: [null], elsewhere: [own] });
+    useLanguages("en", "pt", "de", "ar");
+    return category;
+}
 const items = (...pairs) => pairs.map(([name, category = null]) => ({ name, category }));
 
 test("each language has its pictures and aisles", () => {
@@ -29,7 +34,9 @@ function libraryOf(lists) {
         }])),
     }]));
     const all = Object.keys(lists).map((id) => ({ id }));
-    return { lists: { get: () => all }, items: (id) => made[id].items, products: (id) => made[id].products, mayEdit: () => true, settings: () => ({}) };
+    const itemsOf = (id) => made[id].items;
+    const products = (id) => made[id].products;
+    return { lists: { get: () => all }, items: itemsOf, wishes: itemsOf, products, mayEdit: () => true, settings: () => ({}) };
 }
 
 test("suggestions come from products, also of other lists, then from the catalogue", () => {
@@ -59,7 +66,8 @@ test("a new item gets its aisle, unless the person has a word of their own for i
 test("a list has one heading for an aisle, in whichever language it came first", () => {
     const shared = items(["Milch", "Milchprodukte & Eier"], ["Äpfel", "Obst & Gemüse"]);
     assert.equal(categoryFor(en, shared, "yoghurt", null), "Milchprodukte & Eier");
-    assert.equal(categoryFor(en, shared, "bread", null), "Bread & pastries");
+    assert.equal(categoryFor(en, shared, "bread", null), "Brot & Gebäck");
+    assert.equal(en.translate("Brot & Gebäck"), "Bread & pastries");
     assert.equal(categoryFor(en, items(["bread", "Bakery"]), "rolls", null), "Bakery");
     assert.equal(categoryFor(de, [], "Milch", "Dairy & eggs"), "Milchprodukte & Eier");
 });

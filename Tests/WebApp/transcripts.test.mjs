@@ -3,21 +3,20 @@ import "./withPage.mjs";
 import "./withRules.mjs";
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
 import test from "node:test";
 import { Reader, Writer } from "../../Services/WebApp/src/core/bytes";
-import { today } from "../../Services/WebApp/src/core/dates";
+import { traitsOf } from "../../Services/WebApp/src/core/kinds";
 import { highestCounter, joinDeltas, mergeDelta } from "../../Services/WebApp/src/core/listModule";
-import { rules } from "../../Services/WebApp/src/core/rules";
 import { SyncMachine } from "../../Services/WebApp/src/core/syncMachine";
 import { runCommands, runUndo } from "../../Services/WebApp/src/model/storage/commandRows";
 import { MemoryDatabase } from "../../Services/WebApp/src/model/storage/database";
 import { Replica } from "../../Services/WebApp/src/model/storage/replica";
 import { SyncQueue } from "../../Services/WebApp/src/model/sync/syncQueue";
 
-const read = (name) =>
-    readFileSync(`${process.env.LARDER_ROOT}/Tests/ListCommands/transcripts/${name}`, "utf8").trim().split("\n\n").map((part) => part.split("\n"));
+const folder = `${process.env.LARDER_ROOT}/Tests/ListCommands/transcripts`;
+const read = (name) => readFileSync(`${folder}/${name}`, "utf8").trim().split("\n\n").map((part) => part.split("\n"));
 const user = "1".repeat(32);
 const shelf = `${createHash("sha256").update("larder.shelf.").update(user, "hex").digest("hex").slice(0, 28)}5e1f`;
 const ids = { user, shelf, home: "1".padStart(32, "0"), party: "2".padStart(32, "0") };
@@ -71,26 +70,41 @@ async function sync(replica, lists, server) {
     assert.fail("a sync does not end");
 }
 
-const words = ({ checked, quantity, unit, name, note }) =>
-    [[checked && "✓", quantity?.target, unit, name].filter(Boolean).join(" "), quantity?.acquired && `${quantity.acquired} taken`, note].filter(Boolean).join(", ");
+/** As `Player.words`. */
+function words(item, kind) {
+    const { checked, quantity, unit, amounts, name, note, category, wishes } = item;
+    const uneven = amounts.map((amount) => [amount.number, amount.unit].filter(Boolean).join(" ")).join(" + ");
+    const head = [checked && "✓", quantity?.target, quantity && unit, uneven, name].filter(Boolean).join(" ");
+    const isChosen = kind && category && (traitsOf({ kind }).sections || wishes.some(({ wish }) => wish.category && !wish.guessed));
+    return [head, quantity?.acquired && `${quantity.acquired} taken`, note].filter(Boolean).join(", ") + (isChosen ? ` #${category}` : "");
+}
+
+/** As `Player.details`. */
+function details({ name, category, due, time, repeat, wishes }) {
+    const recipes = [...new Set(wishes.flatMap(({ wish }) => wish.recipe ?? []))].sort();
+    return [name, category && `#${category}`, due, time, repeat, ...recipes.map((recipe) => `for ${recipe}`)].filter(Boolean).join(" ");
+}
 
 async function play(line, devices, server) {
-    const [, who, named, call, json] = line.match(/^(\w) (\w+) (\w+) ?(.*)$/);
-    const [device, list, given] = [devices[who], ids[named], JSON.parse(json || "{}", (_, value) => ids[value] ?? value)];
+    const [, who, listName, call, json] = line.match(/^(\w) (\w+) (\w+) ?(.*)$/);
+    const [device, list, given] = [devices[who], ids[listName], JSON.parse(json || "{}", (_, value) => ids[value] ?? value)];
     if (call === "sync") return sync(device.replica, list ? [list] : [shelf, ids.home, ids.party], server);
     now += 10;
     const items = device.replica.library.items(list);
     const { kind } = device.replica.library.settings(list);
-    if (call === "shows") return assert.deepEqual(items.map((item) => words(item) + (kind && item.category ? ` #${item.category}` : "")), given, line);
-    const rows = (given.rows ?? []).map((name) => items.find((item) => item.name === name).wishes.map(({ wish }) => wish.id));
-    const drafts = given.drafts ?? rules.lines((given.text ?? "").repeat(given.times ?? 1), today(), { kind }).drafts;
+    if (call === "shows") return assert.deepEqual(items.map((item) => words(item, kind)), given, line);
+    if (call === "details") return assert.deepEqual(items.map(details), given, line);
+    const named = (given.rows ?? []).map((name) => items.find((item) => item.name === name || words(item, kind) === name));
+    const rows = named.map(({ wishes }) => wishes.map(({ wish }) => wish.id));
     const step = device[call]?.pop();
-    const command = { ...given, call, list, rows, drafts };
+    const command = { ...given, call, list, rows, text: given.text?.repeat(given.times ?? 1) };
     const { undoStep } = await device.replica.write((writer) => step ? runUndo(writer, step, call === "redo") : runCommands(writer, [command]));
     device[call === "undo" ? "redo" : "undo"].push(undoStep);
 }
 
-for (const name of ["items", "moves", "kinds"]) {
+const names = readdirSync(folder).filter((file) => file.endsWith(".txt") && file !== "start.txt").map((file) => file.slice(0, -4));
+
+for (const name of names) {
     for (const [index, [title, ...lines]] of read(`${name}.txt`).entries()) {
         test(title.slice(2), async () => {
             now = 1_800_000_000_000;

@@ -40,7 +40,8 @@ func runCommands(_ reader: inout ByteReader, _ writer: inout ByteWriter) throws(
             }
             editor.finishMoves(to: command["list"].id, unsent: unsent)
         default:
-            do { result = try editor.run(command) } catch {
+            do { result = try editor.run(ListCommand(command), on: command["list"].id).json } catch
+            {
                 return try writer.json(JSON(members: [("refusal", JSON(number: error.rawValue))]))
             }
         }

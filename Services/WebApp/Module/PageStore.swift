@@ -10,6 +10,7 @@ final class PageStore: ListStore {
     /// Sent as `query: byte · list · key · argument: bytes`, and answered by `commandRows.ts`.
     private enum Query: UInt8 {
         case document, entry, ids, count, items, products, lastPosition, nextPosition, moves
+        case wishesForGuessing, categoryOnOtherLists
     }
 
     final class List {
@@ -66,6 +67,14 @@ final class PageStore: ListStore {
         var store = self
         return store.products(
             ids(things == nil ? .ids : .products, list, .products, for: things), in: list)
+    }
+
+    func wishesForGuessing(_ things: [Text], in list: DocumentID) -> [Wish] {
+        json(.wishesForGuessing, list, .array(things.map { .string($0) })).wishes
+    }
+
+    func categoryOnOtherLists(of thing: Text) -> Text? {
+        json(.categoryOnOtherLists, .zero, .string(thing)).text
     }
 
     func lastPosition(in list: DocumentID) -> [UInt8] { position(.lastPosition, list, []) ?? [] }
@@ -127,6 +136,12 @@ final class PageStore: ListStore {
         return ask(query, list, EntryKey(collection, .zero), argument) {
             (reader) throws(DecodingFailure) in try reader.identifiers()
         } ?? []
+    }
+
+    private func json(_ query: Query, _ list: DocumentID, _ argument: JSON) -> JSON {
+        ask(query, list, .head, argument.written().bytes.withBuffer { Array($0) }) {
+            (reader) throws(DecodingFailure) in try reader.json()
+        } ?? .null
     }
 
     private func position(_ query: Query, _ list: DocumentID, _ left: [UInt8]) -> [UInt8]? {

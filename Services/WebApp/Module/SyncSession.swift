@@ -16,8 +16,7 @@ final class SyncSession {
         case hurry
         /// Returns milliseconds.
         case pause
-        /// Returns `step: byte · time`. The steps are 0 exchange, 1 wait, 2 complete, 3 unconfirmed,
-        /// 4 stalled and 5 failed.
+        /// Returns `Step: byte · time`.
         case next
         /// `replica: 8 bytes · wall clock`. Returns `n × need`, at most one.
         case begin
@@ -34,6 +33,8 @@ final class SyncSession {
         /// `HTTP status, or 0 · seconds to wait`. The status 200 stands for an outdated answer.
         case failed
     }
+
+    enum Step: UInt8 { case exchange, wait, complete, unconfirmed, stalled, failed }
 
     nonisolated(unsafe) private static var open: [SyncSession] = []  // guard: there is one thread
     private let handle: UInt64
@@ -79,16 +80,18 @@ final class SyncSession {
     }
 
     private func next(_ now: UInt64, _ writer: inout ByteWriter) {
-        var (step, time): (UInt8, UInt64) = (1, 0)
-        switch machine.next(now: now) {
-        case .exchange(let next): (exchange, step) = (next, 0)
-        case .wait(let until): time = until
-        case .finish(.complete, _): step = 2
-        case .finish(.unconfirmed, let retryAt): (step, time) = (3, retryAt)
-        case .finish(.stalled, let retryAt): (step, time) = (4, retryAt)
-        case .finish(.failed, let retryAt): (step, time) = (5, retryAt)
-        }
-        writer.byte(step)
+        let next = machine.next(now: now)
+        if case .exchange(let planned) = next { exchange = planned }
+        let (step, time): (Step, UInt64) =
+            switch next {
+            case .exchange: (.exchange, 0)
+            case .wait(let until): (.wait, until)
+            case .finish(.complete, _): (.complete, 0)
+            case .finish(.unconfirmed, let retryAt): (.unconfirmed, retryAt)
+            case .finish(.stalled, let retryAt): (.stalled, retryAt)
+            case .finish(.failed, let retryAt): (.failed, retryAt)
+            }
+        writer.byte(step.rawValue)
         writer.varint(time)
     }
 

@@ -40,18 +40,24 @@ func catalogueAnswer(to request: JSON) -> JSON? {
             ($0["name"].text ?? "", $0["category"].text)
         }
         return .bool(Aisles.isShopping(items) { find($0) != nil })
-    case "categories":
-        let all = Aisles.categories(
-            used: names, isShopping: request["isShopping"].isTrue, language, kind: request.kind)
-        return .array(all.map { JSON(words: $0 ?? "") })
-    case "choice":
-        switch Aisles.choice(for: text, own: request["own"].text, find: find) {
-        case .aisle(let aisle): return JSON(number: Int64(aisle))
-        case .own(let category): return .string(category)
-        case nil: return .null
-        }
+    case "categories": return categories(for: names, request)
     default: return nil
     }
+}
+
+/// What adding these names would give them. `products` and `elsewhere` have a category or null for each.
+private func categories(for names: [Text], _ request: JSON) -> JSON {
+    let drafts = names.map { ItemDraft(name: $0.string) }
+    let products = zip(names, request["products"].all).map { name, category in
+        var product = Product(name: name.string)
+        product.details.category = category.text?.string
+        return product
+    }
+    let elsewhere = Array(zip(drafts.map { $0.thing }, request["elsewhere"].all))
+    let sorted = Aisles.sorting(
+        drafts, beside: request["wishes"].wishes, knowing: Products(products), kind: request.kind
+    ) { thing in elsewhere.first { $0.0 == thing }?.1.text }
+    return .array(sorted.map { JSON($0.category) })
 }
 
 extension JSON {

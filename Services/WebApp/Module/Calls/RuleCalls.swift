@@ -36,6 +36,7 @@ func ruleAnswer(to request: JSON) -> JSON? {
         )
         return JSON(
             pasted: PastedItems(recipe, servings: request["wanted"].integer, for: .shopping))
+    case "carried": return carried(request)
     case "agenda": return agenda(request)
     case "products":
         return .array(
@@ -63,14 +64,30 @@ private func answer(to request: JSON, today: CivilDate) -> JSON? {
     case "line": return JSON(draft: reader.item(text))
     case "lines": return JSON(pasted: reader.items(text, isRecipe: request["isRecipe"].truth))
     case "rows": return .array(ItemRow.all(wishes, today: today, kind: kind).map(JSON.init(row:)))
-    case "summed":
-        let summed =
-            request["afresh"].isTrue
-            ? Transfer.afresh(wishes, today: today, kind: kind)
-            : ItemRow.all(wishes, today: today, kind: kind).flatMap { $0.summed }
-        return .array(summed.map { JSON(draft: $0.draft) })
+    case "afresh":
+        return .array(
+            Transfer.afresh(wishes, today: today, kind: kind).map { JSON(draft: $0.draft) })
+    case "duplicates":
+        let drafts = Transfer.duplicates(
+            of: wishes, keepingProgress: request["keepsProgress"].isTrue, today: today, kind: kind)
+        return .array(drafts.map { JSON(draft: $0) })
     default: return nil
     }
+}
+
+/// An item that is to have no category gets an empty one, since adding it would guess one otherwise.
+private func carried(_ request: JSON) -> JSON {
+    let source = request["from"]
+    let target = request["to"]
+    let conversion = KindConversion(
+        from: source.kind, named: source["name"].text ?? "", to: target.kind,
+        named: target["name"].text ?? "")
+    return .array(
+        request["items"].all.map { item in
+            var draft = conversion.copy(item.draft)
+            if !draft.needsAisle { draft.category = draft.category ?? "" }
+            return JSON(draft: draft)
+        })
 }
 
 private func agenda(_ request: JSON) -> JSON {

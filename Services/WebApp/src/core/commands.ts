@@ -14,20 +14,19 @@ export type Settings = Record<number, string | number | boolean | null | undefin
 /** As `RowEdit`. An amount without a text is `target`, or none. An empty `repeat` ends a repetition. */
 export interface RowEdit {
     name?: string;
-    /** The category for the new name, if nobody has chosen one. */
-    guess?: string;
     amount?: { text: string; target?: number | null; unit?: string | null; wishes?: readonly string[]; wasOpen?: boolean };
     set?: Settings;
     repeat?: string;
 }
 
-export type RowCommand = { call: "tick" | "untick" | "remove" | "clear" } | { call: "take" | "step"; by: number }
+export type RowCommand = { call: "tick" | "untick" | "startAgain" | "remove" | "clear" } | { call: "take" | "step"; by: number }
     | { call: "transfer"; to: string; isCopy: boolean }
-    | RowEdit & ({ call: "edit" | "restore" } | { call: "resolve"; disputed: readonly string[] } | { call: "reorder"; after: string | null });
+    | RowEdit & ({ call: "edit" } | { call: "resolve"; disputed: readonly string[] } | { call: "reorder"; after: string | null });
 
 export type ListCommand = { list: string } & (
     | RowCommand & { rows: readonly (readonly string[])[] }
-    | ListSettings & { call: "add" | "insert"; drafts: readonly Draft[] } | { call: "addTemplate"; template: string }
+    | { call: "add"; drafts: readonly Draft[]; recipe?: ListSettings; isGuest: boolean } | { call: "insert"; drafts: readonly Draft[] }
+    | { call: "addTemplate"; template: string } | { call: "changeSettings"; set: Settings }
     | { call: "editProduct"; name: string; draft: ProductDraft } | { call: "hideProduct"; name: string; hidden: boolean }
     | { call: "forgetProduct"; name: string } | { call: "importProducts"; products: readonly Product[] }
     | ListSettings & { call: "createList"; name: string; owner: string; username: string; shelf: string; now: number }
@@ -50,13 +49,20 @@ export interface Move {
     copies: readonly Dot[];
 }
 
-export const moveEndings = { targetIsTrashed: 3, sourceRefuses: 4 } as const;
+export { moveEndings } from "./generated";
 
-export interface Outcome<Result = unknown> {
+export interface CommandResult {
+    added: { id: string; name: string }[];
+    created: string[];
+    nextDates: (string | null)[];
+    hasTicked: boolean;
+}
+
+export interface Outcome {
     /** A `CommandError`. Then there is nothing else. */
     refusal?: number;
     /** That of the last command. */
-    result: Result;
+    result: CommandResult;
     /** What the command `undo` needs, and the documents that it may edit. */
     undoStep: Uint8Array;
     undoLists: string[];
@@ -71,9 +77,9 @@ export interface Outcome<Result = unknown> {
 }
 
 /** Writes nothing. The outcome counts only if `read` has answered every query. */
-export function evaluate<Result>(
+export function evaluate(
     commands: readonly Command[], { user, replica, stamp, clockOffset }: StoredDevice & { user: string }, read: typeof wasm.onRead, attachment: Uint8Array,
-): Outcome<Result> {
+): Outcome {
     const input = new Writer().string(JSON.stringify({ commands, user, today: today() }));
     wasm.onRead = read;
     const reader = wasm.call(calls.commands, input.hex(replica).varint(stamp).signed(clockOffset).varint(Date.now()).raw(attachment));

@@ -1,23 +1,16 @@
 // The values that the app and the WebAssembly module exchange, and how they are encoded. The other
 // side of the encoding is in Module/Packing.swift.
 import { Reader, Writer } from "./bytes";
+import { collections, fieldNumbers } from "./generated";
 
 export type Kind = 0 | 1 | 2;
-export const kinds = { list: 0, shelf: 1, account: 2 } as const;
-export const collections = { head: 0, items: 1, members: 2, shops: 3, retired: 4, moved: 5, products: 6 } as const;
-export const fields = {
-    name: 1, note: 2, category: 3, checked: 4, position: 5, quantity: 6, unit: 7, assignee: 8, due: 9, repeat: 10, aisles: 11,
-    series: 12, origin: 13, shops: 14, photo: 45, weekdays: 46, time: 47, kind: 84, servings: 85, turns: 86, recipe: 87,
-    trashed: 16, createdMilliseconds: 17, pinned: 18, archived: 19, template: 20,
-    role: 32, memberName: 33, invitationRole: 34, expiresMilliseconds: 35, invitedBy: 36, link: 43, linkRole: 44,
-} as const;
+export { collections, documentKinds as kinds } from "./generated";
 
-/** Fields that only the rules read; see Field.swift. */
-export const bookkeeping = { within: 15, author: 22, amendedBy: 23, scale: 27, reconciled: 28, amountUndone: 39, guessedCategory: 88, pasted: 89, laterGuess: 90, language: 91 } as const;
+/** The app calls a repetition `repeat`, as the API does. */
+export const fields = { ...fieldNumbers, repeat: fieldNumbers.repetition } as const;
 /** Whether a collection holds traces of items that have left. */
 export const isBookkeeping = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
 
-export const fieldNames: ReadonlyMap<number, string> = new Map(Object.entries(fields).map(([name, number]) => [number, name]));
 
 export interface Key {
     collection: number;

@@ -1,8 +1,9 @@
 // What a list is for. ListKind.swift has the differences between the kinds.
+import { listKinds, traits } from "./generated";
 import { call } from "./rules";
 
-export const kinds = ["shopping", "tasks", "packing", "recipe"] as const;
-export type Kind = typeof kinds[number];
+export type Kind = Exclude<keyof typeof listKinds, "unspecified">;
+export const kinds = Object.keys(listKinds).filter((name): name is Kind => name !== "unspecified");
 
 /** As `ListSettings`. */
 export interface ListSettings {
@@ -11,16 +12,15 @@ export interface ListSettings {
     note?: string | null;
 }
 
-/** In the order of `ListKind.Trait`. */
-const names = ["amounts", "dates", "tasks", "products", "pictures", "sections", "keepsTicked", "servings", "takesRecipes", "guesses"] as const;
-export type Traits = Readonly<Record<typeof names[number], boolean>>;
+export type Traits = Readonly<Record<keyof typeof traits, boolean>>;
 
 const known = new Map<Kind | null, Traits>();
 
 export function traitsOf({ kind = null }: ListSettings): Traits {
     if (!known.has(kind)) {
         const numbers = call<number[]>("traits", { kind });
-        known.set(kind, Object.fromEntries(names.map((name, number) => [name, numbers.includes(number)])) as Traits);
+        const answers = Object.entries(traits).map(([name, number]) => [name, numbers.includes(number)]);
+        known.set(kind, Object.fromEntries(answers) as Traits);
     }
     return known.get(kind)!;
 }

@@ -2,9 +2,10 @@
 // replicas are hexadecimal text, and the times of stamps are bigints.
 import { Writer } from "./bytes";
 import { readKey, readViews, writeEntries, type DocumentPart, type EntryState, type Key, type Kind } from "./forms";
+import { moduleCalls as calls } from "./generated";
 import { WasmModule } from "./wasmModule";
 
-export const calls = { commands: 1, sync: 2, merge: 3, subjects: 4, join: 5, covers: 6, hides: 7, isDue: 8, beginsSync: 9, highest: 10 } as const;
+export { calls };
 
 /** There once `loadModule` has ended. */
 export let wasm: WasmModule;

@@ -29,7 +29,10 @@ export interface Draft {
     guessed?: boolean;
     /** That of its name, unless it is English or unknown. */
     language?: string;
-    /** Only the rules read these four. */
+    /** Only the rules read the rest. */
+    section?: string;
+    aisle?: string;
+    calendarProperties?: string;
     pasted?: boolean;
     series?: string | null;
     origin?: string | null;
@@ -76,6 +79,8 @@ export interface Reader {
     members?: readonly { user: string; name: string }[];
 }
 
+type NamedList = { kind?: Kind | null; name: string };
+
 export interface Recipe extends ListSettings {
     name: string;
     items: readonly Draft[];
@@ -119,10 +124,18 @@ export const rules = {
      * `bare` if the name also says how to prepare it.
      */
     things: (names: readonly string[]): { thing: string; hasAmount?: boolean; bare?: string }[] => call("things", { names }),
-    /** Takes wishes in the order of their list. A wish by itself, without `hasAmount`, `series` and `turns`, is its own row. */
+    /**
+     * Takes wishes in the order of their list.
+     * A wish by itself, without `hasAmount`, `series`, `turns` or a hidden aisle, is its own row. */
     rows: (wishes: readonly Wish[], today: string, kind?: Kind | null): Row[] => call("rows", { wishes, today, kind }),
-    /** The fewest drafts that say what the rows of these wishes say. With `afresh` all is wanted again. */
-    summed: (wishes: readonly Wish[], today: string, afresh: boolean, kind?: Kind | null): Draft[] => call("summed", { wishes, today, afresh, kind }),
+    /** The fewest drafts that ask for all of these again. */
+    afresh: (wishes: readonly Wish[], today: string, kind?: Kind | null): Draft[] => call("afresh", { wishes, today, kind }),
+    /** What the items of one list become on another; see `KindConversion`. Those that have lost their section lack `category`. */
+    carried: (items: readonly Draft[], from: NamedList, to: NamedList): Draft[] =>
+        call("carried", { items, from: { kind: from.kind, name: from.name }, to }),
+    /** The items of a list's duplicate. */
+    duplicates: (wishes: readonly Wish[], today: string, keepsProgress: boolean, kind?: Kind | null): Draft[] =>
+        call("duplicates", { wishes, today, keepsProgress, kind }),
     /** As `PhotoPlan`. */
     photos: (photos: Record<"referenced" | "local" | "remote" | "unconfirmed", string[]>, mayEdit: boolean):
         [uploads: string[], downloads: string[], missing: string[]] => call("photos", { ...photos, mayEdit }),

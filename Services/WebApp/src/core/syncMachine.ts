@@ -2,6 +2,7 @@
 // Module/SyncPacking.swift describes the bytes.
 import { Reader, Writer } from "./bytes";
 import { readOperation, readViews, writeEntries, writeIds, writeOperation, type DocumentPart, type EntryState, type Kind, type Operation } from "./forms";
+import { syncCalls as calls } from "./generated";
 import { calls as moduleCalls, wasm } from "./listModule";
 
 /** As in Shared/ReplicaCore. Empty contexts have no bytes. */
@@ -62,13 +63,7 @@ export interface SyncWrites {
     documents: DocumentWrites[];
 }
 
-export const steps = { exchange: 0, wait: 1, complete: 2, unconfirmed: 3, stalled: 4, failed: 5 } as const;
-export const occasions = { start: 0, interval: 1, edit: 2, look: 3, background: 4 } as const;
-export const policies = { manual: 0, periodic: 1, live: 2 } as const;
-
-const calls = {
-    open: 0, close: 1, want: 2, hurry: 3, pause: 4, next: 5, begin: 6, pack: 7, packed: 8, hear: 9, writes: 10, stored: 11, failed: 12,
-} as const;
+export { occasions, policies, syncSteps as steps } from "./generated";
 
 let lastHandle = 0;
 

@@ -1,6 +1,6 @@
 // Asks the rules about groceries and aisles (Shared/ItemRules/Catalogue.md), and remembers the answers.
 import { traitsOf, type Kind } from "../core/kinds";
-import { call } from "../core/rules";
+import { call, type Wish } from "../core/rules";
 import { createStore } from "../store";
 import { packs } from "./packs";
 
@@ -19,6 +19,14 @@ interface Listed {
     category: string | null;
     checked?: boolean;
     wishes?: readonly { wish: { language?: string } }[];
+}
+
+export type GuessingWish = Pick<Wish, "id" | "name" | "category" | "guessed" | "language">;
+
+/** A category is empty if there is to be none, and null if nobody has said. */
+interface KnownCategories {
+    products: readonly (string | null)[];
+    elsewhere: readonly (string | null)[];
 }
 
 const tagOf = ({ wishes }: Listed): string => wishes?.[0].wish.language ?? "";
@@ -106,21 +114,17 @@ export class Catalogue {
     /** Whether the items are groceries. Only a list without a kind leaves that to a guess. */
     isShopping(items: readonly Listed[], kind?: Kind | null): boolean {
         if (kind) return traitsOf({ kind }).pictures;
-        const { latestMax } = this.ask<{ latestMax: number }>("aisles");
-        return this.ask("shopping", { items: items.slice(-latestMax).map(({ name, category }) => ({ name, category })) });
+        return this.ask("shopping", { items: items.slice(-this.latestMax).map(({ name, category }) => ({ name, category })) });
     }
 
-    /**
-     * Tells the category for a new item of a list. `own` is the category that the person gave this name
-     * before; empty if they want none, and null if they never said.
-     */
-    categoriser(items: readonly Listed[], kind?: Kind | null): (name: string, own: string | null) => string | null {
-        const names = [...new Set(items.flatMap(({ category }) => category ?? []))];
-        const categories = this.ask<(string | null)[]>("categories", { names, kind, isShopping: this.isShopping(items, kind) });
-        return (text, own) => {
-            const choice = this.ask<number | string | null>("choice", { text, own });
-            return typeof choice === "number" ? categories[choice] : choice;
-        };
+    /** The categories that adding these names gives them. `known` has, for each, that of its product and that on other lists. */
+    categories(names: readonly string[], wishes: readonly GuessingWish[], kind: Kind | null, known: KnownCategories): (string | null)[] {
+        return this.ask("categories", { names, wishes, kind, ...known });
+    }
+
+    /** As `Aisles.latestMax`. */
+    get latestMax(): number {
+        return this.ask<{ latestMax: number }>("aisles").latestMax;
     }
 
     private call<Answer>(name: string, members: object): Answer {

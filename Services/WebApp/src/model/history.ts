@@ -35,6 +35,9 @@ export interface Reverted {
     restored: string[];
     changed: string[];
     removed: string[];
+    /** Items that stay where a move has taken them. Servers up to 0.5.0 do not tell. */
+    movedHere?: string[];
+    movedAway?: { item: string; list: string }[];
     edits: number;
     unknown: number;
     undo: string | null;

@@ -3,6 +3,7 @@
 import { toHex } from "../core/bytes";
 import { today } from "../core/dates";
 import { collections, fields, keyText } from "../core/forms";
+import { roleOf } from "./roles";
 import { kinds } from "../core/kinds";
 import { rules } from "../core/rules";
 import { guestMark, shownPerson } from "./guestNames";
@@ -15,7 +16,6 @@ import type { AnyoneLink, Invitation, Item, ListContent, ListSettings, ListSumma
 
 const headText = keyText({ collection: collections.head, id: "0".repeat(32) });
 export const usualShop = "0".repeat(32);
-const roles: Record<number, Role> = { 1: "owner", 2: "editor", 3: "viewer" };
 const noFields: EntryView = { fields: { registers: new Map(), counters: new Map() }, updated: 0, updatedBy: "", clashes: [] };
 
 const troubleOf = (shown: Shown | undefined): ListSummary["trouble"] => troubles[shown?.row.trouble ?? 0] ?? null;
@@ -79,7 +79,7 @@ export class Library {
 
     /** A guest need not be among the members. */
     role(list: string): Role | null {
-        const own = roles[integer(this.view(list, collections.members, this.device.user), fields.role) ?? 0];
+        const own = roleOf(integer(this.view(list, collections.members, this.device.user), fields.role));
         return own ?? (this.documents.get(list)?.views.has(headText) && this.device.guest?.role || null);
     }
 
@@ -265,9 +265,9 @@ export class Library {
         const invitations: Invitation[] = [];
         const links: AnyoneLink[] = [];
         for (const [user, view] of shown?.in(collections.members) ?? []) {
-            const role = roles[integer(view, fields.role) ?? 0];
-            const invited = roles[integer(view, fields.invitationRole) ?? 0];
-            const offered = roles[integer(view, fields.linkRole) ?? 0];
+            const role = roleOf(integer(view, fields.role));
+            const invited = roleOf(integer(view, fields.invitationRole));
+            const offered = roleOf(integer(view, fields.linkRole));
             const expiresMilliseconds = integer(view, fields.expiresMilliseconds);
             if (role) {
                 const addedBy = text(this.view(id, collections.members, toHex(bytes(view, fields.invitedBy))), fields.memberName);

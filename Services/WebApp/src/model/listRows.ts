@@ -1,5 +1,6 @@
 // The rows of one list. They are made when they are first asked for. After a change only those for
 // the same things are made again, and a row that has not changed stays the same object.
+import { traitsOf } from "../core/kinds";
 import { type Row, rules, type Wish } from "../core/rules";
 import { hasAmount, learnThings, thingOf } from "../core/things";
 import { type Entries, itemOf } from "./commands/rowItems";
@@ -32,7 +33,8 @@ export class ListRows {
     /** Has to be called before the rows are read. `me` is the name of this person. */
     update(today: string, me: string, kind?: Kind | null): this {
         const things = this.regroup();
-        if (today !== this.day || kind !== this.kind) for (const [thing, { rows }] of this.groups) if (rows) things.add(thing);
+        if (today !== this.day) for (const [thing, { rows }] of this.groups) if (rows) things.add(thing);
+        if (kind !== this.kind) for (const thing of this.groups.keys()) things.add(thing);
         [this.day, this.kind] = [today, kind];
         if (things.size > 0) this.remake(things, me);
         this.changed.clear();
@@ -98,14 +100,20 @@ export class ListRows {
             const wishes = this.for([thing]);
             const [first] = wishes;
             if (!first) this.groups.delete(thing);
-            else if (wishes.length > 1 || first.series || first.turns || hasAmount(first.name)) asked.push(wishes);
+            else if (wishes.length > 1 || this.needsRules(first)) asked.push(wishes);
             else {
-                const isSame = this.items.get(first.id)?.wishes.length === 1;
-                if (!isSame) this.items.set(first.id, itemOf(first, thing, wishes, this.entries, me));
+                const wasOwnRow = !this.groups.get(thing)!.rows && this.items.has(first.id);
+                if (!wasOwnRow) this.items.set(first.id, itemOf(first, thing, wishes, this.entries, me));
                 this.groups.get(thing)!.rows = undefined;
             }
         }
         if (asked.length > 0) this.keep(rules.rows(asked.flat(), this.day, this.kind), me);
+    }
+
+    /** Whether the row of a single wish says something else than the wish. */
+    private needsRules({ name, series, turns, guessed }: Wish): boolean {
+        const hidesAisle = guessed && traitsOf({ kind: this.kind }).sections;
+        return Boolean(series || turns || hidesAisle || hasAmount(name));
     }
 
     private keep(rows: readonly Row[], me: string): void {

@@ -93,7 +93,7 @@ export class PersonalModel implements Model {
     readonly products: Model["products"] = (list) => this.replica.library.products(list).all;
     readonly suggest: Model["suggest"] = (...given) => suggestions.suggest(this.replica.library, ...given);
     readonly usual: Model["usual"] = (list) => suggestions.usual(this.replica.library, list, today());
-    readonly categoryOf: Model["categoryOf"] = (list, name) => suggestions.categoriser(this.replica.library, list)(name);
+    readonly categoryOf: Model["categoryOf"] = (list, name) => suggestions.categoriesOf(this.replica.library, list, [name])[0];
     readonly categories: Model["categories"] = (list) => suggestions.categories(this.replica.library, list);
     readonly keepPhoto: Model["keepPhoto"] = (jpeg) => track("writing", this.replica.photos.put(jpeg));
     readonly photo: Model["photo"] = (id) => this.replica.photos.get(id);

@@ -114,6 +114,9 @@ export interface Item {
 /** "Clear completed" keeps what will be due again. */
 export const isClearable = ({ checked, resting }: Item): boolean => checked && !resting;
 
+/** Whether starting the list again changes the row. */
+export const hasProgress = ({ checked, wishes }: Item): boolean => checked || wishes.some(({ wish }) => Boolean(wish.acquired));
+
 /** A shop, with the categories in the order in which one walks past them. */
 export interface Shop {
     id: ID;

@@ -40,9 +40,12 @@ export class GatewayError extends ModelError {
 /**
  * Sends a request and returns the body of the answer. Throws a GatewayError if the server refused.
  */
-async function request(method: string, path: string, token: string | null, body?: Uint8Array | object): Promise<Uint8Array> {
+async function request(
+    method: string, path: string, token: string | null, body?: Uint8Array | object, idempotencyKey?: string,
+): Promise<Uint8Array> {
     const headers: Record<string, string> = { Accept: "application/json, */*" };
     if (token) headers["Authorization"] = `Bearer ${token}`;
+    if (idempotencyKey) headers["Idempotency-Key"] = idempotencyKey;
     const isBinary = body instanceof Uint8Array;
     if (body) headers["Content-Type"] = !isBinary ? "application/json" : method === "PUT" ? "image/jpeg" : "application/vnd.larder.sync";
     const { response, bytes } = await fetchWhole(path, {
@@ -136,8 +139,8 @@ export class Gateway {
 
     constructor(private readonly keeper: SessionKeeper, private readonly locks: Locks, private readonly onSignedOut: () => void) {}
 
-    async json<Answer>(method: string, path: string, body?: object): Promise<Answer> {
-        const bytes = await this.ask(method, path, body).catch((error: unknown) => {
+    async json<Answer>(method: string, path: string, body?: object, idempotencyKey?: string): Promise<Answer> {
+        const bytes = await this.ask(method, path, body, idempotencyKey).catch((error: unknown) => {
             if (error instanceof GatewayError && error.code === "proxy_login") this.onProxyLogin();
             throw error;
         });
@@ -206,13 +209,13 @@ export class Gateway {
         });
     }
 
-    private async ask(method: string, path: string, body?: Uint8Array | object): Promise<Uint8Array> {
+    private async ask(method: string, path: string, body?: Uint8Array | object, idempotencyKey?: string): Promise<Uint8Array> {
         const token = await this.token();
         try {
-            return await request(method, path, token, body);
+            return await request(method, path, token, body, idempotencyKey);
         } catch (error) {
             if (!(error instanceof GatewayError) || error.status !== 401) throw error;
-            return request(method, path, await this.token(token), body);
+            return request(method, path, await this.token(token), body, idempotencyKey);
         }
     }
 

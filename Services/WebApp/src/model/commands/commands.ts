@@ -110,6 +110,8 @@ export interface Model {
     editWish(list: ID, wish: ID, patch: ItemPatch): Promise<void>;
     /** Ticks items or unticks them. One that repeats rests until its next date. */
     setChecked(list: ID, items: readonly ID[], checked: boolean): Promise<void>;
+    /** Unticks all items, and nothing of them counts as taken any more. */
+    startAgain(list: ID): Promise<void>;
     /** A press of plus or minus. Quick ones add up. */
     step(list: ID, item: ID, by: 1 | -1): Promise<void>;
     /**

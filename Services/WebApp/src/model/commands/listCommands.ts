@@ -59,7 +59,7 @@ export function listCommands(steps: Steps): ListCommands {
         createList: async (name, template, kind) => (await createLists([{ name, template, kind, items: [] }]))[0],
         async changeSettings(list, settings) {
             steps.require(shelf);
-            await steps.perform(label("edit", list, true), { call: "write", list, ...headKey, set: detailsOf(settings).set! });
+            await steps.perform(label("edit", list, true), { call: "changeSettings", list, set: detailsOf(settings).set! });
         },
         declineKind: (list) => onShelf("edit", fields.kind)(list, true),
         async renameList(list, name) {
@@ -76,7 +76,8 @@ export function listCommands(steps: Steps): ListCommands {
         async duplicateList(list, name, { keepProgress, template } = {}) {
             const settings = library.settings(list);
             // A template is for later, so it has no dates.
-            const items = rules.summed(library.wishes(list).map((wish) => template ? { ...wish, due: null } : wish), today(), !keepProgress, settings.kind);
+            const wishes = library.wishes(list).map((wish) => template ? { ...wish, due: null } : wish);
+            const items = rules.duplicates(wishes, today(), keepProgress ?? false, settings.kind);
             const products = template ? undefined : library.products(list).all;
             return (await createLists([{ ...settings, name, template, items, shops: library.shops(list).filter(isStored), products }]))[0];
         },

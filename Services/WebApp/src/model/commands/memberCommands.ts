@@ -1,5 +1,6 @@
 // The commands that need the server: invitations, members, and the history of a list.
 import { addressOf } from "../../base";
+import { randomHex } from "../../core/random";
 import { GatewayError, type Gateway } from "../account/gateway";
 import { shownPerson } from "../guestNames";
 import { runCommands } from "../storage/commandRows";
@@ -15,6 +16,8 @@ const usualLink: LinkOptions = { role: "editor", expiresInSeconds: 7 * 86_400 };
 export class MemberCommands {
     /** The last command about links. The next one waits for it, so that a list never gets two at once. */
     private linking: Promise<unknown> = Promise.resolve();
+    /** The idempotency keys of reverts that got no answer. With the same key, the next try gets the token for undoing. */
+    private readonly revertKeys = new Map<string, string>();
 
     constructor(private readonly steps: Steps, private readonly syncer: Syncer, private readonly gateway: Gateway) {}
 
@@ -151,7 +154,11 @@ export class MemberCommands {
     async revert(list: ID, request: RevertRequest): Promise<void> {
         const send = async (body: object): Promise<Inverse> => {
             await this.deliver(list);
-            const { undo } = await this.gateway.json<Reverted>("POST", `/v1/lists/${list}/revert`, body);
+            const asked = list + JSON.stringify(body);
+            const key = this.revertKeys.get(asked) ?? randomHex(16);
+            this.revertKeys.set(asked, key);
+            const { undo } = await this.gateway.json<Reverted>("POST", `/v1/lists/${list}/revert`, body, key);
+            this.revertKeys.delete(asked);
             // It is done on the server. If it does not arrive now, the sync status says why.
             await this.syncer.deliver(list).catch(() => this.syncer.syncNow());
             return { undoLists: undo ? [list] : [], request: () => send({ undo }) };

@@ -41,7 +41,9 @@ export const shopCommands = (steps: Steps, { library, replica } = steps): ShopCo
     }),
     async addShop(list, name) {
         const command = { call: "addShop", list, name: checked(name, "name"), like: library.shop(list).id } as const;
-        await steps.perform<ID>({ kind: "add", params: { name }, list }, command, async (id, writer) => (await writer.open(list)).shop = id);
+        await steps.perform({ kind: "add", params: { name }, list }, command, async ({ created }, writer) => {
+            (await writer.open(list)).shop = created[0];
+        });
     },
     renameShop: async (list, id, name) =>
         await steps.perform({ kind: "edit", params: { name }, list }, { call: "renameShop", list, id, name: checked(name, "name") }),

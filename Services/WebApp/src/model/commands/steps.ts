@@ -1,5 +1,5 @@
 // Performs the commands of this page. Each is one transaction, and one step that can be undone.
-import type { Command, ListCommand } from "../../core/commands";
+import type { Command, CommandResult, ListCommand } from "../../core/commands";
 import type { Library } from "../library";
 import { runCommands, runUndo } from "../storage/commandRows";
 import type { Replica } from "../storage/replica";
@@ -21,6 +21,8 @@ export interface Inverse {
     commands?: readonly Command[];
     request?: () => Promise<Inverse>;
 }
+
+type AfterCommand = (result: CommandResult, writer: ReplicaWriter) => unknown;
 
 type History = (Inverse & { step: UndoStep })[];
 
@@ -49,20 +51,17 @@ export class Steps {
     }
 
     /** `then` runs in the same transaction, and may complete the label. */
-    async perform<Result = void>(
-        label: Label, command: ListCommand, then?: (result: Result, writer: ReplicaWriter) => unknown, photos?: readonly Uint8Array[],
-    ): Promise<Result> {
+    async perform(label: Label, command: ListCommand, then?: AfterCommand, photos?: readonly Uint8Array[]): Promise<void> {
         if (command.call !== "transfer" || !command.isCopy) this.require(command.list);
         if (command.call === "transfer") this.require(command.to);
         if (this.naming.isNeeded) await this.naming.ask();
         const outcome = await this.large.write(this.sizeOf(label), async (writer, advance) => {
-            const outcome = await runCommands<Result>(writer, [command]);
+            const outcome = await runCommands(writer, [command]);
             await then?.(outcome.result, writer);
             advance(label.params.count ?? 0);
             return outcome;
         }, photos);
         this.add(label, outcome);
-        return outcome.result;
     }
 
     /** Adds a step that the person made. Steps that were undone before can then no longer be redone. */

@@ -3,8 +3,9 @@
 import { daysBetween, today } from "../../core/dates";
 import { fold, folding } from "../../core/fold";
 import { traitsOf } from "../../core/kinds";
+import type { Wish } from "../../core/rules";
 import { bareName, thingOf } from "../../core/things";
-import { groceries } from "../../groceries/catalogue";
+import { groceries, type GuessingWish } from "../../groceries/catalogue";
 import type { Library } from "../library";
 import { isClearable, type ID, type Suggestion } from "../types";
 
@@ -86,13 +87,37 @@ export function sources(library: Library, list: ID, name: string): ID[] {
     return lists.includes(list) ? [list] : lists;
 }
 
-/** Tells the category that an item of a name gets on the list if none is given. */
-export function categoriser(library: Library, list: ID): (name: string) => string | null {
+/** Empty if the thing is to have none, and null if nobody has said. */
+export const categoryOnOtherLists = (library: Library, thing: string): string | null =>
+    everywhere(library).get(thing)?.find(({ category }) => category !== null)?.category ?? null;
+
+/** The categories that items of these names get on the list if none is given. */
+export function categoriesOf(library: Library, list: ID, names: readonly string[]): (string | null)[] {
     const { kind } = library.settings(list);
-    if (traitsOf({ kind }).sections) return () => null;
-    const [categorise, products] = [groceries.get().categoriser(library.items(list), kind), library.products(list)];
-    const elsewhere = (thing: string): string | null => everywhere(library).get(thing)?.find(({ category }) => category !== null)?.category ?? null;
-    return (name) => categorise(name, products.of(thingOf(name))?.category ?? elsewhere(thingOf(name)));
+    if (!traitsOf({ kind }).products || names.length === 0) return names.map(() => null);
+    const things = names.map(thingOf);
+    const products = things.map((thing) => library.products(list).of(thing)?.category ?? null);
+    const elsewhere = things.map((thing) => categoryOnOtherLists(library, thing));
+    return groceries.get().categories(names, wishesForGuessing(library, list, things), kind, { products, elsewhere });
+}
+
+/** As `ListStore.wishesForGuessing`. A list with a kind needs of its latest items only their languages. */
+export function wishesForGuessing(library: Library, list: ID, things: readonly string[]): GuessingWish[] {
+    const wishes = library.wishes(list);
+    const wanted = new Set(things);
+    const firstLatest = wishes.length - groceries.get().latestMax;
+    const hasKind = Boolean(library.settings(list).kind);
+    const categories = new Set<Wish["category"]>();
+    const languages = new Set<Wish["language"]>();
+    const telling: GuessingWish[] = [];
+    wishes.forEach(({ id, name, category, guessed, language }, index) => {
+        const isLatest = index >= firstLatest;
+        const tellsOfList = isLatest && (!hasKind || !languages.has(language));
+        if (tellsOfList || !categories.has(category) || wanted.has(thingOf(name))) telling.push({ id, name, category, guessed, language });
+        categories.add(category);
+        if (isLatest) languages.add(language);
+    });
+    return telling;
 }
 
 /** Those of the catalogue's names that are not among `taken`, in singular or plural. */
@@ -127,12 +152,12 @@ export function suggest(library: Library, list: ID, typed: string, limit: number
     const catalogue = groceries.get();
     const more = names.length < limit && catalogue.isShopping(library.items(list), library.settings(list).kind) ? catalogue.suggest(typed) : [];
     names.push(...without(more, [...names, ...open.map(({ name }) => name)]).slice(0, limit - names.length));
-    const categoryOf = categoriser(library, list);
+    const categories = categoriesOf(library, list, names);
     const isForgettable = (name: string): boolean => {
         const good = catalogue.find(name);
         return !(good && catalogue.key(good.name) === catalogue.key(name)) && sources(library, list, name).some((each) => library.mayEdit(each));
     };
-    return names.map((name, place) => ({ name, category: categoryOf(name), isForgettable: place < found.length && isForgettable(name) }));
+    return names.map((name, place) => ({ name, category: categories[place], isForgettable: place < found.length && isForgettable(name) }));
 }
 
 /**
@@ -152,10 +177,11 @@ export function usual(library: Library, list: ID, day: string): Suggestion[] {
     const own = [...new Set([...best, ...lately])];
     const hidden = library.products(list).all.filter((product) => product.hidden);
     const common = without(catalogue.common, [...own, ...hidden].map(({ name }) => name)).slice(0, Math.max(0, usualMax - own.length));
-    const categoryOf = categoriser(library, list);
+    const names = [...own.map(({ name }) => name), ...common];
+    const categories = categoriesOf(library, list, names);
     const suggestion = (name: string): Suggestion => {
         const aisle = catalogue.find(name)?.aisle;
-        return { name, category: categoryOf(name) ?? (aisle === undefined ? null : catalogue.aisles[aisle]) };
+        return { name, category: categories[names.indexOf(name)] ?? (aisle === undefined ? null : catalogue.aisles[aisle]) };
     };
     return [
         ...own.map((known) => ({ ...suggestion(known.name), uses: known.uses, isRecent: lately.has(known), photo: known.photo })),

@@ -1,20 +1,24 @@
 // Reads the rows that list commands ask for, and stores what they write.
 import { type Reader, toHex, Writer } from "../../core/bytes";
 import { evaluate, writeMoves, type Command, type Outcome } from "../../core/commands";
-import { collections, keyText, readKey, writeIds } from "../../core/forms";
+import { collections, keyText, readKey, writeIds, type Key } from "../../core/forms";
+import { commandErrors, storeQueries as queries } from "../../core/generated";
 import { writeStored, type StoredDocument } from "../../core/syncMachine";
+import { categoryOnOtherLists, wishesForGuessing } from "../products/suggestions";
 import { readDocument } from "../sync/syncRows";
 import { ModelError } from "../types";
 import { headKey, newDocument, readEntries, type ReplicaWriter } from "./replicaWriter";
 import type { EntryRow } from "./rows";
 
-/** In the order of `CommandError`. */
-const refusals = ["too_many", "invalid", "shop_exists", "internal"];
-/** In the order of `PageStore.Query`. */
-const queries = ["document", "entry", "ids", "count", "items", "products", "lastPosition", "nextPosition", "moves"] as const;
+/** The codes of `ModelError`. */
+const refusals: Record<number, string> = {
+    [commandErrors.tooManyItems]: "too_many",
+    [commandErrors.invalidAmount]: "invalid",
+    [commandErrors.shopExists]: "shop_exists",
+};
 
 /** Runs the commands again until all rows that they ask for are loaded. Most need one run. */
-export async function runCommands<Result>(writer: ReplicaWriter, commands: readonly Command[], attachment = new Uint8Array()): Promise<Outcome<Result>> {
+export async function runCommands(writer: ReplicaWriter, commands: readonly Command[], attachment = new Uint8Array()): Promise<Outcome> {
     const lists = new Map<string, LoadedRows>();
     const rowsOf = (id: string): LoadedRows => lists.get(id) ?? lists.set(id, new LoadedRows(writer, id)).get(id)!;
     for (const command of commands) {
@@ -23,15 +27,19 @@ export async function runCommands<Result>(writer: ReplicaWriter, commands: reado
     }
     const moves = writeMoves(await writer.moves.all());
     const read = (query: Reader): Writer | undefined => {
-        const kind = queries[query.byte()];
-        return kind === "moves" ? moves : rowsOf(query.hex(16)).answer(kind, query);
+        const kind = query.byte();
+        const list = query.hex(16);
+        const key = readKey(query);
+        if (kind === queries.moves) return moves;
+        if (kind === queries.categoryOnOtherLists) return writeJSON(categoryOnOtherLists(writer.library, JSON.parse(query.string())));
+        return rowsOf(list).answer(kind, key, query);
     };
-    let outcome: Outcome<Result>;
+    let outcome: Outcome;
     do {
         await Promise.all([...lists.values()].map((rows) => rows.load()));
         outcome = evaluate(commands, writer.device, read, attachment);
     } while ([...lists.values()].some((rows) => rows.isIncomplete));
-    if (outcome.refusal !== undefined) throw new ModelError(refusals[outcome.refusal], "The command was refused.");
+    if (outcome.refusal !== undefined) throw new ModelError(refusals[outcome.refusal] ?? "internal", "The command was refused.");
     await writer.store(outcome, (id) => rowsOf(id).entries);
     return outcome;
 }
@@ -41,6 +49,8 @@ export async function runUndo(writer: ReplicaWriter, step: Uint8Array | undefine
     writer.device.strays = outcome.unresolved;
     return outcome;
 }
+
+const writeJSON = (value: unknown): Writer => new Writer().string(JSON.stringify(value));
 
 /** What has been read of one document, and what is still wanted of it. */
 class LoadedRows {
@@ -79,21 +89,24 @@ class LoadedRows {
     }
 
     /** What the screen shows serves as the index. */
-    answer(kind: Exclude<typeof queries[number], "moves">, query: Reader): Writer | undefined {
-        const [key, { id, writer: { library } }] = [readKey(query), this];
+    answer(kind: number, key: Key, query: Reader): Writer | undefined {
+        const { id, writer: { library } } = this;
         switch (kind) {
-            case "document": return this.stored && writeStored(new Writer(), [this.stored]);
-            case "entry": return this.entry(keyText(key));
-            case "ids": return this.ids.has(key.collection) ? writeIds(this.ids.get(key.collection)!) : void this.wantedCollections.add(key.collection);
-            case "count": return new Writer().varint(library.count(id, key.collection));
-            case "lastPosition": return new Writer().raw(library.position(id, library.wishes(id).at(-1)?.id ?? ""));
-            case "nextPosition": {
+            case queries.document: return this.stored && writeStored(new Writer(), [this.stored]);
+            case queries.entry: return this.entry(keyText(key));
+            case queries.ids:
+                return this.ids.has(key.collection) ? writeIds(this.ids.get(key.collection)!) : void this.wantedCollections.add(key.collection);
+            case queries.count: return new Writer().varint(library.count(id, key.collection));
+            case queries.lastPosition: return new Writer().raw(library.position(id, library.wishes(id).at(-1)?.id ?? ""));
+            case queries.nextPosition: {
                 const left = toHex(query.counted());
                 return new Writer().raw(library.position(id, library.wishes(id).find((wish) => toHex(library.position(id, wish.id)) > left)?.id ?? ""));
             }
+            case queries.wishesForGuessing: return writeJSON(wishesForGuessing(library, id, JSON.parse(query.string())));
             default: {
                 const wanted: string[] | null = JSON.parse(query.string());
-                return writeIds(kind === "products" ? library.products(id).idsFor(wanted!) : library.wishesFor(id, wanted).map((wish) => wish.id));
+                if (kind === queries.products) return writeIds(library.products(id).idsFor(wanted!));
+                return writeIds(library.wishesFor(id, wanted).map((wish) => wish.id));
             }
         }
     }

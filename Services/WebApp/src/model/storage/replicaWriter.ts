@@ -3,7 +3,7 @@
 import { equalBytes } from "../../core/bytes";
 import type { ItemAddress, Outcome } from "../../core/commands";
 import {
-    bookkeeping, collections, decodeIntent, fields, idOfDot, isBookkeeping, keyText, kinds, replicasOf, type DocumentPart, type Key, type Kind, type Operation,
+    collections, decodeIntent, fields, idOfDot, isBookkeeping, keyText, kinds, replicasOf, type DocumentPart, type Key, type Kind, type Operation,
 } from "../../core/forms";
 import { mergeDelta, subjectsOf } from "../../core/listModule";
 import { randomHex } from "../../core/random";
@@ -201,7 +201,7 @@ export class ReplicaWriter {
             const row: EntryRow = { document: id, collection: entry.collection, id: entry.id, state: entry.state, view: viewOf(entry, old?.view ?? null, isOurs) };
             this.putEntry(this.moves.hiding(row, old));
             const mayBeLate = isBookkeeping(entry.collection) || hadTraces && entry.collection === collections.items;
-            if (mayBeLate || truth(row.view, bookkeeping.reconciled)) this.repairCandidates.push([id, entry.id]);
+            if (mayBeLate || truth(row.view, fields.reconciled)) this.repairCandidates.push([id, entry.id]);
             return row;
         });
         // Each list on the shelf gets a document.

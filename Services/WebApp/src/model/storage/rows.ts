@@ -1,10 +1,11 @@
 // The rows of the tables in database.ts, and what an entry shows.
 import type { Fields, Key, Value } from "../../core/forms";
+import { statuses } from "../../core/generated";
 import type { Standing, StoredDevice } from "../../core/syncMachine";
 import type { Conflict, InvitationLink, Role, SetAside, SyncPolicy, Tick } from "../types";
 
-/** The troubles of a document, numbered as in `SyncStatus` (Shared/SyncProtocol). */
-export const statuses = { forbidden: 1, gone: 2, notConfirmed: 4, invalid: 5 } as const;
+/** The troubles of a document. */
+export { statuses };
 
 /** What people are told when a document has `trouble`. */
 export const troubles: Record<number, SetAside["reason"]> = {

@@ -1,6 +1,6 @@
 // What an entry shows, and on which fields concurrent versions of an item disagree.
 import { toHex } from "../../core/bytes";
-import { bookkeeping, collections, fields, type Dot, type Fields, type ShownEntry, type Value } from "../../core/forms";
+import { collections, fields, type Dot, type Fields, type ShownEntry, type Value } from "../../core/forms";
 import type { Clash, ClashSide, EntryView } from "./rows";
 import type { Conflict } from "../types";
 
@@ -60,9 +60,9 @@ function writtenIn(of: Fields, field: number): Written & { time: bigint } | unde
     const { value: unit, time: since = 0n } = of.registers.get(fields.unit) ?? {};
     const isAt = (other: number): boolean => of.registers.get(other)?.time === time;
     // Neither an undo nor the tick of a repeating item, which counts anew, chooses an amount.
-    if (isAt(bookkeeping.amountUndone) || isAt(fields.due) && !isAt(bookkeeping.amendedBy)) return undefined;
+    if (isAt(fields.amountUndone) || isAt(fields.due) && !isAt(fields.amendedBy)) return undefined;
     // A fraction is in the name.
-    if (!value && valueOf(of, bookkeeping.scale) === 0) return undefined;
+    if (!value && valueOf(of, fields.scale) === 0) return undefined;
     return { value, unit: value && typeof unit === "string" ? unit : null, time: since > time ? since : time };
 }
 
@@ -71,13 +71,13 @@ const isSame = (one: Written | undefined, other: Written | undefined): boolean =
 
 /** One word for each change of the amount, the latest last. */
 function signatures(of: Fields): string[] {
-    const signed = valueOf(of, bookkeeping.amendedBy);
+    const signed = valueOf(of, fields.amendedBy);
     return typeof signed === "string" ? signed.split(" ") : [];
 }
 
 /** Whether `later` bears a trace of the operation that `of` had at this time. */
 function hasSeen(later: Fields, of: Fields, time: bigint): boolean {
-    const signature = of.registers.get(bookkeeping.amendedBy)?.time === time ? signatures(of).pop() : undefined;
+    const signature = of.registers.get(fields.amendedBy)?.time === time ? signatures(of).pop() : undefined;
     return [...later.registers.values()].some((register) => register.time === time)
         || signatures(later).some((word) => word === signature);
 }

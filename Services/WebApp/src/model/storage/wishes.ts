@@ -1,7 +1,7 @@
 // Translates the entries of a list for the rules that make rows and products.
 import { toHex } from "../../core/bytes";
 import { isDate, isTime, parseRepeat } from "../../core/dates";
-import { bookkeeping, fields } from "../../core/forms";
+import { fields } from "../../core/forms";
 import type { StoredProduct } from "../../core/products";
 import type { Wish } from "../../core/rules";
 import { bytes, type EntryView, text, truth } from "./rows";
@@ -21,8 +21,8 @@ export function wishOf(id: string, view: EntryView): Wish {
     const counter = view.fields.counters.get(fields.quantity);
     if (counter && counter.target > 0) [wish.target, wish.acquired] = [counter.target, counter.acquired];
     else if (counter?.acquired) wish.acquired = counter.acquired;
-    for (const field of ["within", "author", "language"] as const) {
-        const value = text(view, bookkeeping[field]);
+    for (const field of ["within", "author", "language", "aisle", "calendarProperties"] as const) {
+        const value = text(view, fields[field]);
         if (value) wish[field] = value;
     }
     if (truth(view, fields.checked)) wish.checked = true;
@@ -31,10 +31,13 @@ export function wishOf(id: string, view: EntryView): Wish {
     if (due && isDate(due)) wish.due = due;
     const [time, { registers }] = [text(view, fields.time), view.fields];
     if (time && isTime(time) && (wish.due ?? wish.repeat)) wish.time = time;
-    const guess = registers.get(bookkeeping.guessedCategory);
+    const guess = registers.get(fields.guessedCategory);
     if (guess?.value && guess.time >= (registers.get(fields.category)?.time ?? 0n)) wish.guessed = true;
-    if (wish.guessed && registers.has(bookkeeping.laterGuess)) wish.category = text(view, bookkeeping.laterGuess) || null;
-    if (text(view, bookkeeping.pasted)) wish.pasted = true;
+    const section = text(view, fields.section);
+    if (section !== null) wish.section = section;
+    if (section === (wish.category ?? "")) wish.guessed = true;
+    if (wish.guessed && registers.has(fields.laterGuess)) wish.category = text(view, fields.laterGuess) || null;
+    if (text(view, fields.pasted)) wish.pasted = true;
     return wish;
 }
 

@@ -1,5 +1,5 @@
 // Reads the rows that the sync machine needs, and stores what it writes.
-import { collections, decodeIntent, fieldNames, fields, isRemoval } from "../../core/forms";
+import { collections, decodeIntent, fields, isRemoval } from "../../core/forms";
 import type { DocumentWrites, Need, StoredDocument, SyncWrites } from "../../core/syncMachine";
 import { headKey, type ReplicaWriter } from "../storage/replicaWriter";
 import { integer, troubles, truth, type AsideRow, type DocumentRow, type EntryRow, type OperationRow } from "../storage/rows";
@@ -63,11 +63,17 @@ async function showRefused(writer: ReplicaWriter, operation: OperationRow, refus
     writer.transaction.put("aside", aside);
 }
 
+/** The fields of which people are told. Only the rules read the others. */
+const toldFields = [
+    "name", "note", "category", "checked", "quantity", "unit", "due", "time", "repeat", "weekdays", "turns", "shops", "photo", "recipe",
+    "assignee", "aisles", "kind", "servings", "trashed", "pinned", "archived", "template", "role", "memberName",
+] as const;
+
 /** What an operation was meant to change, for people to read; null if it removed the entry. */
 function told(intent: Uint8Array): SetAside["changes"] {
     return isRemoval(intent) ? null : decodeIntent(intent).flatMap((change) => {
         if ("adopt" in change) return [];
-        const field = fieldNames.get(change.field);
+        const field = toldFields.find((name) => fields[name] === change.field);
         const to = "set" in change ? change.set : "target" in change ? change.target : change.amount < 0 ? `${change.amount}` : `+${change.amount}`;
         return field && !(to instanceof Uint8Array) && typeof to !== "bigint" ? [{ field, to }] : [];
     });

@@ -97,7 +97,9 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
 /** Stores all or nothing. Returns the list that was added to, or the last new one. */
 async function store(model: Model, lists: readonly ListDraft[], into: ID): Promise<ID | undefined> {
     if (!into) return (await model.createLists(lists)).at(-1);
-    await model.addItems(into, lists.flatMap((list) => itemsFor(model.peek(into)?.shops ?? [], list)), lists.flatMap(({ photos = [] }) => photos), lists[0]);
+    const { shops = [], kind = null, name = "" } = model.peek(into) ?? {};
+    const items = lists.flatMap((list) => rules.carried(itemsFor(shops, list), list, { kind, name }));
+    await model.addItems(into, items, lists.flatMap(({ photos = [] }) => photos), lists[0]);
     return into;
 }
 

@@ -1,6 +1,7 @@
 // The button for what a list is there for.
 import type { ReactElement } from "react";
 import { t } from "../../i18n/i18n";
+import { hasProgress } from "../../model/types";
 import type { Kind, ListContent, Model } from "../../model/types";
 import { Button } from "../kit";
 import type { ButtonProps } from "../kit/Button";
@@ -21,8 +22,8 @@ export function MainAction({ model, content: { id: list, kind, items }, readOnly
         shopping: !readOnly && { icon: "cart", label: t("list.shopShort"), "aria-label": t("list.shop"), onClick: onShop },
         tasks: hasLists && { icon: "calendar", label: t("dashboard.today"), onClick: () => navigate("/?show=today") },
         packing: !readOnly && {
-            icon: "restore", label: t("list.uncheckAll.packing"), disabled: !items.some(({ checked }) => checked),
-            onClick: () => void run(model.setChecked(list, items.map(({ id }) => id), false)),
+            icon: "restore", label: t("list.uncheckAll.packing"), disabled: !items.some(hasProgress),
+            onClick: () => void run(model.startAgain(list)),
         },
         recipe: hasLists && { icon: "cart", label: t("recipe.add"), onClick: () => showOverlay({ kind: "recipe", list }) },
     };

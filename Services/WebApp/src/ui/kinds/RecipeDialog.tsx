@@ -21,7 +21,7 @@ export function RecipeDialog({ model, list }: { model: Model; list: ID }): React
     const options = [...lists.map(({ id, name }) => ({ value: id, label: name })), { value: "new", label: t("create.title") }];
     const [target, setTarget] = usePreference("recipeTarget", [options[0].value, ...lists.map(({ id }) => id)]);
     const [wanted, setWanted] = useState<number | null>(servings ?? 1);
-    const pasted = useMemo(() => rules.ingredients({ name, servings, items: rules.summed(wishes, today(), true, kind) }, wanted ?? undefined), [wanted]);
+    const pasted = useMemo(() => rules.ingredients({ name, servings, items: rules.afresh(wishes, today(), kind) }, wanted ?? undefined), [wanted]);
     const add = async (chosen: readonly ItemDraft[]): Promise<void> => {
         closeOverlay();
         const to = target === "new" ? await run(model.createList(t("create.example"), false, "shopping")) : target;

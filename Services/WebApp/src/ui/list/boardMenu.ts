@@ -1,7 +1,7 @@
 // The menu of the open list: the commands for any list, and commands for all its items.
 import { traitsOf } from "../../core/kinds";
 import { t } from "../../i18n/i18n";
-import { isClearable } from "../../model/types";
+import { hasProgress, isClearable } from "../../model/types";
 import type { ID, ListContent, ListSummary, Model } from "../../model/types";
 import { listCommands, noCommands } from "../dashboard/listMenu";
 import { textFor } from "../kinds/words";
@@ -38,14 +38,13 @@ export function boardMenu(
 }
 
 function tidying(model: Model, { id: list, items, kind }: ListContent): (MenuItem | false)[] {
-    const completed = items.filter((item) => item.checked).map((item) => item.id);
     return [
         { label: textFor({ kind }, "aisles.title"), icon: "category", onSelect: () => showOverlay({ kind: "aisles", list }) },
         !traitsOf({ kind }).keepsTicked
             && { label: t("list.clearCompleted"), icon: "check", disabled: !items.some(isClearable), onSelect: () => void run(model.clearCompleted(list)) },
         {
-            label: textFor({ kind }, "list.uncheckAll"), icon: "restore", disabled: completed.length === 0,
-            onSelect: () => void run(model.setChecked(list, completed, false)),
+            label: textFor({ kind }, "list.uncheckAll"), icon: "restore", disabled: !items.some(hasProgress),
+            onSelect: () => void run(model.startAgain(list)),
         },
     ];
 }

@@ -56,7 +56,8 @@ export function RevertDialog({ model, content, changes, since: chosen, onBack, o
 }
 
 function Preview({ preview, name }: { preview: Reverted; name: string }): ReactElement {
-    const { list, edits, unknown } = preview;
+    const { list, edits, unknown, movedHere = [], movedAway = [] } = preview;
+    const away = movedAway.map((moved) => `${moved.item} (${moved.list})`);
     const some = (names: string[]): string => [...names.slice(0, namesMax).map((each) => cut(each)), ...names.length > namesMax ? ["…"] : []].join(", ");
     const items = list.rows.map(({ text, checked, category, note, due }) => ({ name: text, checked, category, note, due }));
     return <>
@@ -65,6 +66,8 @@ function Preview({ preview, name }: { preview: Reverted; name: string }): ReactE
             {(["restored", "changed", "removed"] as const).map((kind) => preview[kind].length > 0 && (
                 <p key={kind}>{t(`revert.${kind}`, { count: preview[kind].length, names: some(preview[kind]) })}</p>
             ))}
+            {movedHere.length > 0 && <p>{t("revert.movedHere", { count: movedHere.length, names: some(movedHere) })}</p>}
+            {away.length > 0 && <p>{t("revert.movedAway", { count: away.length, names: some(away) })}</p>}
         </div>
         {unknown > 0 && <Notice icon="alert" kind="warning">{t("revert.unknown", { count: unknown })}</Notice>}
         {list.name !== name && <h3 dir="auto">{list.name}</h3>}

@@ -1,12 +1,12 @@
 // Describes past changes in words.
 import { has, t } from "../../../i18n/i18n";
+import { roleOf } from "../../../model/roles";
 import type { HistoryChange, ItemDraft, ListContent, SetAside, Wish } from "../../../model/types";
 import { dateWords } from "../../plan/words";
 import { formatAmount } from "../rows/format";
 import { shopNames } from "../shopping/shopWords";
 import { cut } from "../words";
 
-const roles: Record<string, string> = { 1: "owner", 2: "editor", 3: "viewer" };
 
 /**
  * The name of the person who made a change. Former members are known only by their id, so the name
@@ -28,7 +28,7 @@ export function historyWords(
     const name = itemName ? quoted(itemName) : t("history.anItem");
     const role = field === "role" || field === "invitation" || field === "link";
     const words = (value: unknown, unit: string | null) => {
-        if (role) return t(`role.${roles[String(value)] ?? value}`);
+        if (role) return t(`role.${roleOf(value) ?? value}`);
         if (field === "photo") return "";
         if (field === "kind" && has(`kind.${value}`)) return t(`kind.${value}`);
         if (field === "shops") return cut(shopNames(String(value), shops), 60) || t("history.formerShop");

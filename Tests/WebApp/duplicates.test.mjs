@@ -1,0 +1,16 @@
+// A duplicate of a list, through the app's commands and storage.
+import assert from "node:assert/strict";
+import test from "node:test";
+import { oneDevice } from "./devices.mjs";
+
+test("a duplicate keeps a recipe's share of a row, and a task app's alarm", async () => {
+    const { model, replica } = await oneDevice();
+    const alarm = "BEGIN:VALARM\r\nTRIGGER:-PT15M\r\nEND:VALARM";
+    const list = await model.createList("Groceries", false, "shopping");
+    await model.addItems(list, [{ name: "eggs", target: 4 }, { name: "cake", calendarProperties: alarm }]);
+    await model.addItems(list, [{ name: "eggs", target: 3, recipe: "Pancakes", pasted: true }]);
+
+    const copy = await model.duplicateList(list, "Copy", { keepProgress: true });
+    const wishes = replica.library.wishes(copy).map((wish) => [wish.name, wish.target ?? null, wish.recipe ?? null, wish.calendarProperties ?? null]);
+    assert.deepEqual(wishes, [["eggs", 4, null, null], ["eggs", 3, "Pancakes", null], ["cake", null, null, alarm]]);
+});
