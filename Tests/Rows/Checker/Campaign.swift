@@ -33,13 +33,38 @@ package struct Campaign: Sendable {
     package private(set) var findings: [(violation: Violation, story: Story, count: Int)] = []
     /// In how many long histories each was needed.
     package private(set) var exemptions: [Exemption: Int] = [:]
+    private var longCount = 0
+    /// That of the first list, until somebody changes it.
+    private let kind: Kind
     private let fault: Fault?
 
-    package init(fault: Fault? = nil) { self.fault = fault }
+    /// What the third person of a long history uses.
+    package enum Client: String, CaseIterable, Sendable { case device, caldav, api }
+
+    package init(kind: Kind = .none, fault: Fault? = nil) {
+        self.kind = kind
+        self.fault = fault
+    }
+
+    /// No law is broken, and no exemption is needed more often than its bound allows.
+    package var passes: Bool { findings.isEmpty && !Exemption.allCases.contains(where: isExceeded) }
+
+    private func isExceeded(_ exemption: Exemption) -> Bool {
+        exemptions[exemption] ?? 0 > exemption.limit(among: longCount)
+    }
+
+    /// A list without a kind has another such beside it. The others have one of each kind in turn.
+    private func kinds(_ choice: Int) -> [Kind] {
+        kind == .none ? [.none, .none] : [kind, Kind.chosen[choice]]
+    }
 
     package var report: String {
         (findings.map { "\($0.violation) (\($0.count) times)\n\($0.story.steps)" }
-            + Exemption.allCases.map { "exemption \($0): \(exemptions[$0] ?? 0) long histories" }
+            + Exemption.allCases.map {
+                "exemption \($0): \(exemptions[$0] ?? 0) long histories"
+                    + (isExceeded($0)
+                        ? ", more than the \($0.limit(among: longCount)) allowed" : "")
+            }
             + ["\(count) histories, \(findings.reduce(0) { $0 + $1.count }) with a violation"])
             .joined(separator: "\n")
     }
@@ -65,10 +90,12 @@ package struct Campaign: Sendable {
 
     /// Two people, either of whose clocks is ahead, with every placing of syncs.
     package mutating func enumerate(actions: Int, from start: [Move]) {
+        // Moves go between a list with aisles and one with sections.
+        let kinds = kinds(kind == .shopping ? 2 : 0)
         for clocks: [UInt64] in [[1_000, 9_000], [9_000, 1_000]] {
             let first = Path(
-                household: Household(clocks: clocks, fault: fault),
-                story: Story([], clocks: clocks, fault: fault))
+                household: Household(clocks: clocks, kinds: kinds, fault: fault),
+                story: Story([], clocks: clocks, kinds: kinds, fault: fault))
             var seen: Set<SIMD2<UInt64>> = []
             if let path = extend(first, by: start + [.meet]) { explore(path, left: actions, &seen) }
         }
@@ -124,13 +151,16 @@ package struct Campaign: Sendable {
     /// Three people whose clocks differ a little, with 8 to 16 actions.
     package mutating func draw(
         using random: inout some RandomNumberGenerator, among actions: [Action] = Action.allCases,
-        withCalDAV: Bool = false
+        client: Client = .device
     ) {
         func below(_ count: Int) -> Int { Int.random(in: 0..<count, using: &random) }
         var story = Story(
-            Self.starts[below(Self.starts.count)].moves + [.meet] + (withCalDAV ? [.fetch] : []),
-            clocks: (0..<3).map { _ in UInt64(1_000 + below(60)) }, fault: fault)
+            Self.starts[below(Self.starts.count)].moves + [.meet]
+                + (client == .device ? [] : [.fetch]),
+            clocks: (0..<3).map { _ in UInt64(1_000 + below(60)) },
+            kinds: kinds(kind == .none ? 0 : below(Kind.chosen.count)), fault: fault)
         count += 1
+        longCount += 1
         do {
             var (household, left, syncs) = (try story.played(), 8 + below(9), 2 + below(5))
             while left >= 0 {
@@ -141,8 +171,12 @@ package struct Campaign: Sendable {
                 } else if below(10) >= syncs {
                     (move, left) = (household.randomAct(of: who, among: actions, below), left - 1)
                 }
-                if withCalDAV, who == 2, move != .meet {
-                    move = move == .sync(who) ? .fetch : household.randomRequest(below)
+                if client != .device, who == 2, move == .sync(who) {
+                    move = .fetch
+                } else if client != .device, who == 2, move != .meet {
+                    move =
+                        client == .api
+                        ? household.randomCall(below) : household.randomRequest(below)
                 }
                 story.moves.append(move)
                 try household.play(move)
@@ -158,7 +192,11 @@ package struct Campaign: Sendable {
     /// Every routine of three steps, after which all is bought, must be the same in weeks three and five.
     /// Staples are copied from the other list.
     package mutating func repeatRoutines() {
-        for isCleared in [false, true] { repeatRoutines(clearing: isCleared) }
+        // What is packed is not bought anew, and tasks stay until they are cleared.
+        guard !kind.keepsTicked else { return }
+        for isCleared in kind.replacesTicked ? [false, true] : [true] {
+            repeatRoutines(clearing: isCleared)
+        }
     }
 
     private mutating func repeatRoutines(clearing: Bool) {
@@ -169,7 +207,9 @@ package struct Campaign: Sendable {
             steps.flatMap { second in steps.map { [first, second, $0] } }
         }) {
             var story = Story(
-                [.act(0, .addSix), .act(0, .move), .meet], clocks: [1_000, 1_005], fault: fault)
+                [.act(0, kind.addsUp ? .addSix : .useTemplate), .act(0, .move), .meet],
+                clocks: [1_000, 1_005],
+                kinds: [kind, kind], fault: fault)
             count += 1
             do throws(Violation) {
                 var (household, weeks): (Household, [[[Line]]]) = (try story.played(), [])

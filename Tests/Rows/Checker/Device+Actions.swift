@@ -1,86 +1,111 @@
 import MemoryStorage
-import ListCommands
-package import ItemRules
+package import ListCommands
+import ItemRules
 import ListCRDT
 import PlainText
 package import RowLaws
 
-extension RowAction {
-    /// An action of the checker that runs its code. A new case does not compile without one.
-    package var checkedBy: Action {
+extension ListCommand {
+    /// An action of the checker that runs it, or nil if it changes no row. A new case does not compile
+    /// without an answer.
+    package var checkedBy: Action? {
         switch self {
+        case .add: .addSix
+        case .addTemplate: .useTemplate
         case .tick: .tick
         case .untick: .untick
-        case .take: .putBack
-        case .pick: .take
+        case .startAgain: .startAgain
+        case .take: .take
         case .step: .plus
-        case .change: .typeFour
+        case .edit, .resolveConflict: .typeFour
         case .remove: .remove
+        case .clearTicked: .clear
+        case .transfer: .move
+        case .changeSettings, .convertItems: .changeKind
+        case .renameProduct, .editProduct: .merge
+        case .forgetProduct: .forget
+        case .reorder, .createList, .renameList, .addShop, .renameShop, .hideProduct,
+            .importProducts, .write:
+            nil
+        }
+    }
+}
+
+extension Action {
+    /// What is typed for it.
+    var text: Text? {
+        switch self {
+        case .addPlain: "eggs"
+        case .addSix: "6 eggs"
+        case .paste: "- 3 Eggs\n- 2 tbsp egg"
+        default: nil
         }
     }
 }
 
 extension Device {
-    private static let typed = ["eggs", "6 eggs", "- 3 Eggs\n- 2 tbsp egg"].map {
-        ItemDraft.all(typed: $0, today: dates[0])
-    }
-
-    mutating func perform(_ action: Action, on row: (list: Int, row: ItemRow)?) throws(CommandError)
-        -> UndoStep
+    /// - Parameter choice: for a change of kind, selects the list and the kind. See `Move.list(of:)`.
+    mutating func perform(_ action: Action, on row: (list: Int, row: ItemRow)?, choice: Int)
+        throws(CommandError) -> UndoStep
     {
+        if action == .nextDay { day += 1 }
         let editor = editor()
         editor.store.action = action
-        switch action {
-        case .addPlain, .addSix, .paste:
-            let added = try editor.add(Self.typed[action.rawValue], to: id(0))
-            if fault == .addsOnce, added[0].outcome == .there { return UndoStep() }
-        case .useTemplate: try editor.addTemplate(CheckedStore.templateID, to: id(0))
-        case .nextDay: day += 1
-        case .clear:
-            for list in 0..<2 {
-                editor.clearTicked(
-                    among: rows.filter { $0.list == list }.flatMap(\.row.ids), in: id(list))
-            }
-        case .forget: editor.forgetProduct("eggs", in: id(0))
-        case .merge: editor.changeProducts(in: id(0)) { $0.rename("eggs", to: "pepper") }
-        default:
-            guard let (list, row) = row else { break }
-            switch rule(for: action, row) {
-            case nil:
-                try editor.transfer(
-                    row.ids, from: id(list), to: id(1 - list), isCopy: action == .copy)
-            case .change(let name, let amount, let details) where action != .typeTwenty:
-                editor.edit(
-                    [row.ids], RowEdit(name: name, amount: amount, details: details), in: id(list))
-            case let rule?: editor.perform(rule, on: [row.ids], in: id(list))
-            }
+        if let (list, row) = row, let command = command(for: action, on: row, of: list) {
+            try editor.run(command, on: id(list))
+        }
+        for (list, command) in commands(for: action, choice: choice) {
+            let result = try editor.run(command, on: id(list))
+            if fault == .addsOnce, result.added.first?.outcome == .there { return UndoStep() }
         }
         commit(editor)
         return editor.undoStep
     }
 
-    private func rule(for action: Action, _ row: ItemRow) -> RowAction? {
+    private func commands(for action: Action, choice: Int) -> [(list: Int, ListCommand)] {
+        if let text = action.text { return [(0, .add(NewItems(text: text)))] }
+        let list = Move.list(of: choice)
         switch action {
-        case .plus, .minus: .step(up: action == .plus)
-        case .typeFour: .change(amount: .typed(Amount(4, nil)))
-        case .typeTwenty: row.reading("20")
-        case .take: .pick(1)
-        case .putBack: .take(-1)
-        case .tick: .tick
-        case .untick: .untick(anew: true)
-        case .rename: .change(name: Text(Thing(row.name.string).renamed.rawValue))
-        case .note: .change(details: [.set(.note, .string("\(person)"))])
-        case .repeatDaily:
-            .change(details: [
-                .set(.repetition, .string("P1D")), .set(.due, .string(today.text)),
-            ])
-        case .photo:
-            .change(details: [.set(.photo, .string(Identifier(high: 0, low: UInt64(person)).hex))])
-        case .remove: .remove
-        case .addPlain, .addSix, .paste, .useTemplate, .clear, .undo, .redo, .nextDay, .move, .copy,
-            .forget, .merge:
-            nil
+        case .useTemplate: return [(0, .addTemplate(CheckedStore.templateID))]
+        case .clear: return [(0, .clearTicked(nil)), (1, .clearTicked(nil))]
+        case .forget: return [(0, .forgetProduct("eggs"))]
+        case .merge: return [(0, .renameProduct("eggs", to: "pepper"))]
+        case .startAgain:
+            return [(list, .startAgain(rows.filter { $0.list == list }.map { ShownRow($0.row) }))]
+        case .changeKind:
+            let others = Kind.chosen.filter { $0 != kinds[list] }
+            return [
+                (list, .changeSettings([.text(.kind, others[choice / 2 % others.count].rawValue)]))
+            ]
+        default: return []
         }
     }
 
+    private func command(for action: Action, on row: ItemRow, of list: Int) -> ListCommand? {
+        let shown = [ShownRow(row)]
+        switch action {
+        case .plus, .minus: return .step(shown, up: action == .plus)
+        case .take: return .take(shown, count: 1)
+        case .putBack: return .take(shown, count: -1, .onlyCounts)
+        case .tick: return .tick(shown)
+        case .untick: return .untick(shown)
+        case .remove: return .remove(shown)
+        case .move, .copy: return .transfer(shown, to: id(1 - list), isCopy: action == .copy)
+        default: return edit(for: action, on: row).map { .edit(shown, $0) }
+        }
+    }
+
+    private func edit(for action: Action, on row: ItemRow) -> RowEdit? {
+        var edit = RowEdit()
+        switch action {
+        case .typeFour: edit.amount = .typed(Amount(4, nil))
+        case .typeTwenty: edit.line = "20"
+        case .rename: edit.name = Text(Thing(row.name.string).renamed.rawValue)
+        case .note: edit.details = [.text(.note, "\(person)")]
+        case .repeatDaily: edit.details = [.text(.repetition, "P1D"), .text(.due, today.text)]
+        case .photo: edit.details = [.text(.photo, Identifier(high: 0, low: UInt64(person)).hex)]
+        default: return nil
+        }
+        return edit
+    }
 }

@@ -16,13 +16,17 @@ extension Device {
     var rows: Rows {
         let editor = editor()
         return (0..<2).flatMap { list in
-            let rows = ItemRow.all(editor.wishes(in: id(list)), today: today)
+            let rows = ItemRow.all(
+                editor.wishes(in: id(list)), today: today, kind: editor.kind(of: id(list)))
             return (fault?.joining(rows) ?? rows).map { (list, $0) }
         }
     }
 
+    var kinds: [Kind] { lists.map { Kind(rawValue: $0.listKind.name ?? "") ?? .none } }
+
     func sight(of rows: Rows) -> Sight {
-        rows.map { list, row in
+        let kinds = kinds
+        return rows.map { list, row in
             let state: Line.State =
                 row.state == .open ? .open : row.state == .checked ? .done : .resting
             let summed = row.summed
@@ -36,12 +40,14 @@ extension Device {
                 (id.high ^ id.moved(from: self.id(list), to: self.id(0)).low) << 1
             }
             let wishes = row.wishes.map {
-                SeenWish(
+                var wish = SeenWish(
                     key: key($0.id) | UInt64(list), identity: key($0.draft.origin ?? $0.id),
                     author: Int($0.author.rawValue >> 32) - 1,
                     Self.line($0.draft, list, state))
+                wish.isForRecipe = $0.draft.recipe != nil
+                return wish
             }
-            return SeenRow(whole, wishes)
+            return SeenRow(whole, wishes, on: kinds[list])
         }
     }
 

@@ -3,6 +3,7 @@ package import ListCRDT
 import ListCommands
 package import MemoryStorage
 import ReplicaCore
+import RowLaws
 
 /// A device with two lists, which runs the shipped list commands.
 package struct Device {
@@ -34,6 +35,16 @@ package struct Device {
     mutating func commit(_ editor: ListEditor<CheckedStore>) {
         editor.commit()
         store = editor.store.memory
+    }
+
+    /// Before any history, and on every device alike.
+    mutating func setKinds(_ kinds: [Kind]) {
+        for (list, kind) in kinds.enumerated() where kind != .none {
+            let dot = Dot(ReplicaID(rawValue: 9), 1)
+            _ = store.lists[list].document.edit(
+                .head, [.text(.name, "List \(list)"), .text(.kind, kind.rawValue)], dot: dot,
+                stamp: Stamp(time: 1, replica: dot.replica))
+        }
     }
 
     /// Returns whether it has got anything.

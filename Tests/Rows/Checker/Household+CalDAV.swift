@@ -13,7 +13,7 @@ struct CalDAVClient {
         .remove,
     ]
 
-    var fetched: [(task: TaskResource, row: SeenRow)] = []
+    var fetched: [(task: TaskResource, row: SeenRow, shown: ItemRow)] = []
     var uids: [Text: Text] = [:]
     var addedCount = 0
 
@@ -44,15 +44,15 @@ struct CalDAVClient {
 
 /// The last person's device is the gateway: it syncs before and after each request.
 extension Household {
-    private var gateway: Int { people.count - 1 }
+    var gateway: Int { people.count - 1 }
 
     mutating func fetch() throws(Violation) {
         try play(.sync(gateway))
         let person = people[gateway]
         client.fetched = zip(person.rows, person.sight).map {
-            (person.device.tasks($0.list).resource(for: $0.row), $1)
+            (person.device.tasks($0.list).resource(for: $0.row), $1, $0.row)
         }
-        for (task, _) in client.fetched {
+        for (task, _, _) in client.fetched {
             let uid = task.text.cut(at: "UID:")?.tail.lines[0] ?? ""
             try Law.clientsAgree.require(
                 client.uids.updateValue(uid, forKey: task.file) ?? uid == uid,
@@ -63,7 +63,7 @@ extension Household {
     /// Does nothing for an action that is not possible.
     mutating func request(_ action: Action, row: Int, sendsETag: Bool) throws(Violation) {
         let old = action.needsRow ? client.fetched.dropFirst(row).first : nil
-        guard old.map({ action.applies(to: $0.row.line) }) ?? !action.needsRow else { return }
+        guard old.map({ action.applies(to: $0.row) }) ?? !action.needsRow else { return }
         // The same note again is no edit of the text.
         if action == .note, old?.row.line.note == gateway { return }
         try play(.sync(gateway))
@@ -73,6 +73,7 @@ extension Household {
         let (list, file) = (
             old?.row.line.list ?? 0, old?.task.file ?? Text("\(client.addedCount).ics")
         )
+        guard device.kinds[list].addsUp || !action.readsAmount else { return }
         let conditions = Preconditions(ifMatch: sendsETag ? old?.task.etag : nil)
         var body: Text? = Text(
             "BEGIN:VCALENDAR\nBEGIN:VTODO\nUID:\(client.addedCount)\nSUMMARY:\(action == .addSix ? "6 " : "")eggs\nEND:VTODO\nEND:VCALENDAR"
@@ -96,12 +97,23 @@ extension Household {
         try Law.nothingIsInvented.require(
             later.send(body, file, list, conditions) != true, "a repeated request was written")
 
-        self[gateway] = device
         var step = History.Step(
             action, on: old?.row, by: gateway, day: device.day, saw: people[gateway].known,
             turned: 0)
         step.isStaleRequest =
             !isCurrent || action == .remove && (!sendsETag || old?.row.line.state == .resting)
+        step.kinds = device.kinds
+        // Deleting a done task only clears it.
+        if action == .remove, device.kinds[list].keepsTicked { step.isStaleRequest = true }
+        try finishRequest(step, on: device, hasWritten: hasWritten)
+    }
+
+    /// Judges a request that the gateway has carried out.
+    mutating func finishRequest(_ step: History.Step, on device: Device, hasWritten: Bool)
+        throws(Violation)
+    {
+        let before = people[gateway].sight
+        self[gateway] = device
         var judged = history
         let bit = try judged.record(step, before: before, after: people[gateway].sight)
         guard hasWritten else { return }
@@ -111,12 +123,16 @@ extension Household {
     }
 
     func randomRequest(_ below: (Int) -> Int) -> Move {
+        let (action, row) = randomRequest(among: CalDAVClient.actions, below)
+        return .request(action, row: row, sendsETag: below(3) == 0)
+    }
+
+    func randomRequest(among actions: [Action], _ below: (Int) -> Int) -> (Action, row: Int) {
         let row = below(2) * below(max(1, client.fetched.count))
-        let actions = CalDAVClient.actions.filter {
-            !$0.needsRow
-                || row < client.fetched.count && $0.applies(to: client.fetched[row].row.line)
+        let possible = actions.filter {
+            !$0.needsRow || row < client.fetched.count && $0.applies(to: client.fetched[row].row)
         }
-        return .request(actions[below(actions.count)], row: row, sendsETag: below(3) == 0)
+        return (possible[below(possible.count)], row)
     }
 }
 
@@ -132,8 +148,7 @@ extension Device {
             let adapter = TaskEditor(tasks(list), editor)
             if let body {
                 try adapter.put(
-                    Todo(parsing: body, in: nil), as: file, if: conditions, now: Moment(today, nil)
-                ) { $0 }
+                    Todo(parsing: body, in: nil), as: file, if: conditions, now: Moment(today, nil))
             } else {
                 try adapter.delete(file, if: conditions)
             }

@@ -6,13 +6,18 @@ import PlainText
 package import RowLaws
 
 package enum Move: Equatable, Sendable {
+    /// For an action on a whole list, `row` is a number that selects the list and what else there is
+    /// to choose.
     case act(Int, Action, row: Int = 0)
     case sync(Int)
     /// All are online, and mend at the same time.
     case meet
-    /// These two are those of a CalDAV client, which is the last person.
+    /// These three are those of the last person, if they have a CalDAV client or use the JSON API.
     case fetch
     case request(Action, row: Int = 0, sendsETag: Bool = false)
+    case call(Action, row: Int = 0)
+
+    static func list(of choice: Int) -> Int { choice % 2 }
 }
 
 /// People with a device each, their server, and the history by which they are judged.
@@ -39,7 +44,11 @@ package struct Household {
             case .clear: sight.contains { $0.line.state == .done }
             case .forget, .merge: Products(of: device.lists[0]).named("eggs") != nil
             case .nextDay: sight.contains { $0.line.repeats }
-            default: !action.needsRow || row < sight.count && action.applies(to: sight[row].line)
+            case .addSix, .paste: device.kinds[0].addsUp
+            case .startAgain:
+                sight.contains { $0.line.list == Move.list(of: row) && $0.line.hasProgress }
+            case .changeKind, .revert: device.kinds[0] != .none
+            default: !action.needsRow || row < sight.count && action.applies(to: sight[row])
             }
         }
     }
@@ -51,16 +60,20 @@ package struct Household {
     private var server = [Document(kind: .list), Document(kind: .list)]
     var history = History()
     var client = CalDAVClient()
+    var log = ServerLog()
 
     /// - Parameter clocks: what each device's clock says at first. An action takes 10 ms of it.
-    package init(clocks: [UInt64], fault: Fault? = nil) {
+    package init(clocks: [UInt64], kinds: [Kind] = [.none, .none], fault: Fault? = nil) {
         people = clocks.enumerated().map {
-            Person(device: Device($0, milliseconds: $1, fault: fault))
+            var device = Device($0, milliseconds: $1, fault: fault)
+            device.setKinds(kinds)
+            return Person(device: device)
         }
+        log.isKept = kinds[0] != .none
     }
 
     func choices(of who: Int) -> [(action: Action, row: Int)] {
-        Action.allCases.flatMap { action in
+        Action.allCases.filter { $0 != .revert }.flatMap { action in
             (0..<(action.needsRow ? people[who].sight.count : 1)).filter {
                 people[who].can(action, row: $0)
             }.map { (action, $0) }
@@ -76,12 +89,18 @@ package struct Household {
             actions.contains($0.action) && (!$0.action.needsRow || $0.row == row)
         }
         let undoes = below(12) == 0 && people[who].can(.undo, row: 0)
-        return .act(who, undoes ? .undo : choices[below(choices.count)].action, row: row)
+        if undoes { return .act(who, .undo, row: row) }
+        let mayRevert = actions.contains(.revert) && people[who].can(.revert, row: 0)
+        let index = below(choices.count + (mayRevert ? 1 : 0))
+        let action = index < choices.count ? choices[index].action : .revert
+        let isOfList = [.startAgain, .changeKind, .revert].contains(action)
+        return .act(who, action, row: isOfList ? below(6) : row)
     }
 
     /// Does nothing for an action that is not possible.
     package mutating func play(_ move: Move) throws(Violation) {
         switch move {
+        case .act(let who, .revert, let choice): try revert(by: who, choice: choice)
         case .act(let who, let action, let row):
             if people[who].can(action, row: row) {
                 try Self.act(&people[who], action, row, &history)
@@ -91,6 +110,7 @@ package struct Household {
         case .fetch: try fetch()
         case .request(let action, let row, let sendsETag):
             try request(action, row: row, sendsETag: sendsETag)
+        case .call(let action, let row): try call(action, row: row)
         }
     }
 
@@ -98,6 +118,7 @@ package struct Household {
         _ person: inout Person, _ action: Action, _ row: Int, _ history: inout History
     ) throws(Violation) {
         let before = person.sight
+        let kinds = person.device.kinds
         let turned =
             action == .undo
             ? person.undos.popLast() : action == .redo ? person.redos.popLast() : nil
@@ -111,15 +132,17 @@ package struct Household {
             person.device.commit(editor)
             (undo, editor.store.undone) = (editor.undoStep, UndoStep())
         } else {
-            let row = action.needsRow ? person.rows[row] : nil
-            do { undo = try person.device.perform(action, on: row) } catch {
+            let shown = action.needsRow ? person.rows[row] : nil
+            do { undo = try person.device.perform(action, on: shown, choice: row) } catch {
                 try Law.nothingDisappears.require(false, "a command is refused: \(error)")
             }
         }
         person.look()
-        let step = History.Step(
+        var step = History.Step(
             action, on: action.needsRow ? before[row] : nil, by: person.device.person,
             day: person.device.day, saw: person.known, turned: turned?.bit ?? 0)
+        step.kinds = kinds
+        step.list = Move.list(of: row)
         let made = (
             bit: try history.record(step, before: before, after: person.sight),
             undo: undo
@@ -139,8 +162,9 @@ package struct Household {
             rounds += 1
             try Law.clientsAgree.require(rounds <= Self.roundsMax, "devices do not come to rest")
             for _ in 0..<min(2, online.count) {
-                for who in online where people[who].device.exchange(with: &server) {
-                    changed |= 1 << who
+                for who in online {
+                    log.append(outboxOf: people[who].device)
+                    if people[who].device.exchange(with: &server) { changed |= 1 << who }
                 }
             }
             for who in online
@@ -152,6 +176,7 @@ package struct Household {
             server.indices.contains { people[who].device.lists[$0].context != server[$0].context }
         })
         try look(online, changed: changed)
+        log.mark(people[online.lowerBound].sight, known: stored)
     }
 
     // MARK: For devices that sync in another way

@@ -11,6 +11,7 @@ package struct ShoppingHistory {
     private enum Step: CaseIterable {
         case add, addSix, addUnderHeading, addAtShop, pasteRecipe, choose, rename, note, tick,
             clear, sync, meet
+        case movePacked, copyIngredient, changeKindTwice
     }
 
     private var devices: [Device]
@@ -38,11 +39,7 @@ package struct ShoppingHistory {
 
     private init(fault: Fault?) {
         devices = (0..<3).map { Device($0, milliseconds: 1_000 + 35 * UInt64($0), fault: fault) }
-        let editor = devices[0].editor()
-        editor.write(
-            .change(ListSettings(kind: .shopping).changes), to: .head, in: devices[0].id(0))
-        devices[0].commit(editor)
-        for who in devices.indices { sync(who) }
+        for who in devices.indices { devices[who].setKinds([.shopping, .packing]) }
     }
 
     private func rows(_ who: Int) -> [ItemRow] {
@@ -64,20 +61,15 @@ package struct ShoppingHistory {
             ["Party", "Market"][choice / 30], ShopSet([EntryID(high: 1, low: UInt64(choice / 30))])
         )
         let row = rows.isEmpty ? [] : rows[choice % rows.count].ids
+        let shown = [ShownRow(row)]
         told.append(
             "\(who) \(step) (\(name.string), \(heading), row \(choice % max(1, rows.count))) seeing \(rows.map { "\($0.words.string) #\($0.details.category ?? "")" })"
         )
         func add(_ text: Text, at shop: ShopSet? = nil) -> [EntryID] {
-            var drafts = LineReader(.shopping, today: editor.author.today).items(text).drafts
-            drafts[0].shops = shop
-            let (before, products) = (
-                editor.wishes(in: list), editor.store.products(for: nil, in: list)
-            )
-            do {
-                try editor.add(
-                    Aisles.sorting(drafts, beside: before, knowing: products, kind: .shopping),
-                    to: list)
-            } catch { preconditionFailure("\(error)") }
+            var items = NewItems(text: text)
+            items.details.shops = shop
+            let before = editor.wishes(in: list)
+            editor.must(.add(items), on: list)
             let after = editor.wishes(in: list).map(\.id)
             let made = after.filter { !before.map(\.id).contains($0) }
             for old in before where !old.draft.checked && !after.contains(old.id) {
@@ -93,14 +85,19 @@ package struct ShoppingHistory {
         case .addAtShop: said = ([.shop: shop?.text ?? ""], add(name, at: shop))
         case .pasteRecipe: _ = add("Cake\nServes 4\n2 " + name)
         case .choose:
-            editor.edit([row], RowEdit(details: [.text(.category, heading)]), in: list)
+            editor.must(.edit(shown, RowEdit(details: [.text(.category, heading)])), on: list)
             said = ([.category: heading], row)
-        case .rename:
-            editor.guessCategory(of: row, renamedTo: name, in: list)
-            editor.edit([row], RowEdit(name: name), in: list)
-        case .note: editor.edit([row], RowEdit(details: [.text(.note, "for the party")]), in: list)
-        case .tick: editor.perform(.tick, on: [row], in: list)
-        case .clear: editor.clearTicked(among: rows.flatMap(\.ids), in: list)
+        case .rename: editor.must(.edit(shown, RowEdit(name: name)), on: list)
+        case .note:
+            editor.must(.edit(shown, RowEdit(details: [.text(.note, "for the party")])), on: list)
+        case .tick: editor.must(.tick(shown), on: list)
+        case .clear: editor.must(.clearTicked(nil), on: list)
+        case .movePacked, .copyIngredient:
+            editor.bring(name, from: devices[who].id(1), to: list, isPacked: step == .movePacked)
+        case .changeKindTwice:
+            for kind in ["packing", "shopping"] {
+                editor.must(.changeSettings([.text(.kind, kind)]), on: list)
+            }
         case .sync: return sync(who)
         case .meet:
             for each in [0, 1, 2, 0, 1] { sync(each) }
@@ -125,5 +122,24 @@ package struct ShoppingHistory {
         for entry in Products(of: devices[who].lists[0]).all {
             try statements.check(product: details(entry.product.details))
         }
+    }
+}
+
+extension ListEditor {
+    fileprivate func must(_ command: ListCommand, on list: DocumentID) {
+        do { try run(command, on: list) } catch { preconditionFailure("\(error)") }
+    }
+
+    /// Moves a thing from a section of a packing list, or copies an amount of it from a recipe.
+    fileprivate func bring(
+        _ name: Text, from other: DocumentID, to list: DocumentID, isPacked: Bool
+    ) {
+        must(.changeSettings([.text(.kind, isPacked ? "packing" : "recipe")]), on: other)
+        var items = NewItems(.line(isPacked ? name : "35 " + name))
+        items.details.category = Statements.section
+        must(.remove([ShownRow(wishes(in: other).map(\.id))]), on: other)
+        must(.add(items), on: other)
+        let row = ShownRow(wishes(in: other).map(\.id))
+        must(.transfer([row], to: list, isCopy: !isPacked), on: other)
     }
 }

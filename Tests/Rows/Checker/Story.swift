@@ -4,14 +4,18 @@ package import RowLaws
 package struct Story: Sendable {
     var clocks: [UInt64]
     var moves: [Move]
+    var kinds: [Kind]
     var fault: Fault?
 
-    package init(_ moves: [Move], clocks: [UInt64], fault: Fault? = nil) {
+    package init(
+        _ moves: [Move], clocks: [UInt64], kinds: [Kind] = [.none, .none], fault: Fault? = nil
+    ) {
+        self.kinds = kinds
         (self.moves, self.clocks, self.fault) = (moves, clocks, fault)
     }
 
     func played() throws(Violation) -> Household {
-        var household = Household(clocks: clocks, fault: fault)
+        var household = Household(clocks: clocks, kinds: kinds, fault: fault)
         for move in moves { try household.play(move) }
         return household
     }
@@ -41,12 +45,19 @@ package struct Story: Sendable {
 
     /// A line for each move, with what its person sees afterwards.
     package var steps: String {
-        var (household, lines) = (Household(clocks: clocks, fault: fault), ["  clocks: \(clocks)"])
+        var household = Household(clocks: clocks, kinds: kinds, fault: fault)
+        var lines = ["  clocks: \(clocks), kinds: \(kinds.map(\.rawValue))"]
         for move in moves {
             let (who, words): (Int, String) =
                 switch move {
                 case .act(let who, let action, let row):
-                    (who, "\(action)" + (action.needsRow ? " row \(row + 1)" : ""))
+                    (
+                        who,
+                        "\(action)"
+                            + (action.needsRow ? " row \(row + 1)" : row == 0 ? "" : " (\(row))")
+                    )
+                case .call(let action, let row):
+                    (clocks.count - 1, "calls the API: \(action) row \(row + 1)")
                 case .sync(let who): (who, "syncs")
                 case .meet: (0, "syncs with all")
                 case .fetch: (clocks.count - 1, "fetches")
@@ -57,8 +68,10 @@ package struct Story: Sendable {
                     )
                 }
             let outcome = Result { () throws(Violation) in try household.play(move) }
+            let kinds = household.people[who].device.kinds
+            let changedKinds = kinds == self.kinds ? "" : " \(kinds.map(\.rawValue))"
             lines.append(
-                "  \(["A", "B", "C"][who]) \(words): "
+                "  \(["A", "B", "C"][who]) \(words)\(changedKinds): "
                     + household.people[who].sight.map(\.description).joined(separator: "; "))
             if case .failure = outcome { break }
         }

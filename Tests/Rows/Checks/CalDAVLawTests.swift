@@ -8,8 +8,8 @@ struct CalDAVLawTests {
     @Test("They hold in long histories, with and without If-Match")
     func long() {
         var (campaign, random) = (Campaign(), SeededRandom(seed: SeededRandom.testSeed))
-        for _ in 1...2_000 { campaign.draw(using: &random, withCalDAV: true) }
-        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+        for _ in 1...2_000 { campaign.draw(using: &random, client: .caldav) }
+        #expect(campaign.passes, "\(campaign.report)")
     }
 
     @Test("A repeated tick advances no chore again, even beside a ticked wish of its row")
@@ -21,6 +21,15 @@ struct CalDAVLawTests {
         #expect(
             try Story(moves, clocks: [1_021, 1_037, 1_010]).ending().last
                 == "✓ 14 eggs (daily, day 1)")
+    }
+
+    @Test("An add that unticks a packed item writes nothing when it is repeated")
+    func packed() throws {
+        let moves: [Move] = [
+            .request(.addSix), .fetch, .request(.tick), .request(.addPlain), .meet,
+        ]
+        let story = Story(moves, clocks: [1_000, 1_000, 1_000], kinds: [.packing, .packing])
+        #expect(try story.ending() == ["6 eggs"])
     }
 
     @Test(

@@ -39,15 +39,6 @@ struct KnownViolationTests {
                     .act(1, .tick), .meet,
                 ], clocks: [1048, 1016, 1042]), "law 1: a raised amount is lost"
         ),
-        (
-            Story(
-                [
-                    .act(0, .addPlain), .meet, .act(2, .useTemplate), .sync(2), .sync(0),
-                    .act(0, .plus), .act(0, .typeTwenty), .act(2, .tick, row: 1),
-                    .act(2, .repeatDaily), .meet, .act(1, .take), .act(1, .typeFour, row: 1),
-                    .act(1, .addSix),
-                ], clocks: [1021, 1020, 1016]), "law 1: what was added is not wanted"
-        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)

@@ -19,7 +19,7 @@ struct LawTests {
         var (campaign, random) = (Campaign(), SeededRandom(seed: SeededRandom.testSeed))
         for _ in 1...5_000 { campaign.draw(using: &random) }
         campaign.repeatRoutines()
-        #expect(campaign.findings.isEmpty, "\(campaign.report)")
+        #expect(campaign.passes, "\(campaign.report)")
     }
 
     @Test(
@@ -249,6 +249,14 @@ struct LawTests {
             let story = Story(moves + [.meet], clocks: clocks)
             #expect(try story.ending().sorted() == wanted.sorted(), "\(story.steps)")
         }
+    }
+
+    @Test("What was taken beyond a lowered amount does not count against the next add")
+    func surplus() throws {
+        let takes = [Move](repeating: .act(0, .take), count: 5)
+        let moves = Self.six + takes + [.act(0, .typeFour), .meet, .act(1, .addSix), .meet]
+        let story = Story(moves, clocks: [1_000, 9_000])
+        #expect(try story.ending() == ["10 eggs (4 taken)"], "\(story.steps)")
     }
 
     @Test("Undoing an add does not give a conflict of its amount to the loser")

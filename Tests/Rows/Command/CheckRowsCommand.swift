@@ -9,13 +9,17 @@ struct CheckRowsCommand: ParsableCommand {
         commandName: "check-rows", abstract: "Check the laws of rows in many histories.")
     @Option(help: "Plays all histories of up to so many actions.") var actions = Campaign.actionsMax
     @Option(help: "A list that they begin with.") var start = Campaign.shortStarts.map(\.name)
-    @Option(help: "How many long histories are drawn.") var histories: UInt32 = 1_000_000
+    @Option(help: "A kind of list to check.") var kind = Kind.allCases
+    @Option(help: "What the third person of long histories uses. Several take turns.")
+    var client = Campaign.Client.allCases
+    @Option(help: "How many long histories are drawn for each kind.") var histories: UInt32 =
+        1_000_000
     @Option(help: "How many histories of a shopping list are drawn, for law 10.") var shopping:
         UInt32 = 10_000
     @Option(help: "That of the first long history. The others count on.") var seed: UInt64 = 1
     @Option(help: "A mistake for devices to make, to see it found.") var broken: Fault?
     @Flag(help: "Long histories have no photos, and change no products.") var basic = false
-    @Flag(help: "The third person of long histories has a CalDAV client.") var caldav = false
+    @Flag(help: "The same as --client caldav.") var caldav = false
 
     func validate() throws {
         guard 0...Campaign.actionsMax ~= actions else {
@@ -27,19 +31,28 @@ struct CheckRowsCommand: ParsableCommand {
         }
     }
 
-    func run() throws {
-        var campaign = Campaign(fault: broken)
+    private func check(_ kind: Kind) -> Bool {
+        print("== kind: \(kind)")
+        var campaign = Campaign(kind: kind, fault: broken)
         for (name, moves) in Campaign.shortStarts where actions > 0 && start.contains(name) {
             campaign.enumerate(actions: actions, from: moves)
             print("\(name): \(campaign.count) histories so far")
         }
+        let clients = caldav ? [.caldav] : client
         for number in 0..<UInt64(histories) {
-            var random = SeededRandom(seed: seed &+ number)
+            let own = seed &+ number
+            var random = SeededRandom(seed: own)
             campaign.draw(
-                using: &random, among: basic ? Action.basic : Action.allCases, withCalDAV: caldav)
+                using: &random, among: basic ? Action.basic : Action.allCases,
+                client: clients[Int(own % UInt64(clients.count))])
         }
         campaign.repeatRoutines()
         print(campaign.report)
+        return campaign.passes
+    }
+
+    func run() throws {
+        let passes = kind.map(check).allSatisfy(\.self)
         let overruled = (0..<UInt64(shopping)).compactMap { number in
             var random = SeededRandom(seed: seed &+ number)
             return ShoppingHistory.play(using: &random, fault: broken)
@@ -48,8 +61,10 @@ struct CheckRowsCommand: ParsableCommand {
         for found in overruled.sorted(by: { $0.steps.count < $1.steps.count }).prefix(3) {
             print("\(found.violation)\n\(found.steps)")
         }
-        if !campaign.findings.isEmpty || !overruled.isEmpty { throw ExitCode.failure }
+        if !passes || !overruled.isEmpty { throw ExitCode.failure }
     }
 }
 
 extension Fault: ExpressibleByArgument {}
+extension Kind: ExpressibleByArgument {}
+extension Campaign.Client: ExpressibleByArgument {}

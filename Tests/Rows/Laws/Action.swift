@@ -1,6 +1,7 @@
 /// All that a person can do. Things are added to the first list.
 package enum Action: Int, CaseIterable, Sendable {
     case addPlain, addSix, paste, useTemplate, clear, undo, redo, nextDay, forget, merge
+    case startAgain, changeKind, revert
     case plus, minus, typeFour, typeTwenty, take, putBack, tick, untick
     case rename, note, repeatDaily, remove, move, copy, photo
 
@@ -20,8 +21,18 @@ package enum Action: Int, CaseIterable, Sendable {
     var amends: Bool { typed != nil || self == .plus || self == .minus }
     var turnsBack: Bool { self == .undo || self == .redo }
 
+    /// Whether a line is read for an amount.
+    package var readsAmount: Bool { typed != nil || self == .addSix || self == .paste }
+    var ticks: Bool { self == .tick || self == .take }
+    var bringsWishes: Bool { adds || self == .move || self == .copy }
+
     /// Whether a screen offers it for this row.
-    package func applies(to row: Line) -> Bool {
+    package func applies(to row: SeenRow) -> Bool {
+        let lacksAmountField = !row.kind.addsUp && row.line.amount.isPlain
+        return applies(to: row.line) && !(amends && lacksAmountField)
+    }
+
+    private func applies(to row: Line) -> Bool {
         let counts = row.state == .open && !row.amount.isMixed
         return switch self {
         case .plus: counts

@@ -2,4 +2,21 @@
 package enum Exemption: Int, CaseIterable, Sendable {
     case removalIsAmbiguous, removalRacesRepair, editRacesRemoval
     case lostConflict, undoUncoversAmount, tickLosesToUntick
+
+    /// How many of 100,000 long histories may need it. A run with more fails.
+    package var bound: Int {
+        switch self {
+        case .editRacesRemoval: 9_000
+        case .removalIsAmbiguous: 2_000
+        case .removalRacesRepair: 250
+        case .lostConflict, .undoUncoversAmount: 80
+        case .tickLosesToUntick: 5
+        }
+    }
+
+    /// A short run may exceed its share by four standard deviations, and by one history.
+    package func limit(among histories: Int) -> Int {
+        let expected = Double(bound * histories) / 100_000
+        return Int(expected + 4 * expected.squareRoot()) + 1
+    }
 }

@@ -4,6 +4,8 @@ extension History {
         throws(Violation)
     {
         if step.action.turnsBack { return try checkUndo(step, done) }
+        if step.action == .revert { return try checkRevert(step, before: before, after: after) }
+        if step.action == .startAgain { return try checkStartAgain(step, done, after) }
         let reached = step.row?.wishes.compactMap(number) ?? []
         for deed in done where !reached.contains(deed.wish) {
             try checkBystander(deed, step, before)
@@ -34,6 +36,7 @@ extension History {
         default: wanted = step.action.typed.map { Measure($0) } ?? wanted
         }
         try expect(total(now), wanted)
+        if step.action.ticks { try checkTickedRows(of: row, step, before, after) }
         for wish in row.wishes {
             let line = now.first { number($0) == number(wish) }?.line
             try checkWish(wish.line, becoming: line, in: row.line, step)
@@ -71,7 +74,8 @@ extension History {
             if was.repeats { wanted.due = max(step.day, was.due ?? 0) + 1 }
         case .untick:
             (wanted.state, wanted.due, law) = (.open, now.due, .tickSettlesWhatWasSeen)
-            if row.taken >= row.amount.count, row.taken > 0, row.state == .done { wanted.taken = 0 }
+            let wasComplete = row.taken >= row.amount.count && row.taken > 0 && row.state == .done
+            if wasComplete, !step.isByAPI { wanted.taken = 0 }
             if was.repeats, was.state == .done {
                 wanted.state = now.state == .resting ? .resting : .open
             }
@@ -100,14 +104,24 @@ extension History {
             let isOwn = sight.contains {
                 $0.wishes.contains { number($0) == deed.wish && $0.author == step.person }
             }
+            let kind = step.kinds[was.list]
             let givesWay =
-                (action.adds || action == .move || action == .copy)
+                (action.bringsWishes || action.ticks) && kind.replacesTicked
                 && was.thing == step.row?.line.thing ?? .eggs
+            let isCleared = action == .clear && !kind.keepsTicked
             return try Law.nothingDisappears.require(
                 was.state == .done
-                    ? givesWay || action == .clear : action.adds && isOwn && was.amount.isPlain,
+                    ? givesWay || isCleared : action.adds && isOwn && was.amount.isPlain,
                 "another wish has disappeared")
         }
+        if action == .changeKind, now == was { return }
+        if action == .merge, was.thing == .eggs, was.list == 0 {
+            was.thing = .pepper
+            return try Law.nothingIsInvented.require(
+                now == was, "a merge has done more than rename")
+        }
+        if action.bringsWishes, isSurplusPutBack(from: was, to: now, among: sight) { return }
+        if action == .addPlain, step.kinds[0].keepsTicked, isUnticked(was, to: now) { return }
         (was.state, was.due) = (.open, step.day)
         try Law.nothingDisappears.require(
             was.repeats && now == was && (action.adds || action == .nextDay),
@@ -120,13 +134,20 @@ extension History {
         let action = step.action
         guard action.adds else {
             return try Law.nothingIsInvented.require(
-                action != .clear || !after.contains { $0.line.state == .done },
+                action != .clear
+                    || !after.contains { $0.line.state == .done && !$0.kind.keepsTicked },
                 "a cleared row stays")
         }
+        if made.isEmpty, isAnsweredWithoutWish(step, before, after) { return }
         try Law.nothingDisappears.require(
             !made.isEmpty && made.allSatisfy { $0.state == .open && $0.thing == .eggs },
             "an add is not recorded")
         let sum = made.reduce(Measure()) { $0.combined($1.amount, +) }
+        if action == .addPlain, !step.kinds[0].replacesTicked {
+            let hasOwnRow = step.kinds[0].addsUp || after.count == before.count + 1
+            try Law.inDoubtTwoRows.require(hasOwnRow, "a task has joined another")
+            return try expect(sum, Measure())
+        }
         if action == .addPlain {
             let isOne =
                 before.contains {
@@ -138,7 +159,7 @@ extension History {
         let asked =
             action == .addSix ? Measure(6) : action == .paste ? Action.pasted : Action.template
         let mayBeThere = action == .useTemplate || before.contains { $0.line.state == .resting }
-        guard mayBeThere else { return try expect(sum, asked) }
+        guard mayBeThere, step.kinds[0].addsUp else { return try expect(sum, asked) }
         var (wanted, most) = (Measure(), asked)
         for row in after
         where row.line.state == .open && row.line.list == 0 && row.line.thing == .eggs {

@@ -103,10 +103,15 @@ private struct Life {
                 where other <= one && (try? check(knowing: seen | one | other)) != nil { return }
             }
         }
+        // What is put away ticked is remembered, and merged with the edit.
+        let clearings = deeds.filter(\.retires).map { $0.bit | $0.saw }
+        let withClearings = clearings.reduce([seen]) { known, clearing in
+            known + known.map { $0 | clearing }
+        }
+        for known in withClearings.dropFirst() where (try? check(knowing: known)) != nil { return }
         // Here, having seen a step does not tell whether a removal had already taken it away.
         let isAmbiguous = deeds.contains {
-            $0.after == nil && $0.bit & seen != 0 || $0.retires || $0.action == .move
-                || $0.before == $0.after
+            $0.removes && $0.bit & seen != 0 || $0.action == .move || $0.before == $0.after
         }
         if !isAmbiguous || !exempt.contains(.removalIsAmbiguous) { try check(knowing: seen) }
     }
@@ -188,18 +193,19 @@ private struct Life {
             return try law.require(
                 seen.contains { saw($0).covers(line.amount) }, "more is ticked than a ticker saw")
         }
-        let counts = deeds.compactMap { deed in
-            deed.before == nil && deed.action.turnsBack
-                ? nil : deed.after.map { $0.taken - (deed.before?.taken ?? 0) }
-        }
+        let counts = Self.counts(of: deeds)
         let settled = ticks.filter(isOutgrown).map { saw($0).count }.max() ?? 0
         try Law.nothingDisappears.require(
             line.taken <= counts.reduce(settled) { $0 + max(0, $1) },
             "more counts as taken than was")
         let isCounted = amended.allSatisfy { saw($0).pieces > 0 }
         if ticks.isEmpty, isCounted {
-            try Law.nothingIsInvented.require(
-                line.taken == counts.reduce(0, +), "what was taken is wanted again")
+            // Starting again begins a new count, without what others take or put back meanwhile.
+            let restarts = deeds.filter { $0.action == .startAgain && $0.before?.taken != 0 }
+            let later = deeds.filter { deed in restarts.allSatisfy(deed.follows) }
+            let sum = Self.counts(of: later).reduce(0, +)
+            let holds = restarts.isEmpty ? line.taken == sum : line.taken >= sum
+            try Law.nothingIsInvented.require(holds, "what was taken is wanted again")
         }
         guard standing.count == last.count else { return }
         // A tick may have lost against a concurrent untick, though its author has ticked less since.
@@ -216,6 +222,14 @@ private struct Life {
             try law.require(
                 standing.allSatisfy { line.taken >= saw($0).count },
                 "what a tick has settled is wanted again")
+        }
+    }
+
+    /// How many each has taken, or put back.
+    private static func counts(of deeds: [Deed]) -> [Int] {
+        deeds.compactMap { deed in
+            deed.before == nil && deed.action.turnsBack
+                ? nil : deed.after.map { $0.taken - (deed.before?.taken ?? 0) }
         }
     }
 

@@ -13,15 +13,19 @@ extension History {
             guard let was = deed.before else {
                 return try Law.nothingIsInvented.require(false, "a request has made a wish")
             }
+            let isReplacedByTick =
+                step.action == .tick && was.state == .done && deed.after == nil
+                && step.kinds[was.list].replacesTicked
             try Law.nothingDisappears.require(
-                old.contains { number($0) == deed.wish }
-                    || step.action == .remove && was.state == .done,
+                old.contains { number($0) == deed.wish } || isReplacedByTick
+                    || step.action == .remove && was.state == .done && !step.isByAPI,
                 "a request has reached a wish that its sender did not see")
             guard let now = deed.after else {
                 try Law.nothingDisappears.require(
                     step.action == .remove
-                        ? was.state != .resting
-                        : step.action == .tick && old.contains { $0.line.repeats },
+                        ? was.state != .resting || step.isByAPI
+                        : isReplacedByTick
+                            || step.action == .tick && old.contains { $0.line.repeats },
                     "a request has removed a wish")
                 continue
             }

@@ -22,7 +22,8 @@ extension History {
                 ($0.line.list, $0.line.thing, $0.line.state) == (line.list, line.thing, line.state)
                     && $0.line.hasDetails(of: line) && $0.line.amount.isPlain == line.amount.isPlain
             }
-            try Law.clientsAgree.require(!isSplit, "wishes that are alike do not add up")
+            try Law.clientsAgree.require(
+                !isSplit || !row.kind.addsUp, "wishes that are alike do not add up")
         }
     }
 

@@ -15,9 +15,8 @@ package struct History: Sendable {
         func follows(_ other: Deed) -> Bool { saw & other.bit != 0 }
         /// A ticked wish is put away, or ends with the occurrence that it asked for.
         var retires: Bool {
-            after == nil
-                && (before?.state == .done && !action.turnsBack || action == .tick
-                    || action == .take)
+            let isPutAway = before?.state == .done && !action.turnsBack && action != .revert
+            return after == nil && (isPutAway || action.ticks)
         }
         var removes: Bool { after == nil && !retires }
     }
@@ -58,6 +57,14 @@ package struct History: Sendable {
         package let saw, turned: Knowledge
         /// Whether `row` is from an earlier fetch, or the server cannot tell that it is not.
         package var isStaleRequest = false
+        /// Whether it came by the JSON API, where unticking keeps what was taken.
+        package var isByAPI = false
+        /// Those of both lists, as the person saw them.
+        package var kinds: [Kind] = [.none, .none]
+        /// The list that is started again, changes its kind or is put back.
+        package var list = 0
+        /// What a revert returns to: the rows then, and what had been done until then.
+        package var earlier: (sight: Sight, known: Knowledge) = ([], 0)
 
         package init(
             _ action: Action, on row: SeenRow?, by person: Int, day: Int, saw: Knowledge,
@@ -101,6 +108,7 @@ package struct History: Sendable {
                 wish.line.amount.isPlain && step.action.amends
                 && was == wish && step.row?.wishes.contains { $0.key == wish.key } == true
                 || deeds.contains { $0.bit == step.turned && $0.wish == number }
+                || step.action == .changeKind && wish.line.list == step.list
             if was?.line != wish.line || isReached {
                 deeds.append(deed(number, was?.line, wish.line))
             }
@@ -144,9 +152,12 @@ package struct History: Sendable {
             known.family = Self.templateFamily
             while open.contains(where: { family($0) == known.family }) { known.family -= 1 }
         } else if step.action.adds, step.action == .addPlain || amount.isPlain {
-            let listed = old.filter {
+            var listed = old.filter {
                 $0.line.state != .done && $0.line.list == 0 && $0.line.thing == wish.line.thing
             }
+            // What recipes ask for does not stand in for the usual amount.
+            let isOnlyForRecipes = listed.allSatisfy { $0.isForRecipe || $0.line.state == .resting }
+            if step.kinds[0] == .shopping, isOnlyForRecipes, !amount.isPlain { listed = [] }
             let source = gone.first {
                 $0.line.amount == amount && ($0.line.state != .done || listed.isEmpty)
             }

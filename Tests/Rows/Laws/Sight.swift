@@ -53,6 +53,8 @@ package struct Line: Equatable, Sendable, CustomStringConvertible {
             + (details.isEmpty ? "" : " (\(details.joined(separator: ", ")))")
     }
 
+    package var hasProgress: Bool { state != .open || taken != 0 }
+
     func hasDetails(of other: Line) -> Bool {
         (note, due, repeats) == (other.note, other.due, other.repeats)
     }
@@ -65,6 +67,7 @@ package struct SeenWish: Equatable, Sendable {
     /// The key of the wish that it claims to ask for again, or its own, without the last bit.
     package let identity: UInt64
     package var line: Line
+    package var isForRecipe = false
 
     package init(key: UInt64, identity: UInt64, author: Int, _ line: Line) {
         (self.key, self.identity, self.author, self.line) = (key, identity, author, line)
@@ -75,7 +78,14 @@ package struct SeenRow: Equatable, Sendable, CustomStringConvertible {
     package var line: Line
     package var wishes: [SeenWish]
 
-    package init(_ line: Line, _ wishes: [SeenWish]) { (self.line, self.wishes) = (line, wishes) }
+    /// That of its list.
+    package let kind: Kind
+
+    package init(_ line: Line, _ wishes: [SeenWish], on kind: Kind) {
+        self.line = line
+        self.wishes = wishes
+        self.kind = kind
+    }
 
     package var description: String {
         "\(line)"

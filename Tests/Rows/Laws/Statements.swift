@@ -4,6 +4,9 @@ package struct Statements {
 
     package typealias Details = [Subject: String]
 
+    /// A section of another list, which nobody has said of the shopping list.
+    package static let section = "Mia"
+
     private var all: [(wishes: [String], details: Details)] = []
 
     /// An edit that races their removal keeps only what its author saw, as in `Exemption.editRacesRemoval`.
@@ -29,6 +32,7 @@ package struct Statements {
     ///
     /// - Parameter known: the statements that have reached the device.
     package func check(row shown: Details, of wishes: [String], known: Set<Int>) throws(Violation) {
+        try Law.whatWasSaidWins.require(shown[.category] != Self.section, "a section is an aisle")
         for wish in wishes where !replaced.contains(wish) {
             for subject in [Subject.category, .shop] {
                 let said = known.filter { all[$0].wishes.contains(wish) }.compactMap {

@@ -59,6 +59,13 @@ struct DeviceTests {
         #expect(DeviceCampaign([seed]).findings.map(\.kind) == ["count lost"])
     }
 
+    @Test(
+        "An add that is made again after a clone or a restore is there twice, as README.md states",
+        arguments: [2_027_010_292_402, 2_027_010_292_691] as [UInt64])
+    func addedAgain(seed: UInt64) {
+        #expect(DeviceCampaign([seed]).findings.map(\.kind) == ["doubled"])
+    }
+
     @Test("The tick of a repeating sum keeps the laws when it takes several pushes")
     func splitTick() throws {
         var limits = SyncLimits.browser

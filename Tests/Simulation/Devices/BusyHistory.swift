@@ -39,7 +39,8 @@ package final class BusyHistory {
         world.server.shard.now += 20
         let list = random.below(world.lists.count)
         let editor = world.phones[phone].editor(now: world.now)
-        try editor.insert([ItemDraft(name: "item \(world.now)")], into: world.lists[list])
+        let items = NewItems(literal: [ItemDraft(name: "item \(world.now)")])
+        try editor.run(.add(items), on: world.lists[list])
         world.phones[phone].commit(editor)
         world.want(list, on: phone)
     }

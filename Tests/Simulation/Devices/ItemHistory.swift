@@ -155,7 +155,9 @@ final class ItemHistory {
         switch deed {
         case .add(let list) where open.contains(list):
             let name = ledger.add()
-            try editor.insert([ItemDraft(name: name, target: 1_000)], into: world.lists[list])
+            try editor.run(
+                .add(NewItems(literal: [ItemDraft(name: name, target: 1_000)])),
+                on: world.lists[list])
             words = "adds \(name) to list \(list + 1)"
         case .take(let item) where !items.isEmpty, .remove(let item) where !items.isEmpty,
             .move(let item) where !items.isEmpty && open.count == 2:
@@ -164,18 +166,19 @@ final class ItemHistory {
                 deed, of: wish.draft.name,
                 isOnBothLists: items.count { $0.wish.draft.name == wish.draft.name } > 1)
             words = "\(deed) \(wish.draft.name) on list \(list + 1)"
-            switch deed {
-            case .take: editor.perform(.take(1), on: [[wish.id]], in: world.lists[list])
-            case .remove: editor.perform(.remove, on: [[wish.id]], in: world.lists[list])
-            default:
-                try editor.transfer(
-                    [wish.id], from: world.lists[list], to: world.lists[1 - list], isCopy: false)
-            }
+            let rows = [ShownRow([wish.id])]
+            let command: ListCommand =
+                switch deed {
+                case .take: .take(rows, count: 1, .onlyCounts)
+                case .remove: .remove(rows)
+                default: .transfer(rows, to: world.lists[1 - list], isCopy: false)
+                }
+            try editor.run(command, on: world.lists[list])
         case .trash(let list, let isTrashed)
         where rows[list].mayEdit && rows[list].isTrashed != isTrashed:
             ledger.hasRefusals = true
-            editor.write(
-                .change([.set(.trashed, .bool(isTrashed))]), to: .head, in: world.lists[list])
+            try editor.run(
+                .changeSettings([.set(.trashed, .bool(isTrashed))]), on: world.lists[list])
         default: return
         }
         world.tell("\(world.name(phone)) \(words)")
