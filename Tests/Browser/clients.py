@@ -12,7 +12,6 @@ from api import Person, Refused
 from device import Device
 from playwright.sync_api import expect
 from stack import ROOT
-from test_transfer import TITLE, choose
 from test_wishes import PASTE, add
 
 READ_ROWS = """rows => rows.map((row) => [
@@ -73,12 +72,6 @@ class App:
         self.device.add_box().evaluate(PASTE, text)
         self.page.get_by_role("dialog").get_by_role("button", name="Add", exact=True).click()
 
-    def raise_by_one(self, name: str) -> None:
-        amount = self.device.amount(name)
-        before = amount.text_content()
-        amount.get_by_role("button", name="More").click()
-        expect(amount).not_to_have_text(before)
-
     def set_amount(self, name: str, amount: int) -> None:
         self._edit(name, "Amount", str(amount))
 
@@ -99,24 +92,13 @@ class App:
         self.device.check(name)
 
     def tick_all(self) -> None:
-        self._with_all("Check off")
-
-    def untick(self, name: str) -> None:
-        self.device.expand_completed()
-        self.device.checkbox(name).click()
+        self.device.choose("Select several")
+        for button in "Select all", "Check off":
+            self.page.get_by_role("toolbar").get_by_role("button", name=button, exact=True).click()
 
     def clear(self, name: str) -> None:
         self.device.expand_completed()
         self.device.remove(name)
-
-    def move(self, name: str, to: SharedList) -> None:
-        with self.device.editor(name) as sheet:
-            sheet.get_by_role("button", name=TITLE).click()
-        choose(self.device, to.name, "Move")
-
-    def copy_all(self, to: SharedList) -> None:
-        self._with_all(TITLE)
-        choose(self.device, to.name, "Copy")
 
     def undo_add(self, name: str) -> None:
         self.device.undo(f"Added {name}")
@@ -126,11 +108,6 @@ class App:
             sheet.get_by_role("textbox", name=field).fill(text)
             sheet.get_by_role("button", name="Save").click()
             expect(sheet).to_be_hidden()
-
-    def _with_all(self, command: str) -> None:
-        self.device.choose("Select several")
-        for button in "Select all", command:
-            self.page.get_by_role("toolbar").get_by_role("button", name=button, exact=True).click()
 
 
 class CommandLine:

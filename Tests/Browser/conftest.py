@@ -96,7 +96,7 @@ def browser(request: pytest.FixtureRequest, playwright: Playwright):
 @pytest.fixture
 def whole_browser(playwright: Playwright):
     """The headless shell shows no notifications."""
-    running = playwright.chromium.launch(executable_path=CHROMIUM, args=OPTIONS)
+    running = playwright.chromium.launch(executable_path=CHROMIUM, args=OPTIONS + CPU_SAVING_OPTIONS)
     yield running
     running.close()
 

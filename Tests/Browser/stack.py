@@ -39,6 +39,7 @@ class Stack:
         self.home = home
         self.is_own = is_own
         self.push: "PushService | None" = None
+        self._started_pids: list[int] = []
 
     @classmethod
     def given(cls) -> "Stack | None":
@@ -64,9 +65,12 @@ class Stack:
 
     def mend(self) -> None:
         """Starts the services that do not run, with their old ports and data."""
+        if self._started_pids and all(map(_runs, self._started_pids)):
+            return
         up = self._run(str(ROOT / "scripts" / "up"), "--detach", "--built")
         if up.returncode != 0:
             raise RuntimeError(f"scripts/up failed:\n{up.stdout}{up.stderr}")
+        self._started_pids = [self.pid(file.stem) for file in (self.home / "run").glob("*.pid")]
 
     def stop(self) -> None:
         """Stops all services and removes their data. Fails if a server has logged something alarming."""

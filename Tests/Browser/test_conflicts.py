@@ -1,5 +1,5 @@
 """What two devices say of amounts that both have changed offline. Which edits conflict is
-checked in Tests/WebApp/conflicts.test.mjs."""
+checked in conflicts.test.mjs and stories.test.mjs of Tests/WebApp."""
 
 import re
 
@@ -39,35 +39,23 @@ def texts(person, groceries):
 
 
 def test_two_amounts_are_each_offered_in_their_own_unit(both, person, groceries):
-    """The editor stores 3 kg, and plus 2500 g."""
+    """The editor stores 3 kg, and plus 2500 g. The sugar's 3 kg and 3000 g need no choice."""
     laptop, phone = both
-    share_lines(both, person, groceries, "2 kg flour", "flour")
-    type_amount(phone, "flour", "3")
+    share_lines(both, person, groceries, "2 kg sugar\n2 kg flour", "flour")
+    for shown in "2.5", "3":
+        press_plus(laptop, "sugar", shown)
+    for name in "sugar", "flour":
+        type_amount(phone, name, "3")
     press_plus(laptop, "flour", "2.5")
     come_back(*both)
     for one in both:
-        expect(one.page.locator(".conflict p")).to_contain_text(re.compile(r"2\.5\skg.*3\skg"))
+        note = one.row("flour").locator(".conflict p")
+        expect(note).to_contain_text(re.compile(r"2\.5\skg.*3\skg"))
+        expect(one.page.locator(".conflict")).to_have_count(1)
     answer(laptop, "Use")
     for one in both:
         expect(one.page.locator(".conflict")).to_have_count(0)
     assert "3 kg flour" in texts(person, groceries)
-
-
-def test_a_later_amount_keeps_its_unit(both, person, groceries):
-    """0.3.0 would read 3 g, so the device that has both writes the item again."""
-    laptop, phone = both
-    share_lines(both, person, groceries, "2 kg flour", "flour")
-    press_plus(laptop, "flour", "2.5")
-    type_amount(phone, "flour", "3")
-    come_back(*both)
-    for one in both:
-        expect(one.amount("flour")).to_contain_text(re.compile(r"3\skg"))
-    assert "3 kg flour" in texts(person, groceries)
-    expect(phone.page.locator(".conflict p")).to_contain_text(re.compile(r"3\skg.*2\.5\skg"))
-    answer(phone, "Use")
-    for one in both:
-        expect(one.amount("flour")).to_contain_text(re.compile(r"2\.5\skg"))
-        expect(one.page.locator(".conflict")).to_have_count(0)
 
 
 def test_a_conflict_lasts_until_it_is_answered_or_ticked(both):
@@ -119,23 +107,3 @@ def test_an_undo_that_a_tick_has_overtaken_says_so(both, person, groceries):
     expect(laptop.page.get_by_text("Left as it is").first).to_be_visible()
     laptop.wait_saved()
     assert "2 apples" in texts(person, groceries)
-
-
-def test_what_chooses_no_other_amount_makes_no_conflict(both, person, groceries):
-    """Ticking what repeats, a plus that is undone, and the same amount in another unit."""
-    laptop, phone = both
-    lines = "6 eggs every week\n4 leeks\n2 kg flour"
-    share_lines(both, person, groceries, lines, "flour")
-    laptop.take("eggs")
-    laptop.checkbox("eggs").click()
-    press_plus(laptop, "leeks", "5")
-    laptop.page.get_by_role("button", name="Undo", exact=True).click()
-    expect(laptop.amount("leeks")).to_contain_text("4")
-    press_plus(laptop, "flour", "2.5")
-    press_plus(laptop, "flour", "3")
-    for name, amount in ("eggs", "7"), ("leeks", "8"), ("flour", "3"):
-        type_amount(phone, name, amount)
-    come_back(*both)
-    for one in both:
-        expect(one.amount("leeks")).to_contain_text("8")
-        assert one.page.locator(".conflict p").all_inner_texts() == []

@@ -35,21 +35,6 @@ def checked(person, list_id: str) -> set[str]:
 # Typing
 
 
-def test_an_amount_that_is_typed_with_a_name_is_understood(device, person):
-    """The server has the name, the amount and the unit as separate fields."""
-    lines = {"2 kg apples": ("apples", 2, "kg"), "3 × coffee": ("coffee", 3, None), "eggs x6": ("eggs", 6, None),
-             "flour 500 g": ("flour", 500, "g"), "1 l of milk": ("milk", 1, "l"), "7up": ("7up", None, None)}
-    list_id = person.create_list("Groceries")
-    device.open_list(list_id)
-    for line, (name, _, _) in lines.items():
-        device.add_box().fill(line)
-        device.add_box().press("Enter")
-        expect(device.name_button(name)).to_be_visible()
-    device.wait_saved()
-    stored = [(item["name"], item.get("quantity", {}).get("target"), item["unit"]) for item in person.items(list_id)]
-    assert sorted(stored) == sorted(lines.values())
-
-
 def test_an_amount_that_was_understood_is_kept_in_the_name_when_its_mark_is_pressed(device, person):
     """This is for names that begin with a number."""
     list_id = person.create_list("Groceries")

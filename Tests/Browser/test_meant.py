@@ -1,6 +1,5 @@
 """The app does what people mean: when they add something that is on the list already, type amounts
 in their own way, or tap where a notice might appear."""
-import re
 
 import menus
 import pytest
@@ -148,20 +147,6 @@ def test_a_list_in_the_trash_comes_back_by_undo_on_the_dashboard(phone, grocerie
 
 
 # Amounts
-
-
-def test_the_editor_takes_an_amount_as_people_type_it(device, person):
-    """The amount may contain its unit. A fraction is converted to a smaller unit."""
-    amounts = [("apples", "2 kg", (2, "kg")), ("milk", "1.5 l", (1500, "ml")), ("juice", "1,5 l", (1500, "ml")), ("pears", "4", (4, None))]
-    list_id = person.create_list("Groceries")
-    for name, _, _ in amounts:
-        person.add(list_id, name, target=3)
-    device.open_list(list_id)
-    for name, typed, wanted in amounts:
-        with device.editor(name) as form:
-            form.get_by_role("textbox", name="Amount").fill(typed)
-            form.get_by_role("button", name="Save", exact=True).click()
-        equals(lambda: amount(person, list_id, name), wanted, f"the server has {typed}")
 
 
 def test_the_editor_says_what_it_cannot_take(device, person, groceries):

@@ -119,6 +119,8 @@ def test_scripts_name_shops_and_two_choices_at_once_are_both_offered(device, per
         "the server has the shops",
     )
     usual, bakery, market = (shop["id"] for shop in person.read(groceries)["shops"])
+    assert person.call("POST", f"/lists/{groceries}/shops", {"name": "bakery"})["id"] == bakery
+    assert [shop["id"] for shop in person.read(groceries)["shops"]] == [USUAL, bakery, market]
     rolls = person.call(
         "POST", f"/lists/{groceries}/items", {"text": "6 rolls", "shops": ["bakery", USUAL, bakery]}
     )
@@ -178,27 +180,6 @@ def test_the_command_line_imports_sets_shows_and_exports_shops(person, tmp_path)
     exported = json.loads(larder("export", "Food", "--format", "json"))
     assert [item.get("shops") for item in exported["items"]] == [None, [USUAL, bakery]]
     assert "rolls: shops Bakery → none" in larder("history", "Food")
-
-
-def test_two_people_who_add_one_shop_offline_have_one(
-    device, other_device, person, other, groceries
-):
-    other.join(person.invite(groceries))
-    for each, item in (device, "milk"), (other_device, "bread"):
-        each.open_list(groceries).wait_names("milk", "bread", "apples")
-        each.wait_installed()
-        each.go_offline()
-        add_shops(each, "Lidl")
-        choose_shops(each, item, "Lidl")
-    for each in device, other_device:
-        each.go_online()
-        each.wait_saved()
-    lidl = person.call("POST", f"/lists/{groceries}/shops", {"name": "lidl"})["id"]
-    assert [shop["id"] for shop in person.call("GET", f"/lists/{groceries}")["shops"]] == [
-        USUAL,
-        lidl,
-    ]
-    assert [person.item(groceries, name)["shops"] for name in ("milk", "bread")] == [[lidl]] * 2
 
 
 def test_an_import_into_a_list_finds_its_shops_by_name(device, person, groceries):

@@ -226,6 +226,10 @@ def test_an_import_beyond_the_browsers_own_quota_is_refused_whole_and_its_text_i
     dialog = page.get_by_role("dialog", name="Import")
     text = "\n".join(f"item {number} {'of a long name ' * 30}" for number in range(1_000))
     dialog.get_by_label("Choose or drop a file").set_input_files({"name": "items.txt", "mimeType": "text/plain", "buffer": text.encode()})
+    # Chromium keeps the usage that it has measured until the next commit. If it measured during the
+    # import, it would count rows that are rolled back, and could refuse every later edit too.
+    device.wait_settled()
+    page.evaluate("navigator.storage.estimate()")
     dialog.get_by_role("button", name="Import", exact=True).click()
     expect(page.get_by_text("The storage of this device is full: the change was not kept.")).to_be_visible()
     expect(dialog.get_by_role("heading", name="1,000 items")).to_be_visible()

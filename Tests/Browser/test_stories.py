@@ -1,5 +1,6 @@
 """Two people end at the same right list in the app, on the command line and through the API.
-Each story is written once, and played in every client that has its actions."""
+A story is played in the app only if it needs the screen, the server or a second person there.
+The others are among the transcripts of Tests/ListCommands, or in Tests/WebApp/stories.test.mjs."""
 
 from dataclasses import dataclass
 
@@ -15,11 +16,10 @@ GOODS = """
 """
 STAPLES = [Row(name, str(2 + number % 5)) for number, name in enumerate(GOODS.split())]
 WEEKS = 3
-# The app draws only the rows in sight, and all staples must be.
-TALL = {"width": 1000, "height": 2400}
 
 only_in_the_app = pytest.mark.parametrize("home", ["app"], indirect=True)
 in_every_client = pytest.mark.parametrize("home", ["app", "command line", "API"], indirect=True)
+without_the_app = pytest.mark.parametrize("home", ["command line", "API"], indirect=True)
 in_either_order = pytest.mark.parametrize("first", ["A syncs first", "B syncs first"])
 
 
@@ -82,17 +82,8 @@ def add_twelve_and_six_eggs(home: Home) -> None:
     home.shows(Row("eggs", "18"))
 
 
-@only_in_the_app
-def test_an_undo_leaves_what_the_other_has_added_and_raised(home):
-    add_twelve_and_six_eggs(home)
-    home.b.raise_by_one("eggs")
-    home.shows(Row("eggs", "19"))
-    home.a.undo_add("eggs")
-    home.shows(Row("eggs", "7"))
-
-
 @in_either_order
-@in_every_client
+@without_the_app
 def test_a_note_that_races_a_raise_adds_nothing(home, first):
     add_twelve_and_six_eggs(home)
     home.go_offline()
@@ -103,7 +94,7 @@ def test_a_note_that_races_a_raise_adds_nothing(home, first):
 
 
 @in_either_order
-@in_every_client
+@without_the_app
 def test_a_tick_that_races_a_raise_settles_only_what_it_saw(home, first):
     home.a.add("2 eggs")
     home.shows(Row("eggs", "2"))
@@ -183,7 +174,7 @@ def test_an_undo_leaves_the_same_plain_wish_of_the_other(home):
     home.shows(Row("milk"))
 
 
-@in_every_client
+@without_the_app
 def test_a_spoonful_does_not_hide_a_plain_wish(home):
     home.a.add("milk")
     home.shows(Row("milk"))
@@ -191,7 +182,7 @@ def test_a_spoonful_does_not_hide_a_plain_wish(home):
     home.shows(Row("milk"), Row("milk", "2 tbsp"))
 
 
-@in_every_client
+@without_the_app
 def test_a_note_stays_with_the_wish_that_it_was_given_to(home):
     home.a.add("1 milk")
     home.a.write_note("milk", "lactose-free")
@@ -200,7 +191,7 @@ def test_a_note_stays_with_the_wish_that_it_was_given_to(home):
     home.shows(Row("milk", "1", "lactose-free"), Row("milk", "3"))
 
 
-@in_every_client
+@without_the_app
 def test_a_weekly_recipe_does_not_raise_what_a_bare_name_recalls(home):
     home.a.add("6 eggs")
     home.shows(Row("eggs", "6"))
@@ -213,7 +204,7 @@ def test_a_weekly_recipe_does_not_raise_what_a_bare_name_recalls(home):
         home.shows(Row("eggs", "6"))
 
 
-@in_every_client
+@without_the_app
 def test_two_moves_of_the_same_item_count_once(home):
     home.a.add("12 eggs")
     home.shows(Row("eggs", "12"))
@@ -227,7 +218,7 @@ def test_two_moves_of_the_same_item_count_once(home):
 
 
 @in_either_order
-@in_every_client
+@without_the_app
 def test_an_edit_that_races_a_move_follows_the_item_or_is_refused(home, first):
     home.a.add("12 eggs")
     home.shows(Row("eggs", "12"))
@@ -244,27 +235,7 @@ def test_an_edit_that_races_a_move_follows_the_item_or_is_refused(home, first):
     home.shows(Row("eggs", "12", "" if is_refused else "large"))
 
 
-@only_in_the_app
-def test_a_moved_item_leaves_nothing_behind_that_outlives_both_removals(home):
-    home.a.add("12 eggs")
-    home.shows(Row("eggs", "12"))
-    home.a.go_offline()
-    home.b.write_note("eggs", "large")
-    equals(home.server.rows, [Row("eggs", "12", "large")], "the server has the note")
-    home.b.go_offline()
-    home.b.device.remove("eggs")
-    home.a.set_amount("eggs", 6)
-    home.a.move("eggs", home.spare)
-    home.a.open(home.spare)
-    home.a.device.remove("eggs")
-    home.a.open(home.groceries)
-    home.a.sync()
-    equals(home.a.rows, [Row("eggs", "12", "large")], "the note has kept the item")
-    home.sync("B syncs first")
-    home.shows()
-
-
-@in_every_client
+@without_the_app
 def test_names_that_differ_by_an_s_are_two_things(home):
     for line in "peppers", "gift for Luca":
         home.a.add(line)
@@ -274,7 +245,7 @@ def test_names_that_differ_by_an_s_are_two_things(home):
     home.shows(Row("peppers"), Row("pepper"), Row("gift for Luca"), Row("gift for Lucas"))
 
 
-@in_every_client
+@without_the_app
 def test_sizes_do_not_add_up(home):
     home.a.add("bin bags 30 l")
     home.shows(Row("bin bags 30 l"))
@@ -282,7 +253,7 @@ def test_sizes_do_not_add_up(home):
     home.shows(Row("bin bags 30 l"), Row("bin bags 60 l"))
 
 
-@in_every_client
+@without_the_app
 def test_forty_concurrent_takes_from_a_row_of_two_wishes_all_count(home):
     for client, amount in (home.a, "25"), (home.b, "50"):
         client.add("25 eggs")
@@ -310,10 +281,8 @@ def buy_staples(home: Home) -> None:
     home.shows(*(row._replace(done=True) for row in STAPLES))
 
 
-@in_every_client
-def test_staples_that_are_copied_and_ticked_weekly_do_not_pile_up(home, devices):
-    for device in devices:
-        device.page.set_viewport_size(TALL)
+@without_the_app
+def test_staples_that_are_copied_and_ticked_weekly_do_not_pile_up(home):
     write_staples(home)
     for _ in range(WEEKS):
         buy_staples(home)

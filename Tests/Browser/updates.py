@@ -15,6 +15,7 @@ from playwright.sync_api import expect
 from relay import Relay
 from settling import wait_in_page
 from stack import WEB_ROOT
+from tuning import CPU_SAVING_OPTIONS
 
 HASH = re.compile(r"-(\w+)\.(?:js|css|wasm|json)$")
 # Resolves to whether a new version is installed.
@@ -147,7 +148,11 @@ class Phone:
     @contextmanager
     def _started(self, profile: Path):
         with self.playwright.chromium.launch_persistent_context(
-            profile, executable_path=HEADLESS, args=OPTIONS, locale="en-GB", viewport=DESKTOP
+            profile,
+            executable_path=HEADLESS,
+            args=[*OPTIONS, *CPU_SAVING_OPTIONS],
+            locale="en-GB",
+            viewport=DESKTOP,
         ) as context:
             device = Device(context, self.relay.url, self.person, "phone", context.pages[0])
             device.expects_no_server()
