@@ -110,8 +110,9 @@ private struct Life {
         }
         for known in withClearings.dropFirst() where (try? check(knowing: known)) != nil { return }
         // Here, having seen a step does not tell whether a removal had already taken it away.
+        let seenByAny = clearings.reduce(seen, |)
         let isAmbiguous = deeds.contains {
-            $0.removes && $0.bit & seen != 0 || $0.action == .move || $0.before == $0.after
+            $0.removes && $0.bit & seenByAny != 0 || $0.action == .move || $0.before == $0.after
         }
         if !isAmbiguous || !exempt.contains(.removalIsAmbiguous) { try check(knowing: seen) }
     }

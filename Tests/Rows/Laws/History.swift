@@ -109,6 +109,10 @@ package struct History: Sendable {
                 && was == wish && step.row?.wishes.contains { $0.key == wish.key } == true
                 || deeds.contains { $0.bit == step.turned && $0.wish == number }
                 || step.action == .changeKind && wish.line.list == step.list
+                || step.action == .revert && wish.line.list == step.list
+                    && deeds.contains {
+                        $0.wish == number && $0.bit & step.saw & ~step.earlier.known != 0
+                    }
             if was?.line != wish.line || isReached {
                 deeds.append(deed(number, was?.line, wish.line))
             }
