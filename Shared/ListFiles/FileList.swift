@@ -42,7 +42,9 @@ package struct FileList: Sendable {
         settings.kind = kind
         guard old != .unspecified || isExport, old != kind, kind != .unspecified else { return }
         let name = Text(name ?? "")
-        let conversion = KindConversion(from: old, named: name, to: kind, named: name)
+        // Only JSON marks its guesses, so other files are read like a list without a kind.
+        let source = old == .shopping && !isExport ? .unspecified : old
+        let conversion = KindConversion(from: source, named: name, to: kind, named: name)
         let copies = drafts.map(conversion.copy)
         let unsorted = copies.indices.filter { copies[$0].needsAisle }
         let sorted = Aisles.sorting(unsorted.map { copies[$0] }, beside: [], kind: kind)

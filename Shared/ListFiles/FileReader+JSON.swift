@@ -145,6 +145,7 @@ extension FileReader {
             draft.unit = part["unit"].string
             draft.recipe = part["recipe"].string
             draft.isPasted = part["pasted"].isTrue
+            draft.section = part["section"].text?.string
             return draft
         }
         guard let sum = ItemRow(seen: drafts.map { Wish($0) })?.summed, sum.count == 1 else {

@@ -117,6 +117,7 @@ package struct FileWriter: Sendable {
         return JSON(members: [
             ("name", JSON(part.name)), ("quantity", quantity ?? .null), ("unit", JSON(part.unit)),
             ("recipe", JSON(part.recipe)), ("pasted", JSON(flag: part.isPasted)),
+            ("section", JSON(part.section)),
         ])
     }
 

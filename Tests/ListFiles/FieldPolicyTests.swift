@@ -113,17 +113,39 @@ struct FieldPolicyTests {
         #expect(imported.map(\.category) == ["Health & beauty"] && imported[0].isCategoryGuessed)
     }
 
+    @Test("The shares of former sections survive an export")
+    func sections() throws {
+        let wishes = ["Mia", "Tom"].enumerated().map { index, section in
+            var draft = ItemDraft(name: "shirts", target: 3)
+            draft.section = section
+            draft.isCategoryGuessed = true
+            return Wish(id: EntryID(high: 1, low: UInt64(index)), draft)
+        }
+        #expect(try Self.exportAndImport(wishes, as: .packing).map(\.category) == ["Mia", "Tom"])
+    }
+
+    @Test(
+        "Usual aisles become no sections, whatever the format",
+        arguments: [FileFormat.markdown, .csv])
+    func aisles(format: FileFormat) throws {
+        let wishes = [("milk", "Dairy & eggs"), ("apples", "Market")].map {
+            Wish(ItemDraft(name: $0, category: $1))
+        }
+        let imported = try Self.exportAndImport(wishes, as: .packing, in: format)
+        #expect(imported.compactMap(\.category) == ["Market"] && imported.count == 2)
+    }
+
     private static func exportAndImport(
         _ wishes: [Wish], from kind: ListKind = .shopping, as new: ListKind? = nil,
-        editing edit: (String) -> String = { $0 }
+        in format: FileFormat = .json, editing edit: (String) -> String = { $0 }
     ) throws -> [ItemDraft] {
         var list = FileList(name: "Home", wishes: wishes)
         list.settings = ListSettings(kind: kind)
-        let text = edit(FileWriter(.app, today: today).write([list], as: .json).string)
+        let text = edit(FileWriter(.app, today: today).write([list], as: format).string)
         var options = FileOptions(today: today)
         options.kind = new
         return try #require(
-            FileReader(Array(text.utf8), named: "home.json", options: options).lists.first
+            FileReader(Array(text.utf8), named: "home", options: options).lists.first
         ).drafts
     }
 }

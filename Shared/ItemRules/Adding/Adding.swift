@@ -182,7 +182,8 @@ package struct Adding: Sendable {
                 ItemRow.agree(row.details.category.words, first?.category.words)
                 && ItemRow.agree(row.details.assignee, first?.assignee)
                 && ItemRow.agree(row.details.shops, first?.shops)
-            guard !row.id.isPlaceholder, agreesWithFirst else { continue }
+            let isKept = row.wishes.contains { $0.draft.remembersSection }
+            guard !row.id.isPlaceholder, agreesWithFirst, !isKept else { continue }
             table.close(index, of: draft.thing)
             edits += Mending.retiring(row.wishes.filter { !$0.id.isPlaceholder })
             cleared.append(row)

@@ -72,6 +72,9 @@ package struct KindConversion: Sendable {
 extension ItemDraft {
     package var needsAisle: Bool { isCategoryGuessed && category.isNil }
 
+    /// No other item replaces it when it is ticked, since its section would lack it on the way back.
+    package var remembersSection: Bool { !section.isBlank }
+
     /// On a list with sections, a guessed aisle gives way to the item's former section, if any. This is
     /// not stored, so it also holds for what a device adds before it learns of a change of kind.
     package func shown(on kind: ListKind) -> ItemDraft {

@@ -2,14 +2,18 @@ internal import ListCRDT
 internal import PlainText
 
 extension ItemRow {
-    /// For each of `summed`, the shares that different recipes, pasted text and people have in it.
+    /// For each of `summed`, the shares that different recipes, pasted text, people and former sections have in it.
     package var parts: [[Wish]] {
         let members = sums.map { $0.members }
         return summed.enumerated().map { index, sum in
             let wishes = index < members.count ? members[index].map { self.wishes[$0] } : wishes
-            let groups = Self.groupedBySource(wishes)
+            let groups = groupedBySource(wishes)
             guard groups.count > 1 else { return [sum] }
-            return groups.compactMap { ItemRow(seen: $0)?.part(of: sum) }
+            return groups.compactMap { group in
+                var part = ItemRow(seen: group)?.part(of: sum)
+                if listKind.has(.products) { part?.draft.section = group[0].draft.section }
+                return part
+            }
         }
     }
 
@@ -29,14 +33,16 @@ extension ItemRow {
 
     /// A wish that was lowered to nothing goes with the first that has an amount, and so does a twin
     /// with its twin. So the groups add up to the whole.
-    private static func groupedBySource(_ wishes: [Wish]) -> [[Wish]] {
+    private func groupedBySource(_ wishes: [Wish]) -> [[Wish]] {
         let measured = wishes.filter { $0.draft.said.amount != nil }
         let leading = measured.isEmpty ? wishes : measured
         var groups: [[Wish]] = []
         var groupBySource: [Text: Int] = [:]
         var groupByIdentity: [EntryID: Int] = [:]
         for wish in leading {
-            let source = Text(wish.draft.recipe ?? "") + (wish.draft.isPasted ? "+" : "-")
+            let section = listKind.has(.products) ? Text(wish.draft.section ?? "") : ""
+            let recipe = Text(wish.draft.recipe ?? "")
+            let source = [recipe, wish.draft.isPasted ? "+" : "-", section].joined("\n")
             let twinGroup = wish.identity == .zero ? nil : groupByIdentity[wish.identity]
             let index = twinGroup ?? groupBySource[source] ?? groups.count
             if index == groups.count {

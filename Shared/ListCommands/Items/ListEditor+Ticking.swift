@@ -80,7 +80,7 @@ extension ListEditor {
         guard !things.isEmpty else { return [] }
         let own = Set(shown.flatMap { $0.items })
         let others = store.itemIDs(for: things, in: list).filter { !own.contains($0) }
-        return wishes(others, in: list).filter { $0.draft.checked }
+        return wishes(others, in: list).filter { $0.draft.checked && !$0.draft.remembersSection }
     }
 
     /// A row that is ticked replaces the ticked one that it would join, as an add does. Otherwise
