@@ -58,7 +58,9 @@ package struct RevertPlan {
             let entryLog = operations.map {
                 ($0.delta, isReverted($0) && !arrivals.contains($0.dot))
             }
-            let wasMovedHere = operations.contains { isReverted($0) && arrivals.contains($0.dot) }
+            let wasMovedHere = operations.prefix(1).contains {
+                isReverted($0) && arrivals.contains($0.dot)
+            }
             if wasMovedHere { movedHere.append(key.id) }
             guard entryLog.contains(where: \.1) else { continue }
             guard let past = EntryPast(entryLog, now: now) else {
