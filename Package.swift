@@ -454,9 +454,9 @@ let package = Package(
             tests(
                 "Integration",
                 [
-                    "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "LarderKit", "ListCRDT",
-                    "MemoryStorage", "Redis",
-                    "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", logging,
+                    "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "Larder", "LarderKit",
+                    "ListCRDT", "MemoryStorage", "Redis", "ReplicaStore", "Ring", "SyncProtocol",
+                    "TestStack", "TestSupport", logging,
                 ],
                 excluding: ["OpenAPI", "SameRows/app.mjs", "SameRows/play-in-app"]),
             .executableTarget(

@@ -9,6 +9,9 @@ import Testing
 extension Integration {
     @Suite("An action means the same in every client")
     struct SameRowsTests {
+        private static let batchSize = 50
+        private static let batchesAtOnce = 4
+
         @Test(
             "Stories of one person give the same rows in the app, the command line, LarderKit and the API"
         )
@@ -16,17 +19,32 @@ extension Integration {
             try await Stack.run { stack in
                 let count = rounds(10, full: 1_000)
                 let login = try await Self.logIn(at: stack)
-                var stories: [PersonStory] = []
-                let person = try await Person.registered("bob", at: stack)
-                for number in 0..<count {
-                    let seed = SeededRandom.testSeed + UInt64(number)
-                    stories.append(try await Self.play(seed, as: person, stack, login))
+                let numbers = Array(0..<count)
+                let batches = stride(from: 0, to: count, by: Self.batchSize).map {
+                    numbers[$0...].prefix(Self.batchSize)
                 }
-                try await Self.playInApp(stories, stack)
-                print(
-                    "measured: \(stories.count) stories of \(stories[0].steps.count) steps in four clients"
-                )
+                try await withThrowingTaskGroup(of: Void.self) { group in
+                    for (index, batch) in batches.enumerated() {
+                        if index >= Self.batchesAtOnce { try await group.next() }
+                        group.addTask { try await Self.play(batch, stack, login) }
+                    }
+                    try await group.waitForAll()
+                }
+                print("measured: \(count) stories in four clients")
             }
+        }
+
+        /// Each batch has its own account, so that a late story costs no more than an early one.
+        private static func play(_ batch: ArraySlice<Int>, _ stack: Stack, _ login: URL)
+            async throws
+        {
+            let person = try await Person.registered("bob\(batch.startIndex)", at: stack)
+            var stories: [PersonStory] = []
+            for number in batch {
+                let seed = SeededRandom.testSeed + UInt64(number)
+                stories.append(try await play(seed, as: person, login))
+            }
+            try await playInApp(stories, stack)
         }
 
         /// Returns a data folder of an account without lists.
@@ -39,7 +57,7 @@ extension Integration {
             return folder
         }
 
-        private static func play(_ seed: UInt64, as person: Person, _ stack: Stack, _ login: URL)
+        private static func play(_ seed: UInt64, as person: Person, _ login: URL)
             async throws -> PersonStory
         {
             let story = try StoryWriter.story(seed: seed, today: .today)
@@ -47,10 +65,10 @@ extension Integration {
             let folders = [directory.file("command-line"), directory.file("kit")]
             for folder in folders { try FileManager.default.copyItem(at: login, to: folder) }
             let clients: [any StoryClient] = [
-                CommandLineClient(stack: stack, folder: folders[0]),
+                try await CommandLineClient(folder: folders[0]),
                 KitClient(
                     store: try await LarderStore.open(in: folders[1]),
-                    commandLine: CommandLineClient(stack: stack, folder: folders[1])),
+                    commandLine: try await CommandLineClient(folder: folders[1])),
                 APIClient(person: person, today: story.today),
             ]
             var differences: [String] = []
@@ -59,7 +77,7 @@ extension Integration {
             }
             // The command line and LarderKit read the date from the clock.
             guard story.today == CivilDate.today.text else {
-                return try await play(seed, as: person, stack, login)
+                return try await play(seed, as: person, login)
             }
             #expect(differences.isEmpty, "\(differences.joined(separator: "\n"))")
             return story
@@ -91,7 +109,7 @@ extension Integration {
         }
 
         private static func playInApp(_ stories: [PersonStory], _ stack: Stack) async throws {
-            let file = stack.directory.file("stories.json")
+            let file = stack.directory.file("stories-\(stories[0].seed).json")
             try JSONEncoder().encode(stories).write(to: file)
             let result = try await CommandResult.of(
                 Checkout.file("Tests/Integration/SameRows/play-in-app").path, [file.path],

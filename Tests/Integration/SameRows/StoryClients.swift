@@ -24,34 +24,34 @@ extension ReplicaStore {
     }
 }
 
-/// Runs the program `larder`, offline.
+/// Runs the commands of `larder`, offline.
 struct CommandLineClient: StoryClient {
-    let stack: Stack
-    let folder: URL
+    private let folder: URL
+    private let replica: ReplicaStore
+
+    init(folder: URL) async throws {
+        self.folder = folder
+        replica = try await ReplicaStore.current(in: DataFolder(path: folder.path))
+    }
 
     private func larder(_ arguments: String...) async throws { try await larder(arguments) }
 
     private func larder(_ arguments: [String]) async throws {
         let options = [arguments[0], "--offline", "--data", folder.path]
-        let result = try await stack.larder(options + arguments.dropFirst())
-        try #require(result.status == 0, "\(arguments): \(result)")
-    }
-
-    private func replica() async throws -> ReplicaStore {
-        try await ReplicaStore.current(in: DataFolder(path: folder.path))
+        try await runCommandLine(options + arguments.dropFirst())
     }
 
     func createList(named name: String, kind: String) async throws -> String {
         try await larder("new", name, "--kind", kind.isEmpty ? "none" : kind)
-        return try await replica().list(named: name).hex
+        return try await replica.list(named: name).hex
     }
 
     func rows(of list: String) async throws -> [String] {
-        try await replica().rows(of: list).map(RowText.of)
+        try await replica.rows(of: list).map(RowText.of)
     }
 
     func perform(_ step: PersonStory.Step, on list: String, other: String) async throws {
-        let rows = try await replica().rows(of: list)
+        let rows = try await replica.rows(of: list)
         let id = rows.first { RowText.of($0) == step.row }?.id.hex ?? ""
         switch step.action {
         case .add: try await larder("add", list, "--", step.text)
