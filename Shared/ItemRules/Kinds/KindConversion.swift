@@ -22,7 +22,9 @@ package struct KindConversion: Sendable {
         if source.has(.sections), target.has(.products) { leaveSection(&draft) }
         if source.has(.products), target.has(.sections) { leaveAisle(&draft) }
         if source == .recipe, target != .recipe {
-            draft.recipe = (sourceName.nonEmpty ?? "Recipe").string
+            // A list that was a recipe for a while still has the ingredients of other recipes.
+            let keepsRecipe = sourceName == targetName && !draft.recipe.isBlank
+            if !keepsRecipe { draft.recipe = (sourceName.nonEmpty ?? "Recipe").string }
             draft.isPasted = true
         } else if target == .recipe, draft.recipe.words == targetName {
             draft.recipe = nil
