@@ -74,6 +74,38 @@ struct RevertAcrossListsTests {
         }
     }
 
+    @Test("An item that was added since goes, also if it was away meanwhile")
+    func thereAndBack() async throws {
+        try await Household.run { home in
+            let since = home.gateway.ring.nextTime
+            _ = try await home.add("jam", to: 0)
+            for list in [0, 1] {
+                let body: [String: Any] = [
+                    "to": home.lists[1 - list], "items": [try home.items(list)[0].id.hex],
+                ]
+                try await home.send("POST", list, "/transfer", body)
+            }
+            try await home.send("POST", 0, "/revert", ["since": since])
+            #expect(try home.names == [[], []])
+        }
+    }
+
+    @Test("An item that stays is carried over to the kind that its list gets back")
+    func kind() async throws {
+        try await Household.run { home in
+            try await home.send("PATCH", 1, "", ["kind": "packing"])
+            let apples = try await home.add("Mia:\napples", to: 1)
+            let since = home.gateway.ring.nextTime
+            try await home.send("PATCH", 0, "", ["kind": "packing"])
+            try await home.send("POST", 1, "/transfer", ["to": home.lists[0], "items": [apples]])
+
+            let undo = try await home.send("POST", 0, "/revert", ["since": since]).text("undo")
+            #expect(try home.items(0).map(\.category) == ["Fruit & vegetables"])
+            try await home.send("POST", 0, "/revert", ["undo": undo])
+            #expect(try home.items(0).map(\.category) == ["Mia"])
+        }
+    }
+
     @Test(
         "An item gets back its aisle, and whether that was a guess",
         arguments: [["name": "soap"], ["category": "Market"], ["kind": "packing"]])

@@ -1,5 +1,6 @@
 package import ItemRules
 package import ListCRDT
+internal import PlainText
 package import ReplicaCore
 package import Ring
 
@@ -9,7 +10,7 @@ package import Ring
 package struct RevertPlan {
     package struct Step {
         package let key: EntryKey
-        package let intent: Intent
+        package fileprivate(set) var intent: Intent
         /// The entry as it is, or as it was before its removal.
         let last: Entry
         let isRestoring: Bool
@@ -53,13 +54,14 @@ package struct RevertPlan {
         where collections.contains(key.collection) {
             let now = list.entries[key]
             let operations = byEntry[key, default: []]
-            // An item that has come and gone again stays away.
-            let arrivals = now == nil ? [] : Self.arrivals(among: operations)
+            // An item that has come and gone stays away, and one that was added here goes like any other.
+            let found = Self.arrivals(among: operations)
+            let first = operations.first.flatMap { isReverted($0) ? $0.dot : nil }
+            let wasMovedHere = now != nil && first.map(found.contains) == true
+            let wasAddedHere = first != nil && !wasMovedHere && operations[0].delta.replaced.isEmpty
+            let arrivals = now == nil || wasAddedHere ? [] : found
             let entryLog = operations.map {
                 ($0.delta, isReverted($0) && !arrivals.contains($0.dot))
-            }
-            let wasMovedHere = operations.prefix(1).contains {
-                isReverted($0) && arrivals.contains($0.dot)
             }
             if wasMovedHere { movedHere.append(key.id) }
             guard entryLog.contains(where: \.1) else { continue }
@@ -72,7 +74,44 @@ package struct RevertPlan {
                     Step(key: key, intent: intent, last: past.last, isRestoring: now == nil))
             }
         }
+        if let change = log.firstIndex(where: { $0.key == .head && isReverted($0) }) {
+            let arrived = log[change...].filter { $0.delta.replaced.isEmpty }.map(\.key)
+            convert(Set(arrived).subtracting(log[..<change].map(\.key)), of: list)
+        }
         steps = steps.filter(\.intent.removes) + steps.filter { !$0.intent.removes }
+    }
+
+    /// If the list gets back another kind, the items that have come since and stay are carried over to it.
+    private mutating func convert(_ newcomers: Set<EntryKey>, of list: Document) {
+        guard steps.contains(where: { $0.key == .head }) else { return }
+        let result = applied(to: list)
+        let kind = result.listKind
+        guard kind != list.listKind, kind != .unspecified else { return }
+
+        let name = Text(result.entries[.head]?.shown[.name]?.text ?? "")
+        let conversion = KindConversion(from: list.listKind, named: name, to: kind, named: name)
+        let wishes = result.list.items.map(Wish.init)
+        let staying = wishes.filter { newcomers.contains(EntryKey(.items, $0.id)) }
+        let others = wishes.filter { !newcomers.contains(EntryKey(.items, $0.id)) }
+        var carried = staying.map { conversion.carry($0.draft) }
+        let unsorted = carried.indices.filter { carried[$0].needsAisle }
+        let sorted = Aisles.sorting(
+            unsorted.map { carried[$0] }, beside: others, knowing: Products(of: result), kind: kind)
+        for (index, draft) in zip(unsorted, sorted) { carried[index] = draft }
+
+        let places = Dictionary(uniqueKeysWithValues: steps.enumerated().map { ($1.key, $0) })
+        for (wish, draft) in zip(staying, carried) {
+            let key = EntryKey(.items, wish.id)
+            guard let changes = KindConversion.edit(of: wish, carriedAs: draft)?.changes else {
+                continue
+            }
+            if let place = places[key], case .change(let own) = steps[place].intent {
+                steps[place].intent = .change(own + changes)
+            } else if let entry = list.entries[key] {
+                steps.append(
+                    Step(key: key, intent: .change(changes), last: entry, isRestoring: false))
+            }
+        }
     }
 
     /// The operations that have brought an item from another list. Each has a new stamp in `Field.arrived`.
