@@ -39,6 +39,49 @@ struct KnownViolationTests {
                     .act(1, .tick), .meet,
                 ], clocks: [1048, 1016, 1042]), "law 1: a raised amount is lost"
         ),
+        (
+            Story(
+                [
+                    .act(0, .addPlain), .meet, .fetch, .act(1, .tick), .call(.typeTwenty),
+                    .act(1, .addPlain), .act(1, .typeTwenty), .act(1, .revert, row: 3),
+                ], clocks: [1020, 1033, 1011], kinds: [.shopping, .tasks]),
+            "law 3: a row asks for more than its wishes"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(1, .addSix), .meet, .fetch, .request(.remove), .sync(0),
+                    .act(0, .addPlain), .request(.tick), .act(1, .photo), .act(0, .repeatDaily),
+                    .act(0, .tick), .meet, .fetch, .request(.untick, row: 2),
+                ], clocks: [1010, 1055, 1051], kinds: [.shopping, .shopping]),
+            "law 3: a repeated request was written"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .meet, .act(0, .minus), .act(2, .minus), .sync(2), .sync(0),
+                    .act(2, .photo), .sync(1), .act(0, .undo), .sync(2), .sync(0), .act(1, .minus),
+                    .sync(1),
+                ], clocks: [1051, 1007, 1031], kinds: [.shopping, .packing]),
+            "law 4: an undo has overruled another's amount"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(0, .tick), .meet, .act(0, .addPlain), .act(1, .paste),
+                    .act(1, .tick), .sync(1), .request(.addPlain), .act(0, .revert, row: 1),
+                ], clocks: [1043, 1020, 1056], kinds: [.shopping, .tasks]),
+            "law 1: a row asks for less than its wishes"
+        ),
+        (
+            Story(
+                [
+                    .act(1, .addPlain), .meet, .act(0, .tick), .act(2, .move), .sync(0),
+                    .act(2, .repeatDaily), .meet, .act(2, .move), .act(1, .remove),
+                    .act(1, .revert, row: 4), .meet,
+                ], clocks: [1055, 1000, 1002], kinds: [.tasks, .tasks]),
+            "law 1: a name, note or repetition is lost"
+        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)
