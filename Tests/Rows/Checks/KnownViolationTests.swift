@@ -82,6 +82,14 @@ struct KnownViolationTests {
                 ], clocks: [1055, 1000, 1002], kinds: [.tasks, .tasks]),
             "law 1: a name, note or repetition is lost"
         ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .meet, .act(1, .changeKind), .act(1, .undo), .call(.addSix),
+                    .meet, .act(1, .redo), .act(1, .undo),
+                ], clocks: [1057, 1037, 1012], kinds: [.packing, .shopping]),
+            "law 9: wishes that are alike do not add up"
+        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)

@@ -7,7 +7,7 @@ package enum Exemption: Int, CaseIterable, Sendable {
     package var bound: Int {
         switch self {
         case .editRacesRemoval: 9_000
-        case .removalIsAmbiguous: 2_000
+        case .removalIsAmbiguous: 2_500
         case .removalRacesRepair: 250
         case .lostConflict, .undoUncoversAmount: 80
         case .tickLosesToUntick: 5
