@@ -40,7 +40,8 @@ package struct ItemChanges: Decodable, Sendable {
         unit = try fields.given(String.self, .unit)
         note = try fields.given(String.self, .note)
         category = try fields.given(String.self, .category)
-        (plan, language) = (try ItemPlan(fields), fields.language)
+        plan = try ItemPlan(fields)
+        language = fields.language
         shops = try ItemShops(fields)
         target = try fields.present(Int64.self, .target)
         acquire = try fields.present(Int64.self, .acquire)

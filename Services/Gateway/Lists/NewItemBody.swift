@@ -16,7 +16,8 @@ package struct NewItemBody: Decodable, Sendable {
 
         init(from decoder: any Decoder) throws {
             guard let fields = try? decoder.container(keyedBy: Key.self) else {
-                (target, acquired) = (try decoder.singleValueContainer().decode(Int64.self), 0)
+                target = try decoder.singleValueContainer().decode(Int64.self)
+                acquired = 0
                 return
             }
             target = try fields.present(Int64.self, .target) ?? 0
@@ -51,7 +52,8 @@ package struct NewItemBody: Decodable, Sendable {
         unit = try fields.decodeIfPresent(String.self, forKey: .unit)
         note = try fields.decodeIfPresent(String.self, forKey: .note)
         category = try fields.decodeIfPresent(String.self, forKey: .category)
-        (plan, language) = (try ItemPlan(fields), fields.language)
+        plan = try ItemPlan(fields)
+        language = fields.language
         shops = try ItemShops(fields)
         after = try fields.given(String.self, .after)
     }

@@ -95,7 +95,9 @@ class LoadedRows {
             case queries.document: return this.stored && writeStored(new Writer(), [this.stored]);
             case queries.entry: return this.entry(keyText(key));
             case queries.ids:
-                return this.ids.has(key.collection) ? writeIds(this.ids.get(key.collection)!) : void this.wantedCollections.add(key.collection);
+                if (this.ids.has(key.collection)) return writeIds(this.ids.get(key.collection)!);
+                this.wantedCollections.add(key.collection);
+                return undefined;
             case queries.count: return new Writer().varint(library.count(id, key.collection));
             case queries.lastPosition: return new Writer().raw(library.position(id, library.wishes(id).at(-1)?.id ?? ""));
             case queries.nextPosition: {

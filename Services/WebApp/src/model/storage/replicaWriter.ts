@@ -3,7 +3,8 @@
 import { equalBytes } from "../../core/bytes";
 import type { ItemAddress, Outcome } from "../../core/commands";
 import {
-    collections, decodeIntent, fields, idOfDot, isBookkeeping, keyText, kinds, replicasOf, type DocumentPart, type Key, type Kind, type Operation,
+    collections, decodeIntent, fields, idOfDot, isBookkeeping, keyText, kinds, replicasOf,
+    type DocumentPart, type Key, type Kind, type Operation,
 } from "../../core/forms";
 import { mergeDelta, subjectsOf } from "../../core/listModule";
 import { randomHex } from "../../core/random";
