@@ -76,8 +76,13 @@ struct RevertCommand: AsyncParsableCommand {
     private func lines(_ answer: RevertAnswer) -> [TerminalText] {
         var lines =
             dryRun ? [Terminal.bold(answer.list.name)] + answer.list.rows.map(Self.line) : []
+        let listChanges = (answer.listFields ?? []).map { Self.words(for: $0, of: answer.list) }
+        if !listChanges.isEmpty {
+            lines.append("the list \(dryRun ? "would get" : "got") back \(listChanges.listed)")
+        }
+        let changedItems = Array(answer.changed.dropFirst(listChanges.isEmpty ? 0 : 1))
         for (word, names) in [
-            ("restored", answer.restored), ("changed back", answer.changed),
+            ("restored", answer.restored), ("changed back", changedItems),
             ("removed", answer.removed),
         ]
         where !names.isEmpty {
@@ -110,6 +115,16 @@ struct RevertCommand: AsyncParsableCommand {
                     "on 2 of 3 shards · to undo: larder revert \(answer.list.id) --undo \(token)"))
         }
         return lines + (dryRun ? [Terminal.dim("nothing was changed")] : [])
+    }
+
+    private static func words(for field: String, of list: RevertAnswer.List) -> String {
+        switch field {
+        case "name": "its name (\(list.name))"
+        case "kind": "its kind (\(list.kind ?? "none"))"
+        case "servings": "its servings (\(list.servings.map(String.init) ?? "none"))"
+        case "note": "its method"
+        default: "its \(field)"
+        }
     }
 
     private static func line(_ row: RevertAnswer.Row) -> TerminalText {

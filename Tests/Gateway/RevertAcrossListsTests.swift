@@ -99,6 +99,9 @@ struct RevertAcrossListsTests {
             try await home.send("PATCH", 0, "", ["kind": "packing"])
             try await home.send("POST", 1, "/transfer", ["to": home.lists[0], "items": [apples]])
 
+            let preview = try await home.send("GET", 0, "/revert?since=\(since)").json
+            #expect(preview["listFields"] as? [String] == ["kind"])
+            #expect(preview["changed"] as? [String] == ["Home", "apples"])
             let undo = try await home.send("POST", 0, "/revert", ["since": since]).text("undo")
             #expect(try home.items(0).map(\.category) == ["Fruit & vegetables"])
             try await home.send("POST", 0, "/revert", ["undo": undo])

@@ -34,6 +34,10 @@ extension Integration.OnSharedStack {
                 #expect(try await !run("show", "Camp").contains("3 l"))
                 try await run("revert", "Camp", "--undo", String(try #require(token)))
                 #expect(try await run("show", "Camp").contains("3 l"))
+                try await run("edit", "Camp", "--kind", "recipe")
+                let preview = try await run("revert", "Camp", "--since", since, "--dry-run")
+                #expect(preview.contains("the list would get back its kind (none)"))
+                #expect(preview.contains("1 item would be changed back: 2.5 l juice"))
 
                 try await run("trash", "Camp")
                 #expect(try await run("import", file.path, status: 1).contains("In the trash"))

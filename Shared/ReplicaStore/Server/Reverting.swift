@@ -7,6 +7,8 @@ internal import NIOHTTP1
 package struct RevertAnswer: Codable, Sendable {
     package struct List: Codable, Sendable {
         package let id, name: String
+        package let kind: String?
+        package let servings: Int?
         package let rows: [Row]
     }
 
@@ -22,8 +24,8 @@ package struct RevertAnswer: Codable, Sendable {
 
     package let list: List
     package let restored, changed, removed: [String]
-    /// Servers up to 0.5.0 send neither of these two.
-    package let movedHere: [String]?
+    /// Servers up to 0.5.0 send none of these three.
+    package let listFields, movedHere: [String]?
     package let movedAway: [MovedItem]?
     package let edits, unknown: Int
     package let undo: String?

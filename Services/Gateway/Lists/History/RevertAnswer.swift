@@ -21,6 +21,8 @@ struct RevertAnswer: JSONObject {
     private var restored: [String] = []
     private var changed: [String] = []
     private var removed: [String] = []
+    /// The names of the list's own fields that go back.
+    private var listFields: [String] = []
     private var movedHere: [String] = []
     private var movedAway: [MovedItem] = []
     private var edits = 0
@@ -46,6 +48,9 @@ struct RevertAnswer: JSONObject {
                 changed.append(words)
             }
         }
+        if let head = plan.steps.first(where: { $0.key == .head }), let result = head.result {
+            listFields = result.shown.differing(from: head.last.shown).map(\.word)
+        }
         movedHere = plan.movedHere.compactMap(prepared.result.document.item).map { Wish($0).words }
         movedAway = plan.movedAway.map { item, list in
             let name = prepared.lists[list]?.entries[.head]?.shown[.name]?.text
@@ -57,6 +62,7 @@ struct RevertAnswer: JSONObject {
         json.field("changed", changed)
         json.field("edits", Int64(edits))
         json.field("list", list)
+        json.field("listFields", listFields)
         json.field("movedAway", movedAway) { $0 }
         json.field("movedHere", movedHere)
         json.field("removed", removed)

@@ -1,4 +1,5 @@
 // The changes that the server knows of a list, as the screens show them.
+import type { Kind } from "../core/kinds";
 import type { ID } from "./types";
 
 export interface HistoryChange {
@@ -30,7 +31,14 @@ export type RevertRequest = { since: string; by?: ID };
 
 /** The answer of `/v1/lists/{list}/revert`. */
 export interface Reverted {
-    list: { name: string; version: string; rows: { text: string; checked: boolean; category: string | null; note: string | null; due: string | null }[] };
+    list: {
+        name: string;
+        kind?: Kind | null;
+        version: string;
+        rows: { text: string; checked: boolean; category: string | null; note: string | null; due: string | null }[];
+    };
+    /** Those of the list's own fields that go back. If any does, `changed` begins with the list's name. */
+    listFields?: string[];
     /** Items with their amounts, shops, and the list's name. */
     restored: string[];
     changed: string[];

@@ -56,15 +56,18 @@ export function RevertDialog({ model, content, changes, since: chosen, onBack, o
 }
 
 function Preview({ preview, name }: { preview: Reverted; name: string }): ReactElement {
-    const { list, edits, unknown, movedHere = [], movedAway = [] } = preview;
+    const { list, edits, unknown, listFields = [], movedHere = [], movedAway = [] } = preview;
+    const names = { ...preview, changed: preview.changed.slice(listFields.length > 0 ? 1 : 0) };
+    const settings = changedSettings(preview);
     const away = movedAway.map((moved) => `${moved.item} (${moved.list})`);
     const some = (names: string[]): string => [...names.slice(0, namesMax).map((each) => cut(each)), ...names.length > namesMax ? ["…"] : []].join(", ");
     const items = list.rows.map(({ text, checked, category, note, due }) => ({ name: text, checked, category, note, due }));
     return <>
         <div role="status">
             {edits === 0 && <p>{t("revert.nothing")}</p>}
-            {(["restored", "changed", "removed"] as const).map((kind) => preview[kind].length > 0 && (
-                <p key={kind}>{t(`revert.${kind}`, { count: preview[kind].length, names: some(preview[kind]) })}</p>
+            {settings.length > 0 && <p>{t("revert.changed", { count: settings.length, names: settings.join(", ") })}</p>}
+            {(["restored", "changed", "removed"] as const).map((kind) => names[kind].length > 0 && (
+                <p key={kind}>{t(`revert.${kind}`, { count: names[kind].length, names: some(names[kind]) })}</p>
             ))}
             {movedHere.length > 0 && <p>{t("revert.movedHere", { count: movedHere.length, names: some(movedHere) })}</p>}
             {away.length > 0 && <p>{t("revert.movedAway", { count: away.length, names: some(away) })}</p>}
@@ -73,6 +76,15 @@ function Preview({ preview, name }: { preview: Reverted; name: string }): ReactE
         {list.name !== name && <h3 dir="auto">{list.name}</h3>}
         <ImportPreview lists={[{ name: list.name, items }]} />
     </>;
+}
+
+function changedSettings({ list, listFields = [] }: Reverted): string[] {
+    const kind = t(`kind.${list.kind ?? "none"}`);
+    const settings: string[] = [];
+    if (listFields.includes("name")) settings.push(t("create.name"));
+    if (listFields.includes("kind")) settings.push(`${t("kind.title")} (${kind})`);
+    if (listFields.includes("servings") || listFields.includes("note")) settings.push(t("recipe.edit"));
+    return settings;
 }
 
 type Answer = { preview?: Reverted; failure?: string };
