@@ -113,6 +113,12 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let section = Field(rawValue: 95)
     /// The aisle that was chosen for an item before it came to a list with sections.
     package static let aisle = Field(rawValue: 96)
+    /// The kind of list, one with sections, on which an item was made or got its category. It holds
+    /// until `category` is written again.
+    package static let writtenFor = Field(rawValue: 97)
+    /// Set by an operation that only converts an item to another kind of list: a `Context` with its
+    /// own dot, and those of the versions that people had last written.
+    package static let converted = Field(rawValue: 98)
     /// Set on a personal token, which may also have a `language`.
     package static let timeZone = Field(rawValue: 94)
     /// Set in the head of a list, like the next one: the name of a `ListKind` of ItemRules. On a
@@ -233,7 +239,7 @@ extension Field {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
             || Field.tickedTarget ... .link ~= self
             || Field.guessedCategory ... .calendarProperties ~= self
-            || self == .section || self == .aisle
+            || Field.section ... .converted ~= self
     }
 
     /// The field's value as programs read it. People are named by the text of their id, not by its

@@ -89,7 +89,7 @@ package final class ListEditor<Store: ListStore> {
         if write.key == .head { lastKind = nil }
         let before = write.key.flatMap { store.entry($0, in: list) }
         if before == nil, write.intent.removes { return nil }
-        guard let made = store.perform(write) else { return nil }
+        guard let made = store.perform(markingKind(write)) else { return nil }
         if !report.editedLists.contains(list) { report.editedLists.append(list) }
         if isUndoable {
             undoStep.record(

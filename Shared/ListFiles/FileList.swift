@@ -37,19 +37,19 @@ package struct FileList: Sendable {
     package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
 
     /// The categories of a file that names no kind are meant for the kind that the person chooses.
-    mutating func changeKind(to kind: ListKind) {
+    /// A list without a name will be named after its file.
+    mutating func changeKind(to kind: ListKind, fileName: Text) {
         let old = settings.kind
         settings.kind = kind
         guard old != .unspecified || isExport, old != kind, kind != .unspecified else { return }
-        let name = Text(name ?? "")
+        let name = name.map { Text($0) } ?? fileName.cut(atLast: ".")?.head ?? fileName
         // Only JSON marks its guesses, so other files are read like a list without a kind.
         let source = old == .shopping && !isExport ? .unspecified : old
         let conversion = KindConversion(from: source, named: name, to: kind, named: name)
-        let copies = drafts.map(conversion.copy)
-        let unsorted = copies.indices.filter { copies[$0].needsAisle }
-        let sorted = Aisles.sorting(unsorted.map { copies[$0] }, beside: [], kind: kind)
+        let copies = KindConversion.completingAisles(of: drafts.map(conversion.copy)) {
+            Aisles.sorting($0, beside: [], kind: kind)
+        }
         for index in wishes.indices { wishes[index].draft = copies[index] }
-        for (index, draft) in zip(unsorted, sorted) { wishes[index].draft = draft }
     }
 
     func rows(on today: CivilDate) -> [ItemRow] {

@@ -66,7 +66,9 @@ package struct FileReader: Sendable {
             }
             if lists.isEmpty { throw Remark(.noItems) }
             for index in lists.indices {
-                if let kind = options.kind { lists[index].changeKind(to: kind) }
+                if let kind = options.kind {
+                    lists[index].changeKind(to: kind, fileName: Text(name))
+                }
                 _ = try wish(ItemDraft(name: "", note: lists[index].settings.note), row: nil)
             }
             if lists.contains(where: { $0.wishes.count > ListLimits.items }) {

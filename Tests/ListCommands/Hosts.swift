@@ -69,7 +69,7 @@ final class MemoryHost: TranscriptHost {
         var exchange = sent
         let writes = memory.store(response, to: &exchange, wallClock: clock.now, random: 9)
         edit {
-            memory.finishSync(of: writes.documents.filter(\.endsMoves).map(\.standing.id), with: $0)
+            memory.finishSync(after: writes, with: $0)
         }
     }
 

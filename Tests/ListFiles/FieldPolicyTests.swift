@@ -135,9 +135,18 @@ struct FieldPolicyTests {
         #expect(imported.compactMap(\.category) == ["Market"] && imported.count == 2)
     }
 
+    @Test("The ingredients of a recipe's CSV are for the name of its file")
+    func recipeName() throws {
+        let imported = try Self.exportAndImport(
+            [Wish(ItemDraft(name: "leeks", target: 2))], from: .recipe, as: .shopping, in: .csv,
+            named: "Leek soup.csv")
+        #expect(imported.map(\.recipe) == ["Leek soup"])
+    }
+
     private static func exportAndImport(
         _ wishes: [Wish], from kind: ListKind = .shopping, as new: ListKind? = nil,
-        in format: FileFormat = .json, editing edit: (String) -> String = { $0 }
+        in format: FileFormat = .json, named fileName: String = "home",
+        editing edit: (String) -> String = { $0 }
     ) throws -> [ItemDraft] {
         var list = FileList(name: "Home", wishes: wishes)
         list.settings = ListSettings(kind: kind)
@@ -145,7 +154,7 @@ struct FieldPolicyTests {
         var options = FileOptions(today: today)
         options.kind = new
         return try #require(
-            FileReader(Array(text.utf8), named: "home", options: options).lists.first
+            FileReader(Array(text.utf8), named: fileName, options: options).lists.first
         ).drafts
     }
 }

@@ -17,12 +17,19 @@ extension MemoryStore: InMemoryListStore {
         return perform(intent, on: key, in: list, wallClock: wallClock).map { (key, $0.dot) }
     }
 
+    package func finishSync<Store>(after writes: SyncWrites, with editor: ListEditor<Store>) {
+        for list in writes.documents {
+            editor.repeatRemovals(among: list.delivered, in: list.standing.id)
+        }
+        finishSync(of: writes.documents.filter(\.endsMoves).map(\.standing.id), with: editor)
+    }
+
     /// Has an editor of this store finish the moves to these lists, and merge late edits.
     package func finishSync<Store>(of targets: [DocumentID], with editor: ListEditor<Store>) {
         for list in lists where targets.contains(list.standing.id) {
             editor.finishMoves(to: list.standing.id, unsent: Context(list.outbox.map(\.dot)))
         }
-        editor.repair(repairCandidates)
+        editor.repair(repairCandidates + ids.map(ItemAddress.head))
     }
 
     package var repairCandidates: [ItemAddress] {

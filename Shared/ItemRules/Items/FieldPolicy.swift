@@ -25,7 +25,8 @@ package struct FieldPolicy: Sendable {
             self.init(isCopied: false, isExported: false, isReverted: false)
         // These record how the entry was edited, for merging.
         case .amendedBy, .amendments, .countedSince, .formerUnit, .scale, .tickedTarget,
-            .tickUndone, .amountUndone, .unticked, .amendedBefore, .reconciled, .adopted, .arrived:
+            .tickUndone, .amountUndone, .unticked, .amendedBefore, .reconciled, .adopted, .arrived,
+            .writtenFor, .converted:
             self.init(isCopied: false, isExported: false, isReverted: false)
         default: return nil
         }

@@ -4,6 +4,12 @@ package import PlainText
 /// What an item becomes on a list of another kind. Moves, copies, templates, recipes, imports and a
 /// change of a list's kind all use it.
 package struct KindConversion: Sendable {
+    /// All that it writes to a stored item.
+    package static var fields: [Field] {
+        [.section, .guessedCategory, .laterGuess, .aisle] + recipeFields
+    }
+    package static var recipeFields: [Field] { [.recipe, .pasted] }
+
     private let source, target: ListKind
     private let sourceName, targetName: Text
 
@@ -40,12 +46,38 @@ package struct KindConversion: Sendable {
         return source == target ? draft : draft.named(for: target)
     }
 
-    /// What a wish needs if its own list changes its kind. Nil if it stays as it is.
+    /// What the wishes of a list need if it changes its kind.
     ///
-    /// - Parameter carried: the result of `carry(_:)`, with its aisle guessed.
-    package static func edit(of wish: Wish, carriedAs carried: ItemDraft) -> EntryEdit? {
-        let changes = wish.draft.changes(carriedAs: carried)
-        return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
+    /// - Parameter source: the kind that a wish comes from, or nil to leave it.
+    /// - Parameter guess: gives aisles to these drafts, beside those wishes.
+    package static func edits(
+        of wishes: [Wish], from source: (Wish) -> ListKind?, to target: ListKind, named name: Text,
+        guessing guess: ([ItemDraft], [Wish]) -> [ItemDraft]
+    ) -> [EntryEdit] {
+        var listed = wishes
+        var converted: [Int] = []
+        for (index, wish) in wishes.enumerated() {
+            guard let kind = source(wish) else { continue }
+            let conversion = KindConversion(from: kind, named: name, to: target, named: name)
+            listed[index].draft = conversion.carry(wish.draft)
+            converted.append(index)
+        }
+        let drafts = completingAisles(of: converted.map { listed[$0].draft }) { guess($0, listed) }
+        return zip(converted, drafts).compactMap { index, draft in
+            let changes = wishes[index].draft.changes(carriedAs: draft)
+            return changes.isEmpty ? nil : EntryEdit(id: wishes[index].id, changes: changes)
+        }
+    }
+
+    /// Passes those of the carried drafts that need an aisle through `guess`.
+    package static func completingAisles(
+        of carried: [ItemDraft], by guess: ([ItemDraft]) -> [ItemDraft]
+    ) -> [ItemDraft] {
+        var drafts = carried
+        let unsorted = carried.indices.filter { carried[$0].needsAisle }
+        let sorted = guess(unsorted.map { carried[$0] })
+        for (index, draft) in zip(unsorted, sorted) { drafts[index] = draft }
+        return drafts
     }
 
     /// A section, such as a child's name, is no aisle. The item remembers it for its way back.

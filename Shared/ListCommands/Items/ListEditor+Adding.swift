@@ -40,7 +40,8 @@ extension ListEditor {
     {
         let lines = transfer(from: template, to: list).lines(
             ofTemplate: wishes(in: template), today: author.today)
-        return try add(withAisles(lines, in: list) { $0.needsAisle }, to: list, at: .end)
+        let drafts = KindConversion.completingAisles(of: lines) { withAisles($0, in: list) }
+        return try add(drafts, to: list, at: .end)
     }
 
     /// Each draft joins the row of the same thing, or replaces a ticked one.

@@ -7,13 +7,11 @@ extension ListEditor {
     /// Guesses the aisle of each draft that has no category. An empty category means none.
     ///
     /// - Parameter wishes: those of the list, if they are not yet stored as they will be.
-    /// - Parameter isWanted: selects the drafts that are to get one.
-    func withAisles(
-        _ given: [ItemDraft], in list: DocumentID, beside wishes: [Wish]? = nil,
-        where isWanted: (ItemDraft) -> Bool = { _ in true }
-    ) -> [ItemDraft] {
+    func withAisles(_ given: [ItemDraft], in list: DocumentID, beside wishes: [Wish]? = nil)
+        -> [ItemDraft]
+    {
         var drafts = given
-        let unsorted = drafts.indices.filter { drafts[$0].category.isNil && isWanted(drafts[$0]) }
+        let unsorted = drafts.indices.filter { drafts[$0].category.isNil }
         for index in drafts.indices where drafts[index].category?.isEmpty == true {
             drafts[index].category = nil
         }
@@ -28,7 +26,7 @@ extension ListEditor {
         let sorted = Aisles.sorting(
             unsorted.map { drafts[$0] }, beside: listed,
             knowing: store.products(for: things, in: list), kind: kind(of: list)
-        ) { store.categoryOnOtherLists(of: $0) }
+        ) { store.categoryOnOtherLists(of: $0, besides: list) }
         for (index, draft) in zip(unsorted, sorted) { drafts[index] = draft }
         return drafts
     }

@@ -137,7 +137,7 @@ extension RowEdit {
 
 extension FieldChange {
     /// The register that it sets.
-    fileprivate var field: Field? {
+    var field: Field? {
         if case .set(let field, _) = self { field } else { nil }
     }
 }

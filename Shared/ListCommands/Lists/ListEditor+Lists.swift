@@ -15,29 +15,6 @@ extension ListEditor {
         write(.change([name, role]), to: EntryKey(.items, list), in: new.shelf)
     }
 
-    func changeSettings(of list: DocumentID, _ changes: [FieldChange]) {
-        let old = kind(of: list)
-        write(.change(changes), to: .head, in: list)
-        convertItems(of: list, from: old)
-    }
-
-    /// A store may refuse some of the writes for lack of room. A second call then goes on with those.
-    func convertItems(of list: DocumentID, from old: ListKind) {
-        let new = kind(of: list)
-        // A list without a kind shows every category as it is.
-        guard new != old, new != .unspecified else { return }
-
-        let name = name(of: list)
-        let conversion = KindConversion(from: old, named: name, to: new, named: name)
-        let wishes = wishes(in: list)
-        let carried = wishes.map { Wish(id: $0.id, conversion.carry($0.draft)) }
-        let sorted = withAisles(carried.map { $0.draft }, in: list, beside: carried) {
-            $0.needsAisle
-        }
-        let edits = zip(wishes, sorted).compactMap { KindConversion.edit(of: $0, carriedAs: $1) }
-        apply(optional: edits, to: list)
-    }
-
     func renameList(_ list: DocumentID, to name: String, shelf: DocumentID) {
         let (intent, shelved) = (
             Intent.change([.set(.name, .string(name))]), EntryKey(.items, list)

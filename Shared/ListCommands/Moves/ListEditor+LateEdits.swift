@@ -19,9 +19,10 @@ extension ListEditor {
     /// Call it in each transaction that merges changes from elsewhere.
     ///
     /// - Parameter candidates: in ascending order. At least the ids that are in two collections of
-    ///   their list, and the items whose amounts are reconciled.
+    ///   their list, and the items whose amounts are reconciled. The head stands for a list that has got
+    ///   another kind, or an item that `mayNeedConversion`.
     package func repair(_ candidates: [ItemAddress]) {
-        repairCandidates += candidates
+        repairCandidates += candidates.filter { !$0.isHead }
         var (next, postponed): (Int, [ItemAddress]) = (0, [])
         while next < repairCandidates.count {
             let address = repairCandidates[next]
@@ -32,12 +33,16 @@ extension ListEditor {
             report.unresolved.append(address)
         }
         repairCandidates = []
+        for head in candidates where head.isHead && isRepairable(head.list) {
+            convertLateItems(of: head.list)
+        }
     }
 
     /// Returns whether nothing is left to do. Amounts are rewritten last; see `Mending.rewrite`.
     @discardableResult
     func repair(_ address: ItemAddress, isLastPass: Bool) -> Bool {
         let list = address.list
+        repeatClearing(of: address)
         var trail = [trace(address)]
         while let step = Mending(trail) {
             guard isRepairable(list), !lacksOperations(address) else { return false }
@@ -64,12 +69,12 @@ extension ListEditor {
         return false
     }
 
-    private func isRepairable(_ list: DocumentID) -> Bool {
+    func isRepairable(_ list: DocumentID) -> Bool {
         store.syncState(of: list)?.isMendable == true
     }
 
     /// After a missed live update, a version that it has replaced looks like a late edit.
-    private func lacksOperations(_ address: ItemAddress) -> Bool {
+    func lacksOperations(_ address: ItemAddress) -> Bool {
         [DocumentCollection.items, .retired, .moved].contains {
             store.entry(EntryKey($0, address.id), in: address.list)?.replaced.isEmpty == false
         }
@@ -81,4 +86,10 @@ extension ListEditor {
         }
         return Mending.Trace(of: address.id, on: address.list) { store.entry($0, in: address.list) }
     }
+}
+
+extension ItemAddress {
+    package static func head(of list: DocumentID) -> ItemAddress { ItemAddress(list, .zero) }
+
+    var isHead: Bool { id == .zero }
 }

@@ -17,7 +17,7 @@ extension ListEditor {
             ? ItemRow.all(leaving, today: author.today, kind: kind(of: source)).flatMap(
                 transfer.copies)
             : leaving.map(transfer.carried)
-        let arriving = withAisles(carried, in: target) { $0.needsAisle }
+        let arriving = KindConversion.completingAisles(of: carried) { withAisles($0, in: target) }
 
         // A ticked row that is moved joins the ticked ones there.
         let replacing = arriving.filter { isCopy || !$0.checked }

@@ -28,12 +28,17 @@ extension ListEditor {
         for list in step.lists {
             let isShelf = store.syncState(of: list)?.standing.kind == .shelf
             let changes = step.changes.filter { $0.list == list }
+            let oldKind = kind(of: list)
             if !isShelf {
-                revertItems(
-                    changes.filter { $0.key.collection == .items }, of: step, in: list, isRedo)
+                let items = changes.filter { $0.key.collection == .items }
+                for change in items where change.isConversion { revertConversion(change) }
+                revertItems(items.filter { !$0.isConversion }, of: step, in: list, isRedo)
             }
             for change in changes where isShelf || change.key.collection != .items {
                 revert(change)
+            }
+            if kind(of: list) != oldKind || changes.contains(where: { $0.isConversion }) {
+                convertLateItems(of: list)
             }
         }
     }
@@ -71,15 +76,8 @@ extension ListEditor {
                 Product.undoing(
                     before: Product(key.id, change.before), after: Product(key.id, change.after),
                     now: now), to: list)
-        } else if let before = change.before?.shown {
-            let (after, now) = (change.after?.shown, store.entry(key, in: list)?.shown)
-            var changes: [FieldChange] = []
-            for slot in (after ?? before).registers {
-                let (field, written) = (slot.field, after?[slot.field])
-                if before[field] != written, now?[field] == written {
-                    changes.append(.set(field, before[field] ?? .null))
-                }
-            }
+        } else if change.before != nil {
+            let changes = change.restoringFields(of: store.entry(key, in: list)?.shown)
             if !changes.isEmpty { write(.change(changes), to: key, in: list) }
         } else {
             write(.remove, to: key, in: list)

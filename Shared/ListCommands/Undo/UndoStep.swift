@@ -7,6 +7,23 @@ package struct UndoStep: Sendable {
         package let key: EntryKey
         package let before: Entry?
         package var after: Entry?
+
+        /// Whether only a change of the list's kind has made it.
+        var isConversion: Bool {
+            guard let before, let after else { return false }
+            return after.isConversion(of: before)
+        }
+
+        /// Sets back the fields that it has changed, and that still have the value that it gave them.
+        func restoringFields(of now: Fields?) -> [FieldChange] {
+            guard let before = before?.shown else { return [] }
+            let after = after?.shown
+            return (after ?? before).registers.compactMap { slot in
+                let written = after?[slot.field]
+                guard before[slot.field] != written, now?[slot.field] == written else { return nil }
+                return .set(slot.field, before[slot.field] ?? .null)
+            }
+        }
     }
 
     /// One for each entry.

@@ -19,6 +19,8 @@ package struct ReplicaWriter {
     package var takesExactNames = false
     /// What undoes the last `run`.
     package internal(set) var undoStep = UndoStep()
+    /// The lists on which a merge may have left items that were written for another kind.
+    private(set) var listsToConvert: Set<DocumentID> = []
     private var rows: [DocumentID: DocumentRow] = [:]
     private var opened: [DocumentID] = []
     /// Commands read an entry again right after they have written it.
@@ -135,7 +137,11 @@ package struct ReplicaWriter {
         row.context = view.context
         row.acknowledged = row.acknowledged.acknowledging(delta, at: device.replica)
         let keys = Set(known.keys).union(delta.entries.map(\.key)).sorted()
-        for key in keys where view[key] != known[key] { try put(view[key], at: key, in: &row) }
+        for key in keys where view[key] != known[key] {
+            try put(view[key], at: key, in: &row)
+            let hasNewHead = key == .head && known[key] != nil
+            if hasNewHead || view[key]?.mayNeedConversion == true { listsToConvert.insert(id) }
+        }
         keep(row)
     }
 
@@ -166,6 +172,7 @@ package struct ReplicaWriter {
     mutating func replace(_ id: DocumentID, by document: Document) throws {
         try EntryRow.deleteAll(db, id)
         lastPut = nil
+        listsToConvert.insert(id)
         var row = try require(id)
         if row.kind == .shelf {
             for id in opened { try rows[id]?.save(db) }

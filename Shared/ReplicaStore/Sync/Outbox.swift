@@ -72,10 +72,15 @@ extension ReplicaWriter {
         try db.run("UPDATE device SET acknowledged = acknowledged + ?", [writes.deliveredCount])
     }
 
-    /// Finishes the moves to these lists, and merges late edits.
-    mutating func finishSync(of targets: [DocumentID]) throws -> SyncFollowUp {
-        try run(editing: []) { [db] editor in
-            let candidates = try db.repairCandidates()
+    /// Finishes the moves to the answered lists, and merges late edits.
+    mutating func finishSync(after answered: [DocumentWrites]) throws -> SyncFollowUp {
+        let targets = answered.filter(\.endsMoves).map(\.standing.id)
+        let heads = listsToConvert.sorted().map(ItemAddress.head)
+        return try run(editing: []) { [db] editor in
+            let candidates = try db.repairCandidates() + heads
+            for list in answered {
+                editor.repeatRemovals(among: list.delivered, in: list.standing.id)
+            }
             let hasMoves = try db.value(Int.self, "SELECT 1 FROM departure") != nil
             for target in targets where hasMoves {
                 let unsent = try db.rows(

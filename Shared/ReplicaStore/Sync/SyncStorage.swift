@@ -55,8 +55,7 @@ extension ReplicaStore {
             let writes = exchange.writes(
                 to: writer.device.stored, rows, wallClock: now, spare: .random(of: writer.user))
             try writer.store(writes, wallClock: now)
-            let targets = writes.documents.filter(\.endsMoves).map(\.standing.id)
-            return (exchange, writes, try writer.finishSync(of: targets))
+            return (exchange, writes, try writer.finishSync(after: writes.documents))
         }
     }
 
@@ -66,7 +65,7 @@ extension ReplicaStore {
     package func join(_ delta: Delta, into list: DocumentID) async throws -> [DocumentID] {
         try await edit { writer in
             try writer.join(delta, into: list)
-            return try writer.finishSync(of: []).editedLists
+            return try writer.finishSync(after: []).editedLists
         }
     }
 

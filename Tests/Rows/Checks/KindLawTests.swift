@@ -49,6 +49,14 @@ struct KindLawTests {
                 .act(0, .changeKind, row: 2), .act(0, .typeTwenty),
             ], ["26 eggs"]
         ),
+        // Undoing and redoing a change of kind splits no row.
+        (
+            .packing,
+            six + [
+                .act(1, .changeKind), .act(1, .undo), .act(0, .addSix), .meet, .act(1, .redo),
+                .act(1, .undo),
+            ], ["12 eggs"]
+        ),
         // What was a recipe's does not count as a use of the template.
         (
             .recipe, [.act(0, .useTemplate), .act(0, .changeKind), .act(0, .useTemplate)],

@@ -85,14 +85,6 @@ struct KnownViolationTests {
         (
             Story(
                 [
-                    .act(0, .addSix), .meet, .act(1, .changeKind), .act(1, .undo), .call(.addSix),
-                    .meet, .act(1, .redo), .act(1, .undo),
-                ], clocks: [1057, 1037, 1012], kinds: [.packing, .shopping]),
-            "law 9: wishes that are alike do not add up"
-        ),
-        (
-            Story(
-                [
                     .act(0, .addPlain), .meet, .act(0, .move), .meet, .act(0, .tick),
                     .act(1, .remove), .act(1, .revert, row: 2), .sync(0),
                 ], clocks: [1000, 1047, 1035], kinds: [.tasks, .shopping]),

@@ -42,7 +42,7 @@ struct Phone {
             response, to: &exchange, wallClock: now + skewMilliseconds,
             random: UInt32(truncatingIfNeeded: now))
         let editor = editor(now: now)
-        store.finishSync(of: writes.documents.filter(\.endsMoves).map(\.standing.id), with: editor)
+        store.finishSync(after: writes, with: editor)
         commit(editor)
         return Stored(writes: writes, followUp: editor.report)
     }

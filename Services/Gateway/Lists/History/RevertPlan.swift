@@ -89,22 +89,18 @@ package struct RevertPlan {
         guard kind != list.listKind, kind != .unspecified else { return }
 
         let name = Text(result.entries[.head]?.shown[.name]?.text ?? "")
-        let conversion = KindConversion(from: list.listKind, named: name, to: kind, named: name)
-        let wishes = result.list.items.map(Wish.init)
-        let staying = wishes.filter { newcomers.contains(EntryKey(.items, $0.id)) }
-        let others = wishes.filter { !newcomers.contains(EntryKey(.items, $0.id)) }
-        var carried = staying.map { conversion.carry($0.draft) }
-        let unsorted = carried.indices.filter { carried[$0].needsAisle }
-        let sorted = Aisles.sorting(
-            unsorted.map { carried[$0] }, beside: others, knowing: Products(of: result), kind: kind)
-        for (index, draft) in zip(unsorted, sorted) { carried[index] = draft }
+        let edits = KindConversion.edits(
+            of: result.list.items.map(Wish.init),
+            from: { newcomers.contains(EntryKey(.items, $0.id)) ? list.listKind : nil }, to: kind,
+            named: name
+        ) { drafts, listed in
+            Aisles.sorting(drafts, beside: listed, knowing: Products(of: result), kind: kind)
+        }
 
         let places = Dictionary(uniqueKeysWithValues: steps.enumerated().map { ($1.key, $0) })
-        for (wish, draft) in zip(staying, carried) {
-            let key = EntryKey(.items, wish.id)
-            guard let changes = KindConversion.edit(of: wish, carriedAs: draft)?.changes else {
-                continue
-            }
+        for edit in edits {
+            let key = edit.key
+            let changes = edit.changes ?? []
             if let place = places[key], case .change(let own) = steps[place].intent {
                 steps[place].intent = .change(own + changes)
             } else if let entry = list.entries[key] {

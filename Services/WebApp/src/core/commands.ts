@@ -32,7 +32,8 @@ export type ListCommand = { list: string } & (
     | ListSettings & { call: "createList"; name: string; owner: string; username: string; shelf: string; now: number }
     | { call: "renameList"; name: string; shelf: string }
     | { call: "addShop"; name: string; like: string } | { call: "renameShop"; name: string; id: string }
-    | Key & { call: "write"; set: Settings | null } | { call: "finishMoves"; unsent: readonly string[] } | { call: "retry" }
+    | Key & { call: "write"; set: Settings | null } | { call: "finishMoves"; unsent: readonly string[] }
+    | { call: "retry" | "repeatRemovals" }
 );
 
 export type Command = ListCommand | { call: "undo" | "repair"; isRedo?: boolean; items: readonly ItemAddress[] };

@@ -59,6 +59,8 @@ export const fieldNumbers = {
     calendarProperties: 93,
     section: 95,
     aisle: 96,
+    writtenFor: 97,
+    converted: 98,
     timeZone: 94,
     kind: 84,
     servings: 85,

@@ -13,7 +13,7 @@ import type { Transaction } from "./database";
 import { MoveRows } from "./moveRows";
 import { text, truth, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
 import { viewOf } from "./views";
-import { photoIn } from "./wishes";
+import { mayNeedConversion, photoIn } from "./wishes";
 
 /** What a transaction changed, so that the screens can be updated. */
 export interface Changed {
@@ -53,6 +53,8 @@ export class ReplicaWriter {
     readonly now: number;
     /** The items that changes from elsewhere may have left in need of a repair. */
     readonly repairCandidates: ItemAddress[] = [];
+    /** By list, the confirmed operations among which `repeatRemovals` may find something to do. */
+    readonly delivered = new Map<string, OperationRow[]>();
     readonly moves: MoveRows;
     /** The photos that its operations have given to entries. */
     readonly photos: [list: string, photo: string][] = [];
@@ -205,6 +207,8 @@ export class ReplicaWriter {
             if (mayBeLate || truth(row.view, fields.reconciled)) this.repairCandidates.push([id, entry.id]);
             return row;
         });
+        const hasNewHead = known.has(keyText(headKey)) && written.some((row) => row.collection === collections.head);
+        if (hasNewHead || written.some((row) => mayNeedConversion(row.view))) this.repairCandidates.push([id, headKey.id]);
         // Each list on the shelf gets a document.
         for (const row of document.kind === kinds.shelf ? written : []) if (row.view && row.collection === collections.items) await this.open(row.id);
         return written;

@@ -36,9 +36,15 @@ export function wishOf(id: string, view: EntryView): Wish {
     const section = text(view, fields.section);
     if (section !== null) wish.section = section;
     if (section === (wish.category ?? "")) wish.guessed = true;
-    if (wish.guessed && registers.has(fields.laterGuess)) wish.category = text(view, fields.laterGuess) || null;
+    const laterGuess = text(view, fields.laterGuess);
+    if (wish.guessed && laterGuess !== null) wish.category = laterGuess || null;
     if (text(view, fields.pasted)) wish.pasted = true;
     return wish;
+}
+
+/** True at least when `Entry.mayNeedConversion` is. */
+export function mayNeedConversion(view: EntryView | null | undefined): boolean {
+    return !!view && view.fields.registers.has(fields.writtenFor) && !wishOf("", view).guessed;
 }
 
 export const photoIn = (view: EntryView | null | undefined): string | undefined => text(view, fields.photo)?.match(/^[0-9a-f]{32}$/)?.[0];

@@ -1,4 +1,5 @@
 // Has the list commands finish moves and merge late edits, in the transaction that has brought changes from elsewhere.
+import { Writer } from "../../core/bytes";
 import { moveEndings, type Command } from "../../core/commands";
 import { idOfDot } from "../../core/forms";
 import { runCommands } from "../storage/commandRows";
@@ -9,17 +10,28 @@ import { troubles, type AsideRow } from "../storage/rows";
 /** The lists to push, and those to fetch. */
 export type FollowUp = [edited: string[], missing: string[]];
 
+/** It loads no groceries but the English ones, so it leaves the guessing of aisles to the next page that syncs. */
+const isServiceWorker = "registration" in globalThis;
+
 /** `answered` are the lists of which the server has told whether it takes their changes. */
 export async function finishSync(writer: ReplicaWriter, answered: readonly string[] = []): Promise<FollowUp> {
     const [{ device, transaction, moves: { stored } }, commands] = [writer, [] as Command[]];
+    const deltas = new Writer();
+    for (const [list, operations] of writer.delivered) {
+        commands.push({ call: "repeatRemovals", list });
+        deltas.varint(operations.length);
+        for (const { delta } of operations) deltas.counted(delta);
+    }
     for (const list of answered.filter((id) => stored.some(({ target }) => target === id))) {
         commands.push({ call: "finishMoves", list, unsent: (await writer.pending(list)).map(idOfDot) });
     }
     const known = new Set(device.strays?.map(String));
-    const items = [...new Map([...device.strays ?? [], ...writer.repairCandidates].map((item) => [String(item), item])).values()].sort();
-    if (commands.length + items.length === 0) return [[], []];
-    const { writes, missing, unresolved, refusedMoves } = await runCommands(writer, [...commands, { call: "repair", items }]);
-    device.strays = unresolved;
+    const candidates = [...new Map([...device.strays ?? [], ...writer.repairCandidates].map((item) => [String(item), item])).values()];
+    if (commands.length + candidates.length === 0) return [[], []];
+    const postponed = candidates.filter(([, id]) => isServiceWorker && id === headKey.id);
+    commands.push({ call: "repair", items: candidates.filter((item) => !postponed.includes(item)).sort() });
+    const { writes, missing, unresolved, refusedMoves } = await runCommands(writer, commands, deltas.done());
+    device.strays = [...unresolved, ...postponed];
     const sequences = new Map(stored.map((move) => [moveKey(move), move.copies[0].sequence]));
     const nameOf = async (list: string): Promise<string> => await writer.textOf(list, headKey.collection, headKey.id) ?? "";
     for (const [move, itemName, ending] of refusedMoves) {

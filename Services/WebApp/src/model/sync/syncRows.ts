@@ -41,8 +41,11 @@ export async function storeWrites(writer: ReplicaWriter, writes: SyncWrites, row
         const waiting = new Set(waitingForRoom);
         await Promise.all(setAside.map((sequence) => showRefused(writer, outbox.get(sequence)!, refusal, waiting.has(sequence))));
         if (joined.length > 0) await writer.join(row.id, joined);
-        writer.deleteOperations(removed.map((sequence) => outbox.get(sequence)!));
+        const sent = removed.map((sequence) => outbox.get(sequence)!);
+        writer.deleteOperations(sent);
         if (redone) await replace(writer, row, redone);
+        const wasTaken = !redone && setAside.length === 0;
+        if (wasTaken && sent.some(({ intent }) => isRemoval(intent))) writer.delivered.set(row.id, sent);
     }
 }
 

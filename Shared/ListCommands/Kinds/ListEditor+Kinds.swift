@@ -1,0 +1,108 @@
+internal import ItemRules
+package import ListCRDT
+internal import PlainText
+internal import ReplicaCore
+
+/// A change of a list's kind, its undo, and the edits that race it.
+extension ListEditor {
+    func changeSettings(of list: DocumentID, _ changes: [FieldChange]) {
+        let old = kind(of: list)
+        write(.change(changes), to: .head, in: list)
+        convertItems(of: list, from: old)
+    }
+
+    /// A store may refuse some of the writes for lack of room. A second call then goes on with those.
+    func convertItems(of list: DocumentID, from old: ListKind) {
+        let new = kind(of: list)
+        // A list without a kind shows every category as it is.
+        guard new != old, new != .unspecified else { return }
+        if old == .unspecified, new == .shopping { return convertLateItems(of: list) }
+        convert(wishes(in: list), in: list) { _ in old }
+    }
+
+    /// Converts the items of a shopping list whose authors took it for a list with sections. The other
+    /// direction needs no edit; see `ItemDraft.shown(on:)`.
+    func convertLateItems(of list: DocumentID) {
+        guard kind(of: list) == .shopping else { return }
+        // A store's index of items does not know what this transaction has merged.
+        let ids = store.ids(of: .items, in: list)
+        guard ids.contains(where: { item($0, in: list)?.mayNeedConversion == true }) else { return }
+        convert(wishes(ids, in: list), in: list) { wish in
+            let source = item(wish.id, in: list)?.unconvertedKind
+            // An ingredient that was moved here is not for a recipe with this list's name.
+            return source == .recipe && wish.arrived > 0 ? .packing : source
+        }
+    }
+
+    /// - Parameter source: the kind that a wish comes from, or nil to leave it.
+    private func convert(_ wishes: [Wish], in list: DocumentID, from source: (Wish) -> ListKind?) {
+        let edits = KindConversion.edits(
+            of: wishes, from: source, to: kind(of: list), named: name(of: list)
+        ) { drafts, listed in
+            withAisles(drafts, in: list, beside: listed)
+        }
+        for edit in edits where store.accepts(optional: edit) {
+            writeConversion(edit.changes ?? [], to: edit.key, in: list)
+        }
+    }
+
+    private func writeConversion(_ changes: [FieldChange], to key: EntryKey, in list: DocumentID) {
+        guard !changes.isEmpty, let entry = store.entry(key, in: list) else { return }
+        var write = EntryWrite(list: list, key: key, intent: .change(changes))
+        write.convertedDots = entry.editedDots
+        perform(write)
+    }
+
+    /// Adds `Field.writtenFor` if the write makes an item on a list with sections, or gives it one.
+    func markingKind(_ write: EntryWrite) -> EntryWrite {
+        guard case .change(let changes) = write.intent else { return write }
+        let setsCategory =
+            write.key?.collection == .items && changes.contains { $0.field == .category }
+        guard write.key == nil || setsCategory else { return write }
+        let kind = kind(of: write.list)
+        guard kind.has(.sections) else { return write }
+        var marked = write
+        marked.intent = .change(changes + [.text(.writtenFor, kind.name)])
+        return marked
+    }
+
+    /// An item that has got another category since keeps that, with the section that it remembers.
+    func revertConversion(_ change: UndoStep.Change) {
+        guard let now = item(change.key.id, in: change.list)?.shown else { return }
+        let hasNewCategory =
+            now.register(.category)?.stamp != change.after?.shown.register(.category)?.stamp
+        let fields = hasNewCategory ? KindConversion.recipeFields : KindConversion.fields
+        let changes = change.restoringFields(of: now).filter {
+            $0.field.map(fields.contains) == true
+        }
+        writeConversion(changes, to: change.key, in: change.list)
+    }
+
+    /// An edit wins over a concurrent removal, but nobody means a conversion to. So this removes the
+    /// items again that only conversions have kept. Call it before `repair`.
+    ///
+    /// - Parameter delivered: this device's operations that an answer has confirmed, oldest first.
+    package func repeatRemovals(among delivered: [Delta], in list: DocumentID) {
+        var replaced: [EntryID: Context] = [:]
+        for delta in delivered {
+            for (key, change) in delta.entries where key.collection == .items {
+                let seen = change.replaced.union(replaced[key.id] ?? Context())
+                replaced[key.id] = seen
+                guard change.versions.isEmpty, let entry = item(key.id, in: list) else { continue }
+                if entry.isOnlyConverted, entry.editedDots.isSubset(of: seen), isRepairable(list) {
+                    write(.remove, to: key, in: list)
+                }
+            }
+        }
+    }
+
+    /// The same for an item that was removed ticked. Any device can tell, by the list's record of it.
+    func repeatClearing(of address: ItemAddress) {
+        let list = address.list
+        guard let entry = item(address.id, in: list), entry.isOnlyConverted,
+            let retired = store.entry(EntryKey(.retired, address.id), in: list),
+            entry.hasNoEdits(beyond: retired), isRepairable(list), !lacksOperations(address)
+        else { return }
+        perform(EntryWrite(list: list, key: address.key, intent: .remove), isUndoable: false)
+    }
+}
