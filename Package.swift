@@ -299,7 +299,8 @@ let package = Package(
             part(
                 "Bridge",
                 [
-                    "Accounts", "Bus", "ListCRDT", "Observability", "Redis", "Ring", "SocketIO",
+                    "Accounts", "Bus", "ItemRules", "ListCRDT", "Observability", "Redis", "Ring",
+                    "SocketIO",
                     "SocketServer", "ZeroMQ", logging, metrics, nioCore, nioWebSocket,
                     serviceLifecycle,
                 ], excluding: ["Examples"]),

@@ -26,7 +26,14 @@ final class ItemReader: Sendable {
         // Loose dots do not say what they have removed, and restored servers have gone back.
         let isExact = result.delta?.loose.isEmpty != false && since.isSubset(of: result.context)
         guard isExact || since.isEmpty else { return await news(of: list, since: Context()) }
-        let keys = (result.delta?.entries ?? []).map(\.key).filter { $0.collection == .items }
+        let entries = (result.delta?.entries).map(Array.init) ?? []
+        var keys = entries.map(\.key).filter { $0.collection == .items }
+        let head = entries.first { $0.key == .head }.flatMap { EntryNews($0.value) }
+        // A guessed category depends on the kind of list, without an edit of its item.
+        if !since.isEmpty, head?.registers.contains(where: { $0.field == .kind }) == true {
+            guard let all = await news(of: list, since: Context()) else { return nil }
+            keys = Set(keys + all.keys).sorted()
+        }
         return News(version: result.context, keys: keys, isWhole: since.isEmpty)
     }
 

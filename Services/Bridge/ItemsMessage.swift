@@ -1,4 +1,5 @@
 import Bus
+import ItemRules
 import ListCRDT
 
 /// What a follower has to change in its copy of a list's items.
@@ -8,9 +9,9 @@ struct ItemsMessage: JSONObject {
         let position: String
         let item: ItemJSON
 
-        init(_ view: ItemView) {
+        init(_ view: ItemView, on kind: ListKind) {
             position = view.position.map { String(0x100 + Int($0), radix: 16).dropFirst() }.joined()
-            item = ItemJSON(view)
+            item = ItemJSON(view, category: view.category(on: kind))
         }
 
         func writeFields(to json: inout JSONWriter) {
@@ -49,6 +50,7 @@ struct ItemsMessage: JSONObject {
         let empty = Self(
             list: list.hex, name: head?[.name]?.text ?? "", trashed: document.trashed != nil,
             kind: head?[.kind]?.text)
+        let kind = document.listKind
         var (messages, weight) = ([empty], 0)
         for key in keys {
             guard let entry = document.entries[key] else {
@@ -60,7 +62,7 @@ struct ItemsMessage: JSONObject {
                 weight = 0
             }
             weight += entry.weight
-            messages[messages.count - 1].set.append(Placed(ItemView(key.id, entry)))
+            messages[messages.count - 1].set.append(Placed(ItemView(key.id, entry), on: kind))
         }
         return messages
     }

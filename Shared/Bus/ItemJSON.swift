@@ -19,6 +19,8 @@ package struct ItemJSON: JSONObject, Sendable {
     }
 
     private let item: ItemView
+    /// As its kind of list shows it.
+    private let category: String?
     /// Only present in the answer to one's own edit. The document records that a gateway made an
     /// edit, but not for whom.
     private let lastEditor: String?
@@ -26,7 +28,8 @@ package struct ItemJSON: JSONObject, Sendable {
     /// The unit of the quantity, such as “kg”.
     package var unit: String?
 
-    package init(_ item: ItemView, lastEditor: String? = nil) {
+    package init(_ item: ItemView, category: String?, lastEditor: String? = nil) {
+        self.category = category
         (self.item, self.lastEditor, unit) = (item, lastEditor, item.unit)
         quantity = item.quantity.map {
             Quantity(target: $0.target, acquired: $0.acquired, remaining: $0.remaining)
@@ -35,7 +38,7 @@ package struct ItemJSON: JSONObject, Sendable {
 
     package func writeFields(to json: inout JSONWriter) {
         json.field("assignee", item.assignee?.hex)
-        json.field("category", item.category)
+        json.field("category", category)
         json.field("checked", item.checked)
         json.field("due", item.due?.text)
         json.field("id", Words.hex([item.id]))

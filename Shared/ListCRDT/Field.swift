@@ -116,8 +116,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// The kind of list, one with sections, on which an item was made or got its category. It holds
     /// until `category` is written again.
     package static let writtenFor = Field(rawValue: 97)
-    /// Set by an operation that only converts an item to another kind of list: a `Context` with its
-    /// own dot, and those of the versions that people had last written.
+    /// Set by an operation that only converts an item to another kind of list: a
+    /// `ConversionRecord` of ListCommands.
     package static let converted = Field(rawValue: 98)
     /// Set on a personal token, which may also have a `language`.
     package static let timeZone = Field(rawValue: 94)

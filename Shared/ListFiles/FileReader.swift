@@ -157,13 +157,23 @@ package struct FileReader: Sendable {
         {
             return try read(lines: text, named: name.folded)
         }
-        if options.kind?.has(.servings) == true, options.layout == nil, !isTable {
+        if options.kind?.has(.servings) == true, options.layout == nil, !isTable,
+            !Self.isChecklist(text)
+        {
             guard text.count <= Self.recipeBytesMax else { throw Remark(.tooComplex) }
             if let recipe = Recipe(text: text, isSure: true, isGrocery: { _ in false }) {
                 return try read(recipe)
             }
         }
         try read(plain: text, named: name.folded, isTable: isTable)
+    }
+
+    /// Whether it has only headings, and checkboxes with their notes, as our own exports do.
+    private static func isChecklist(_ text: Text) -> Bool {
+        let boxes: [Text] = ["- [ ] ", "- [x] ", "[ ] ", "[x] "]
+        let lines = text.split("\n").filter { !$0.trimmed.isEmpty }
+        return lines.contains { $0.after(any: boxes) != nil }
+            && lines.dropFirst().allSatisfy { $0.after(any: boxes + ["#", "  "]) != nil }
     }
 
     private mutating func read(_ recipe: Recipe) throws(Unreadable) {

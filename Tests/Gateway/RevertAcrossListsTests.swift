@@ -129,6 +129,41 @@ struct RevertAcrossListsTests {
         }
     }
 
+    @Test("A section that comes back after a change to shopping is no aisle")
+    func formerSection() async throws {
+        try await Household.run { home in
+            try await home.send("PATCH", 0, "", ["kind": "packing"])
+            let apples = try await home.add("Mia:\napples", to: 0)
+            let since = home.gateway.ring.nextTime
+            try await home.send("PATCH", 0, "/items/\(apples)", ["category": "Ben"])
+            let version = try await home.send("GET", 0, "").text("version")
+            try await home.send("PATCH", 0, "", ["kind": "shopping"])
+            try await home.send("POST", 0, "/revert", ["since": since, "version": version])
+            let item = try home.items(0)[0]
+            #expect(item.category == "Fruit & vegetables" && item.section == "Mia")
+        }
+    }
+
+    @Test(
+        "After a change of kind and back, an item has the category of its row, and takes any other")
+    func shownCategory() async throws {
+        try await Household.run { home in
+            try await home.send("PATCH", 0, "", ["kind": "packing"])
+            let apples = try await home.add("Mia:\napples", to: 0)
+            for kind in ["shopping", "packing"] {
+                try await home.send("PATCH", 0, "", ["kind": kind])
+            }
+            for category in ["Mia", "Fruit & vegetables"] {
+                try await home.send("PATCH", 0, "/items/\(apples)", ["category": category])
+                let list = try await home.send("GET", 0, "").json
+                for part in ["items", "rows"] {
+                    #expect(
+                        (list[part] as? [[String: Any]])?.first?["category"] as? String == category)
+                }
+            }
+        }
+    }
+
     @Test("A repeat gets the token that undoes all of the revert", arguments: [1, 800])
     func lostAnswer(count: Int) async throws {
         try await Household.run { home in

@@ -34,6 +34,14 @@ extension Integration {
                     )
                 }
                 try await Self.expectCopies(clients, ana, list)
+                for kind in ["shopping", "packing", "none"] {
+                    try await stack.larder("edit", "Party", "--kind", kind, as: "ana")
+                    if kind == "shopping" {
+                        try await stack.larder("add", "Party", "milk", as: "ana")
+                    }
+                    try await stack.settle("ana")
+                    try await Self.expectCopies(clients, ana, list)
+                }
                 for victims in [
                     ["bridge"], ["sync-batcher"], ["gateway"], ["bridge", "sync-batcher"],
                 ] {

@@ -143,6 +143,17 @@ struct FieldPolicyTests {
         #expect(imported.map(\.recipe) == ["Leek soup"])
     }
 
+    @Test("A checklist without a kind keeps its amounts and ticks as a recipe")
+    func checklistAsRecipe() throws {
+        var milk = ItemDraft(name: "milk")
+        milk.checked = true
+        let imported = try Self.exportAndImport(
+            [Wish(ItemDraft(name: "eggs", target: 6)), Wish(milk)], from: .unspecified, as: .recipe,
+            in: .markdown)
+        #expect(imported.map(\.name) == ["eggs", "milk"])
+        #expect(imported.map(\.target) == [6, nil] && imported.map(\.checked) == [false, true])
+    }
+
     private static func exportAndImport(
         _ wishes: [Wish], from kind: ListKind = .shopping, as new: ListKind? = nil,
         in format: FileFormat = .json, named fileName: String = "home",

@@ -59,7 +59,7 @@ extension ItemChanges {
 
     /// The row or the item as the caller has read it. A field that comes back unchanged is no edit.
     private func asAnswered(_ row: ItemRow) -> ItemDraft {
-        guard !wishes.isEmpty else { return row.wishes[0].draft }
+        guard !wishes.isEmpty else { return row.wishes[0].draft.shown(on: row.listKind) }
         var draft = row.details
         // Somebody may have renamed only some of the wishes meanwhile.
         let isOneThing = row.wishes.allSatisfy { $0.draft.thing == draft.thing }

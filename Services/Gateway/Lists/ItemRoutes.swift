@@ -171,7 +171,7 @@ package struct ItemRoutes: Sendable {
         guard let item = reading.document.item(key.id) else {
             throw APIError(.itemNotFound, "There is no such item.")
         }
-        return ItemAnswer(item, lastEditor: caller.username)
+        return ItemAnswer(item, on: reading.document.listKind, lastEditor: caller.username)
     }
 }
 

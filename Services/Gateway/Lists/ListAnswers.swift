@@ -30,7 +30,8 @@ package struct ListAnswer: JSONObject, Sendable {
     package func writeFields(to json: inout JSONWriter) {
         let view = reading.document.list
         json.field("id", id.hex)
-        json.field("items", view.items) { ItemJSON($0) }
+        let kind = view.kind
+        json.field("items", view.items) { ItemJSON($0, category: $0.category(on: kind)) }
         json.field("kind", view.kind.name)
         json.field("name", view.name)
         json.field("note", view.settings.note)
@@ -85,8 +86,8 @@ struct ItemAnswer: JSONObject, Sendable {
     /// Only if that was read as a recipe: the lines that were not added.
     var leftOut: [String]?
 
-    init(_ item: ItemView, lastEditor: String? = nil) {
-        self.item = ItemJSON(item, lastEditor: lastEditor)
+    init(_ item: ItemView, on kind: ListKind, lastEditor: String? = nil) {
+        self.item = ItemJSON(item, category: item.category(on: kind), lastEditor: lastEditor)
     }
 
     func writeFields(to json: inout JSONWriter) {

@@ -131,6 +131,6 @@ package struct PhotoRoutes: Sendable {
             try edit.run(.edit([ShownRow(row)], change), by: caller.user)
         }
         guard let view = reading.document.item(item) else { throw APIError.noSuchItem }
-        return ItemAnswer(view, lastEditor: caller.username)
+        return ItemAnswer(view, on: reading.document.listKind, lastEditor: caller.username)
     }
 }

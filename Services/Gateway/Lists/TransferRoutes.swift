@@ -76,7 +76,9 @@ package struct TransferRoutes: Sendable {
             body.copy
             ? [] : try await remove(ids, from: source, to: target, there.document, by: caller)
         return Transferred(
-            items: items.map { ItemAnswer($0, lastEditor: caller.username) },
+            items: items.map {
+                ItemAnswer($0, on: there.document.listKind, lastEditor: caller.username)
+            },
             stayed: stayed.map(\.hex))
     }
 

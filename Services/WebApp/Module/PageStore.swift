@@ -73,8 +73,8 @@ final class PageStore: ListStore {
         json(.wishesForGuessing, list, .array(things.map { .string($0) })).wishes
     }
 
-    func categoryOnOtherLists(of thing: Text, besides list: DocumentID) -> Text? {
-        json(.categoryOnOtherLists, list, .string(thing)).text
+    func categoryOnOtherLists(of thing: Text) -> Text? {
+        json(.categoryOnOtherLists, .zero, .string(thing)).text
     }
 
     func lastPosition(in list: DocumentID) -> [UInt8] { position(.lastPosition, list, []) ?? [] }

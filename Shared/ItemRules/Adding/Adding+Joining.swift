@@ -75,6 +75,24 @@ extension Adding {
         return (.joined, insert(draft.isFromTemplate ? toppingUp(rows, with: wish) : wish))
     }
 
+    /// Lines from several sections of a template ask for their sum if they belong to one listed row.
+    mutating func includingEarlierLines(_ line: ItemDraft, for openRows: [Int]) -> ItemDraft {
+        guard line.isFromTemplate, let amount = line.said.amount else { return line }
+        let listed = openRows.filter(table.isMeasured).map { table.rows[$0] }.first { row in
+            !row.id.isPlaceholder && row.isJoined(by: line) && row.sum(like: .init(amount)) != nil
+        }
+        guard let listed else { return line }
+        var asked = line
+        if let earlier = templateLines[listed.id]?.said.amount.map({ ItemRow.Sum($0) }) {
+            var sum = ItemRow.Sum(amount)
+            guard sum.unit.dimension == earlier.unit.dimension else { return line }
+            sum.add(earlier)
+            asked.say(line.said.name, sum.amount)
+        }
+        templateLines[listed.id] = asked
+        return asked
+    }
+
     /// A template's line that asks only for what the rows lack.
     private func toppingUp(_ rows: [ItemRow], with line: ItemDraft) -> ItemDraft {
         var wish = line
@@ -166,10 +184,7 @@ extension ItemRow {
 
     /// What a template's line has to ask for, if it joins this row. Nil for its own amount.
     fileprivate func amountMissing(for line: ItemDraft) -> Amount? {
-        let joinsRow =
-            details.note.words == line.note.words && details.due == line.due
-            && details.repetition == line.repetition
-        guard joinsRow, var wanted = line.said.amount.map({ Sum($0) }),
+        guard isJoined(by: line), var wanted = line.said.amount.map({ Sum($0) }),
             let listed = sum(like: wanted), let wantedSize = wanted.size,
             let listedSize = listed.size
         else { return nil }
@@ -179,7 +194,12 @@ extension ItemRow {
         return missing > 0 && missing != wantedSize ? wanted.amount(of: missing) : nil
     }
 
-    private func sum(like other: Sum) -> Sum? {
+    fileprivate func isJoined(by line: ItemDraft) -> Bool {
+        details.note.words == line.note.words && details.due == line.due
+            && details.repetition == line.repetition
+    }
+
+    fileprivate func sum(like other: Sum) -> Sum? {
         sums.first { $0.unit.dimension == other.unit.dimension }
     }
 }

@@ -31,6 +31,8 @@ package struct Adding: Sendable {
     var table: RowTable
     let author: Author
     private var products: Products
+    /// What a template's lines have asked of each listed row so far, by the row's id.
+    var templateLines: [EntryID: ItemDraft] = [:]
 
     /// How many wishes of a row are looked at, so that adding costs the same on any list.
     static let lookedAtMax = 64
@@ -82,11 +84,12 @@ package struct Adding: Sendable {
         if kind == .shopping, let result = addBesideRecipes(draft, to: openRows, of: product) {
             return result
         }
-        if let result = addIfCovered(draft, by: openRows + rows(matching: draft, in: .resting)) {
+        let asked = includingEarlierLines(draft, for: openRows)
+        if let result = addIfCovered(asked, by: openRows + rows(matching: draft, in: .resting)) {
             return result
         }
         if openRows.isEmpty { return addAsNewRow(draft, inPlaceOf: clearedRows, of: product) }
-        return join(openRows, with: draft, of: product)
+        return join(openRows, with: asked, of: product)
     }
 
     /// Each task has its own row. Only a template leaves out what is listed.

@@ -25,12 +25,14 @@ package struct KindConversion: Sendable {
     /// An item whose aisle is still to be guessed has `needsAisle`.
     package func carry(_ item: ItemDraft) -> ItemDraft {
         var draft = item
-        if source.has(.sections), target.has(.products) { leaveSection(&draft) }
+        if source.has(.sections), target == .shopping { leaveSection(&draft) }
         if source.has(.products), target.has(.sections) { leaveAisle(&draft) }
         if source == .recipe, target != .recipe {
-            // A list that was a recipe for a while still has the ingredients of other recipes.
-            let keepsRecipe = sourceName == targetName && !draft.recipe.isBlank
-            if !keepsRecipe { draft.recipe = (sourceName.nonEmpty ?? "Recipe").string }
+            // A list that was a recipe for a while still has its shopping, and the ingredients of others.
+            let isSameList = sourceName == targetName
+            let wasShopping = item.section.isNil && (item.isCategoryGuessed || !item.aisle.isNil)
+            if isSameList, wasShopping || !item.recipe.isBlank { return draft }
+            draft.recipe = (sourceName.nonEmpty ?? "Recipe").string
             draft.isPasted = true
         } else if target == .recipe, draft.recipe.words == targetName {
             draft.recipe = nil
@@ -49,10 +51,9 @@ package struct KindConversion: Sendable {
     /// What the wishes of a list need if it changes its kind.
     ///
     /// - Parameter source: the kind that a wish comes from, or nil to leave it.
-    /// - Parameter guess: gives aisles to these drafts, beside those wishes.
     package static func edits(
         of wishes: [Wish], from source: (Wish) -> ListKind?, to target: ListKind, named name: Text,
-        guessing guess: ([ItemDraft], [Wish]) -> [ItemDraft]
+        knowing products: Products
     ) -> [EntryEdit] {
         var listed = wishes
         var converted: [Int] = []
@@ -62,7 +63,9 @@ package struct KindConversion: Sendable {
             listed[index].draft = conversion.carry(wish.draft)
             converted.append(index)
         }
-        let drafts = completingAisles(of: converted.map { listed[$0].draft }) { guess($0, listed) }
+        let drafts = completingAisles(of: converted.map { listed[$0].draft }) {
+            Aisles.sorting($0, beside: listed, knowing: products, kind: target)
+        }
         return zip(converted, drafts).compactMap { index, draft in
             let changes = wishes[index].draft.changes(carriedAs: draft)
             return changes.isEmpty ? nil : EntryEdit(id: wishes[index].id, changes: changes)
@@ -100,6 +103,14 @@ package struct KindConversion: Sendable {
         } else {
             draft.aisle = category.string
         }
+    }
+}
+
+extension ItemView {
+    /// The category that its row shows.
+    package func category(on kind: ListKind) -> String? {
+        isCategoryGuessed && kind.has(.sections)
+            ? Wish(self).draft.shown(on: kind).category : category
     }
 }
 

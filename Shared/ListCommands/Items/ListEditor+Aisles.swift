@@ -5,11 +5,7 @@ internal import ReplicaCore
 
 extension ListEditor {
     /// Guesses the aisle of each draft that has no category. An empty category means none.
-    ///
-    /// - Parameter wishes: those of the list, if they are not yet stored as they will be.
-    func withAisles(_ given: [ItemDraft], in list: DocumentID, beside wishes: [Wish]? = nil)
-        -> [ItemDraft]
-    {
+    func withAisles(_ given: [ItemDraft], in list: DocumentID) -> [ItemDraft] {
         var drafts = given
         let unsorted = drafts.indices.filter { drafts[$0].category.isNil }
         for index in drafts.indices where drafts[index].category?.isEmpty == true {
@@ -18,15 +14,13 @@ extension ListEditor {
         guard !unsorted.isEmpty, kind(of: list).has(.products) else { return drafts }
 
         let things = unsorted.map { drafts[$0].thing }
-        let listed =
-            wishes
-            ?? store.wishesForGuessing(things, in: list).filter {
-                !moves.contains(ItemAddress(list, $0.id)) || item($0.id, in: list) != nil
-            }
+        let listed = store.wishesForGuessing(things, in: list).filter {
+            !moves.contains(ItemAddress(list, $0.id)) || item($0.id, in: list) != nil
+        }
         let sorted = Aisles.sorting(
             unsorted.map { drafts[$0] }, beside: listed,
             knowing: store.products(for: things, in: list), kind: kind(of: list)
-        ) { store.categoryOnOtherLists(of: $0, besides: list) }
+        ) { store.categoryOnOtherLists(of: $0) }
         for (index, draft) in zip(unsorted, sorted) { drafts[index] = draft }
         return drafts
     }

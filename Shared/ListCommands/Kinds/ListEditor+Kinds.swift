@@ -17,7 +17,11 @@ extension ListEditor {
         // A list without a kind shows every category as it is.
         guard new != old, new != .unspecified else { return }
         if old == .unspecified, new == .shopping { return convertLateItems(of: list) }
-        convert(wishes(in: list), in: list) { _ in old }
+        convert(wishes(in: list), in: list) { wish in
+            // What was added before the list became a recipe is none of its ingredients.
+            let written = item(wish.id, in: list)?.shown.unconvertedKind
+            return old == .recipe && wish.arrived == 0 ? written ?? old : old
+        }
     }
 
     /// Converts the items of a shopping list whose authors took it for a list with sections. The other
@@ -27,20 +31,14 @@ extension ListEditor {
         // A store's index of items does not know what this transaction has merged.
         let ids = store.ids(of: .items, in: list)
         guard ids.contains(where: { item($0, in: list)?.mayNeedConversion == true }) else { return }
-        convert(wishes(ids, in: list), in: list) { wish in
-            let source = item(wish.id, in: list)?.unconvertedKind
-            // An ingredient that was moved here is not for a recipe with this list's name.
-            return source == .recipe && wish.arrived > 0 ? .packing : source
-        }
+        convert(wishes(ids, in: list), in: list) { item($0.id, in: list)?.shown.unconvertedKind }
     }
 
     /// - Parameter source: the kind that a wish comes from, or nil to leave it.
     private func convert(_ wishes: [Wish], in list: DocumentID, from source: (Wish) -> ListKind?) {
         let edits = KindConversion.edits(
-            of: wishes, from: source, to: kind(of: list), named: name(of: list)
-        ) { drafts, listed in
-            withAisles(drafts, in: list, beside: listed)
-        }
+            of: wishes, from: source, to: kind(of: list), named: name(of: list),
+            knowing: store.products(for: nil, in: list))
         for edit in edits where store.accepts(optional: edit) {
             writeConversion(edit.changes ?? [], to: edit.key, in: list)
         }
@@ -49,7 +47,7 @@ extension ListEditor {
     private func writeConversion(_ changes: [FieldChange], to key: EntryKey, in list: DocumentID) {
         guard !changes.isEmpty, let entry = store.entry(key, in: list) else { return }
         var write = EntryWrite(list: list, key: key, intent: .change(changes))
-        write.convertedDots = entry.editedDots
+        write.conversion = ConversionRecord(of: entry)
         perform(write)
     }
 
@@ -89,7 +87,9 @@ extension ListEditor {
                 let seen = change.replaced.union(replaced[key.id] ?? Context())
                 replaced[key.id] = seen
                 guard change.versions.isEmpty, let entry = item(key.id, in: list) else { continue }
-                if entry.isOnlyConverted, entry.editedDots.isSubset(of: seen), isRepairable(list) {
+                let hasNoNewEdit =
+                    entry.isOnlyConverted && ConversionRecord(of: entry).isKnown(from: seen)
+                if hasNoNewEdit, isRepairable(list) {
                     write(.remove, to: key, in: list)
                 }
             }

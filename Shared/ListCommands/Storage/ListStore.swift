@@ -35,7 +35,7 @@ package protocol ListStore {
 
     /// The category that the person's other lists have for a thing, or empty if it is to have none. Only
     /// the app's store has an index for this. The others answer nil.
-    mutating func categoryOnOtherLists(of thing: Text, besides list: DocumentID) -> Text?
+    mutating func categoryOnOtherLists(of thing: Text) -> Text?
 
     /// Makes one operation. Nil if the document does not take it.
     mutating func perform(_ write: EntryWrite) -> (key: EntryKey, dot: Dot)?
@@ -52,7 +52,7 @@ extension ListStore {
         Products(ids.compactMap { Product($0, entry(EntryKey(.products, $0), in: list)) })
     }
 
-    package func categoryOnOtherLists(of thing: Text, besides list: DocumentID) -> Text? { nil }
+    package func categoryOnOtherLists(of thing: Text) -> Text? { nil }
 
     package func accepts(optional edit: EntryEdit) -> Bool { true }
 }
@@ -67,8 +67,8 @@ package struct EntryWrite {
     package var intent: Intent
     /// The positions between which the item is placed.
     var gap: Gap?
-    /// For a conversion: the entry's `editedDots`.
-    var convertedDots: Context?
+    /// Set if it only converts an item to another kind of list.
+    var conversion: ConversionRecord?
 
     package func resolved(with dot: Dot) -> (key: EntryKey, intent: Intent) {
         let key = key ?? EntryKey(.items, EntryID(dot: dot))
@@ -76,9 +76,7 @@ package struct EntryWrite {
         if let gap {
             changes.append(.set(.position, .bytes(Position.between(gap.left, gap.right, dot: dot))))
         }
-        if let convertedDots {
-            changes.append(.set(.converted, .bytes(convertedDots.union(Context(dot)).encoded())))
-        }
+        if let conversion { changes.append(conversion.change(with: dot)) }
         return (key, .change(changes))
     }
 }

@@ -1,5 +1,6 @@
 package import ItemRules
 package import ListCRDT
+internal import ListCommands
 internal import PlainText
 package import ReplicaCore
 package import Ring
@@ -10,10 +11,23 @@ package import Ring
 package struct RevertPlan {
     package struct Step {
         package let key: EntryKey
-        package fileprivate(set) var intent: Intent
+        fileprivate(set) var intent: Intent
         /// The entry as it is, or as it was before its removal.
         let last: Entry
         let isRestoring: Bool
+
+        /// Whether it writes only what a change of the list's kind does.
+        private var isConversion: Bool {
+            guard key.collection == .items, let result, !isRestoring else { return false }
+            return result.shown.differing(from: last.shown).allSatisfy(
+                KindConversion.fields.contains)
+        }
+
+        /// What the operation with this dot does.
+        package func intent(with dot: Dot) -> Intent {
+            guard isConversion, case .change(let changes) = intent else { return intent }
+            return .change(changes + [ConversionRecord(of: last).change(with: dot)])
+        }
 
         /// Devices would take a restored item for a late edit of one that has left, so these go.
         package var outdatedRecords: [EntryKey] {
@@ -74,28 +88,28 @@ package struct RevertPlan {
                     Step(key: key, intent: intent, last: past.last, isRestoring: now == nil))
             }
         }
-        if let change = log.firstIndex(where: { $0.key == .head && isReverted($0) }) {
-            let arrived = log[change...].filter { $0.delta.replaced.isEmpty }.map(\.key)
-            convert(Set(arrived).subtracting(log[..<change].map(\.key)), of: list)
-        }
+        let change = log.firstIndex { $0.key == .head && isReverted($0) } ?? log.endIndex
+        let arrived = log[change...].filter { $0.delta.replaced.isEmpty }.map(\.key)
+        convert(Set(arrived).subtracting(log[..<change].map(\.key)), of: list)
         steps = steps.filter(\.intent.removes) + steps.filter { !$0.intent.removes }
     }
 
     /// If the list gets back another kind, the items that have come since and stay are carried over to it.
+    /// So are those that get back a section on what is now a shopping list.
     private mutating func convert(_ newcomers: Set<EntryKey>, of list: Document) {
-        guard steps.contains(where: { $0.key == .head }) else { return }
         let result = applied(to: list)
         let kind = result.listKind
-        guard kind != list.listKind, kind != .unspecified else { return }
+        guard !steps.isEmpty, kind != .unspecified else { return }
 
-        let name = Text(result.entries[.head]?.shown[.name]?.text ?? "")
-        let edits = KindConversion.edits(
-            of: result.list.items.map(Wish.init),
-            from: { newcomers.contains(EntryKey(.items, $0.id)) ? list.listKind : nil }, to: kind,
-            named: name
-        ) { drafts, listed in
-            Aisles.sorting(drafts, beside: listed, knowing: Products(of: result), kind: kind)
+        func source(of wish: Wish) -> ListKind? {
+            let key = EntryKey(.items, wish.id)
+            if newcomers.contains(key), kind != list.listKind { return list.listKind }
+            return kind == .shopping ? result.entries[key]?.shown.unconvertedKind : nil
         }
+        let edits = KindConversion.edits(
+            of: result.list.items.map(Wish.init), from: source, to: kind,
+            named: Text(result.entries[.head]?.shown[.name]?.text ?? ""),
+            knowing: Products(of: result))
 
         let places = Dictionary(uniqueKeysWithValues: steps.enumerated().map { ($1.key, $0) })
         for edit in edits {
@@ -172,6 +186,9 @@ package struct RevertPlan {
         for field in fields where field != .quantity {
             changes.append(
                 .set(field, wanted[field] ?? (last[field] == .bool(true) ? .bool(false) : .null)))
+        }
+        if fields.contains(.category), let kind = wanted.unconvertedKind {
+            changes.append(.text(.writtenFor, kind.name))
         }
         let hasOutdatedMark = !isGuessed && wanted[.guessedCategory] != nil
         if hasOutdatedMark, fields.contains(.guessedCategory) {

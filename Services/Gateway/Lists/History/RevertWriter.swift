@@ -85,7 +85,9 @@ struct RevertWriter {
             // Somebody has removed or restored it since the plan was made.
             guard step.isRestoring == (edit.document.entries[step.key] == nil) else { continue }
             edit.observe(step.last.shown.latestStamp)
-            edit.operate(step.key) { $0.perform(step.intent, on: step.key, dot: $1, stamp: $2) }
+            edit.operate(step.key) {
+                $0.perform(step.intent(with: $1), on: step.key, dot: $1, stamp: $2)
+            }
             for record in step.outdatedRecords where edit.document.entries[record] != nil {
                 edit.remove(record)
             }

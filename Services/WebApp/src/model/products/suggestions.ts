@@ -88,8 +88,8 @@ export function sources(library: Library, list: ID, name: string): ID[] {
 }
 
 /** Empty if the thing is to have none, and null if nobody has said. */
-export const categoryOnOtherLists = (library: Library, list: ID, thing: string): string | null =>
-    everywhere(library).get(thing)?.find((known) => known.list !== list && known.category !== null)?.category ?? null;
+export const categoryOnOtherLists = (library: Library, thing: string): string | null =>
+    everywhere(library).get(thing)?.find(({ category }) => category !== null)?.category ?? null;
 
 /** The categories that items of these names get on the list if none is given. */
 export function categoriesOf(library: Library, list: ID, names: readonly string[]): (string | null)[] {
@@ -97,7 +97,7 @@ export function categoriesOf(library: Library, list: ID, names: readonly string[
     if (!traitsOf({ kind }).products || names.length === 0) return names.map(() => null);
     const things = names.map(thingOf);
     const products = things.map((thing) => library.products(list).of(thing)?.category ?? null);
-    const elsewhere = things.map((thing) => categoryOnOtherLists(library, list, thing));
+    const elsewhere = things.map((thing) => categoryOnOtherLists(library, thing));
     return groceries.get().categories(names, wishesForGuessing(library, list, things), kind, { products, elsewhere });
 }
 

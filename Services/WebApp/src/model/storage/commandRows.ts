@@ -31,7 +31,7 @@ export async function runCommands(writer: ReplicaWriter, commands: readonly Comm
         const list = query.hex(16);
         const key = readKey(query);
         if (kind === queries.moves) return moves;
-        if (kind === queries.categoryOnOtherLists) return writeJSON(categoryOnOtherLists(writer.library, list, JSON.parse(query.string())));
+        if (kind === queries.categoryOnOtherLists) return writeJSON(categoryOnOtherLists(writer.library, JSON.parse(query.string())));
         return rowsOf(list).answer(kind, key, query);
     };
     let outcome: Outcome;
