@@ -212,6 +212,10 @@ struct RevertAcrossListsTests {
             }
             #expect(try await home.send("PATCH", 0, "", ["kind": "shopping"]).status == 200)
             #expect(try home.items(0).count { $0.category == nil && $0.section == "Mia" } == 1_200)
+
+            let changes =
+                try await home.send("GET", 0, "/history").json["changes"] as? [[String: Any]]
+            #expect(changes?.contains { $0["field"] as? String == "kind" } == true)
         }
     }
 }

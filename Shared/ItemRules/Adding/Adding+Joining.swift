@@ -78,10 +78,11 @@ extension Adding {
     /// Lines from several sections of a template ask for their sum if they belong to one listed row.
     mutating func includingEarlierLines(_ line: ItemDraft, for openRows: [Int]) -> ItemDraft {
         guard line.isFromTemplate, let amount = line.said.amount else { return line }
-        let listed = openRows.filter(table.isMeasured).map { table.rows[$0] }.first { row in
+        let rows = openRows.map { table.rows[$0] }.filter { row in
             !row.id.isPlaceholder && row.isJoined(by: line) && row.sum(like: .init(amount)) != nil
         }
-        guard let listed else { return line }
+        let inSameCategory = rows.first { $0.details.category.words == line.category.words }
+        guard let listed = inSameCategory ?? rows.first else { return line }
         var asked = line
         if let earlier = templateLines[listed.id]?.said.amount.map({ ItemRow.Sum($0) }) {
             var sum = ItemRow.Sum(amount)

@@ -100,7 +100,9 @@ package struct Transfer: Sendable {
             restored.aisle = was.aisle
         }
         let hasGuessForNewName = restored.isCategoryGuessed && wish.draft.thing != was.thing
-        if hasGuessForNewName || restored.needsAisle { restored.category = wish.draft.category }
+        if hasGuessForNewName || restored.needsAisle {
+            restored.category = wish.draft.isCategoryGuessed ? wish.draft.category : nil
+        }
         restored.recipe = was.recipe
         restored.isPasted = was.isPasted
 

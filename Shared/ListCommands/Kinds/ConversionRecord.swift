@@ -22,7 +22,7 @@ package struct ConversionRecord {
     }
 
     /// Nil unless a conversion has made the version. Later edits and moves keep the field.
-    init?(_ version: Version) {
+    package init?(_ version: Version) {
         guard let mark = version.fields.register(.converted),
             mark.stamp == version.fields.latestStamp
         else { return nil }

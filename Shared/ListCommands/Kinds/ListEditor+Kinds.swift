@@ -19,8 +19,10 @@ extension ListEditor {
         if old == .unspecified, new == .shopping { return convertLateItems(of: list) }
         convert(wishes(in: list), in: list) { wish in
             // What was added before the list became a recipe is none of its ingredients.
-            let written = item(wish.id, in: list)?.shown.unconvertedKind
-            return old == .recipe && wish.arrived == 0 ? written ?? old : old
+            guard old == .recipe, wish.arrived == 0,
+                let written = item(wish.id, in: list)?.shown[.writtenFor]?.text
+            else { return old }
+            return ListKind(named: written)
         }
     }
 

@@ -70,6 +70,17 @@ struct KindLawTests {
         #expect(try story.ending() == wanted, "\(story.steps)")
     }
 
+    @Test("A revert keeps an item that was moved back while a late edit had revived it")
+    func movedBack() throws {
+        let story = Story(
+            [
+                .act(0, .addSix), .act(1, .addSix), .act(1, .rename), .meet,
+                .act(2, .repeatDaily, row: 1), .act(1, .minus), .act(0, .move), .sync(0),
+                .act(1, .move), .act(1, .undo), .sync(2), .act(1, .revert, row: 2),
+            ], clocks: [1054, 1048, 1052], kinds: [.packing, .packing])
+        #expect(try story.ending().count { $0.contains("eggs") } == 1, "\(story.steps)")
+    }
+
     @Test("An exemption's bound leaves room for chance, but not for a tenth more")
     func bounds() {
         let exemption = Exemption.editRacesRemoval

@@ -6,10 +6,10 @@ package enum Exemption: Int, CaseIterable, Sendable {
     /// How many of 100,000 long histories may need it. A run with more fails.
     package var bound: Int {
         switch self {
-        case .editRacesRemoval: 9_000
-        case .removalIsAmbiguous: 2_500
-        case .removalRacesRepair: 250
-        case .lostConflict, .undoUncoversAmount: 80
+        case .editRacesRemoval: 8_000
+        case .removalIsAmbiguous: 2_000
+        case .removalRacesRepair: 60
+        case .lostConflict, .undoUncoversAmount: 40
         case .tickLosesToUntick: 5
         }
     }

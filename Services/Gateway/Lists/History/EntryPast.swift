@@ -53,6 +53,9 @@ struct EntryPast {
         if entry.isVisible, changed.contains(where: { $0 != .position && !$0.isBookkeeping }) {
             isWanted = true
         }
+        // The list that it has come from no longer has it.
+        let hasArrived = after.register(.arrived)?.stamp != before.register(.arrived)?.stamp
+        if entry.isVisible, hasArrived { isWanted = true }
         guard !values.isEmpty else { return values = isWanted ? after : values }
 
         let stamp = Stamp(time: .max, replica: ReplicaID(rawValue: 0))

@@ -4,6 +4,7 @@ package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
+internal import ListCommands
 internal import Ring
 
 /// The route `/v1/lists/{list}/history`: who changed what, newest first.
@@ -13,6 +14,8 @@ package struct HistoryRoutes: Sendable {
         /// Set if older changes are no longer known.
         @Nullable var knownSince: String?
     }
+
+    private static let conversionBytesMax = 8 << 20
 
     let handler: ListHandler
 
@@ -42,10 +45,41 @@ package struct HistoryRoutes: Sendable {
             trace: caller.trace)
         let reading = try DocumentReading(result, .list)
         _ = try Require.role(of: caller, in: reading)
-        let changes = ChangeHistory(result.operations, reading.document).changes(of: subject)
+        let operations = try await readPastConversions(result, of: list, for: caller)
+        let changes = ChangeHistory(operations, reading.document).changes(of: subject)
         let since = result.knownSinceMilliseconds
         return Answer(
             changes: Array(changes.prefix(limit)), knownSince: since > 0 ? timeText(since) : nil)
+    }
+
+    /// A change of kind makes an operation for each item, and people are told of none. So these do not count
+    /// towards the length of the history.
+    private func readPastConversions(_ first: ReadResult, of list: DocumentID, for caller: Caller)
+        async throws -> [LoggedOperation]
+    {
+        var operations = first.operations
+        var page = first.operations
+        var unread = first.context
+        var toldCount = 0
+        var bytes = 0
+        while true {
+            let conversionCount = page.count {
+                $0.delta.versions.contains { ConversionRecord($0) != nil }
+            }
+            toldCount += page.count - conversionCount
+            unread.subtract(WritePayload(kind: .list, operations: page).dots)
+            let isEnough = toldCount >= ReadPayload.historyMax || bytes >= Self.conversionBytesMax
+            guard conversionCount > 0, !unread.isEmpty, !isEnough else { break }
+
+            let result = await handler.library.ring.read(
+                list, ReadPayload(.list, .log(unread)), trace: caller.trace)
+            guard result.status == .found else { throw APIError.notConfirmed }
+            page = result.operations
+            operations += page
+            bytes += page.reduce(0) { $0 + $1.encodedDelta.count }
+        }
+        handler.library.rates.charge(caller.rated, bytes: bytes)
+        return operations
     }
 }
 
