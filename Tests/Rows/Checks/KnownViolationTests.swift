@@ -90,6 +90,72 @@ struct KnownViolationTests {
                 ], clocks: [1000, 1047, 1035], kinds: [.tasks, .shopping]),
             "law 8: a wish is on both lists"
         ),
+        (
+            Story(
+                [
+                    .act(2, .addPlain), .act(1, .changeKind), .act(2, .addPlain), .sync(1),
+                    .sync(2), .act(2, .undo, row: 2),
+                ], clocks: [1048, 1004, 1047], kinds: [.packing, .recipe]),
+            "law 4: a step is not taken back"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addPlain), .act(0, .move), .act(0, .remove), .act(0, .changeKind),
+                    .meet,
+                ], clocks: [1058, 1009, 1041], kinds: [.packing, .shopping]),
+            "law 3: a removed wish is back"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(0, .tick), .meet, .act(2, .move), .act(2, .rename),
+                    .act(2, .clear), .act(1, .move), .act(2, .revert), .sync(1),
+                ], clocks: [1009, 1043, 1017], kinds: [.packing, .tasks]),
+            "law 1: a name, note or repetition is lost"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .useTemplate), .sync(0), .act(0, .useTemplate), .sync(1), .sync(0),
+                    .act(1, .repeatDaily), .fetch, .act(1, .tick), .sync(1), .call(.repeatDaily),
+                ], clocks: [1026, 1045, 1001], kinds: [.none, .none]),
+            "law 1: a request has written what its sender did not change"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(1, .addSix), .meet, .fetch, .call(.note),
+                    .act(0, .repeatDaily), .sync(1), .act(1, .take), .call(.remove), .meet,
+                    .call(.note),
+                ], clocks: [1013, 1001, 1041], kinds: [.packing, .tasks]), "law 1: a note is lost"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .meet, .fetch, .request(.addSix), .request(.rename), .fetch,
+                    .request(.tick, row: 1, sendsETag: true), .request(.addPlain),
+                    .request(.remove, row: 1),
+                ], clocks: [1042, 1037, 1010], kinds: [.packing, .shopping]),
+            "law 1: a request is refused"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(0, .rename), .act(0, .rename), .meet,
+                    .act(1, .repeatDaily), .act(0, .rename), .act(0, .tick), .sync(0),
+                    .act(1, .tick), .sync(1), .request(.addPlain),
+                ], clocks: [1044, 1042, 1025], kinds: [.packing, .shopping]),
+            "law 1: a request has failed: unknownVersion"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addPlain), .meet, .act(1, .note), .act(0, .move), .sync(0),
+                    .act(0, .remove), .meet, .act(1, .undo), .act(1, .revert, row: 3),
+                ], clocks: [1054, 1049, 1035], kinds: [.tasks, .tasks]),
+            "law 8: a revert has put a wish on both lists"
+        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)
