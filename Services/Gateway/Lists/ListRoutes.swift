@@ -161,8 +161,9 @@ package struct ListRoutes: Sendable {
         let checked = try name.map { try Require.name($0, of: "a list") }
         // Another kind may change every item.
         let what: ReadPayload.What = settings?.hasKind == true ? .whole : .access
-        var unfinished: ListKind?
-        _ = try await handler.edit(list, at: .head, reading: what, by: caller) { edit in
+        var isFinished = false
+        func change(_ edit: inout DocumentEdit) throws {
+            isFinished = true
             let head = edit.document.entries[.head]?.shown
             var changes: [FieldChange] = []
             if let trashed, trashed != (head?[.trashed]?.truth ?? false) {
@@ -183,28 +184,19 @@ package struct ListRoutes: Sendable {
                     to: ListSettings(head: edit.document.entries[.head]))
             }
             guard !changes.isEmpty else { return }
-            let kind = edit.document.listKind
-            try edit.run(.changeSettings(changes), by: caller.user)
-            if edit.isFull { unfinished = kind }
+            for case .set(.kind, let name) in changes {
+                try edit.run(.convertItems(to: ListKind(named: name.text)), by: caller.user)
+            }
+            isFinished = !edit.isFull
+            if isFinished { try edit.run(.changeSettings(changes), by: caller.user) }
         }
-        if let unfinished { try await convertItems(of: list, from: unfinished, by: caller) }
+        // One write holds only a part of a long list's conversion.
+        for _ in 0...(ListLimits.items / ListLimits.operationsInPush) where !isFinished {
+            _ = try await handler.edit(list, at: .head, reading: what, by: caller, change)
+        }
+        guard isFinished else { throw APIError.notConfirmed }
         if name != nil {
             try await handler.shelves.keep(caller.user, list, username: caller.username, by: caller)
-        }
-    }
-
-    /// One write holds only a part of a long list.
-    private func convertItems(of list: DocumentID, from kind: ListKind, by caller: Caller)
-        async throws
-    {
-        for _ in 0..<(ListLimits.items / ListLimits.operationsInPush) {
-            var isFinished = false
-            _ = try await handler.edit(list, at: .head, reading: .whole, by: caller) { edit in
-                try Require.editor(caller, in: edit.reading)
-                try edit.run(.convertItems(from: kind), by: caller.user)
-                isFinished = !edit.isFull
-            }
-            if isFinished { return }
         }
     }
 

@@ -93,7 +93,8 @@ package struct Transfer: Sendable {
         let was = earlier.draft
         let arrived = Transfer(from: target, to: source).carried(earlier)
         var restored = conversion.carry(wish.draft)
-        if wish.draft.chosenCategory == arrived.chosenCategory {
+        let category = wish.draft.shown(on: source.kind).chosenCategory
+        if category == arrived.shown(on: source.kind).chosenCategory {
             restored.category = was.category
             restored.isCategoryGuessed = was.isCategoryGuessed
             restored.section = was.section

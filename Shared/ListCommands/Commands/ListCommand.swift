@@ -38,8 +38,8 @@ package enum ListCommand: Sendable {
     case renameList(String, shelf: DocumentID)
     /// Changes fields of the list's head. With another kind, its items are carried over to that.
     case changeSettings([FieldChange])
-    /// Goes on with that, for a host whose transactions do not hold all items of a list.
-    case convertItems(from: ListKind)
+    /// Only carries the items over, ahead of that, for a host whose transactions do not hold all items of a list.
+    case convertItems(to: ListKind)
 
     // MARK: Shops and products
 

@@ -29,7 +29,7 @@ extension ListEditor {
         case .createList(let new): createList(list, as: new)
         case .renameList(let name, let shelf): renameList(list, to: name, shelf: shelf)
         case .changeSettings(let changes): changeSettings(of: list, changes)
-        case .convertItems(let kind): convertItems(of: list, from: kind)
+        case .convertItems(let kind): convertItems(of: list, to: kind)
 
         case .addShop(let name, let model):
             return ListCommandResult(created: [try addShop(named: name, like: model, to: list)])

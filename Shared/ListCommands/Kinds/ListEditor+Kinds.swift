@@ -5,19 +5,21 @@ internal import ReplicaCore
 
 /// A change of a list's kind, its undo, and the edits that race it.
 extension ListEditor {
+    /// The items come first. A long list reaches other devices in parts, and they would convert the rest too.
     func changeSettings(of list: DocumentID, _ changes: [FieldChange]) {
-        let old = kind(of: list)
+        for case .set(.kind, let name) in changes {
+            convertItems(of: list, to: ListKind(named: name.text))
+        }
         write(.change(changes), to: .head, in: list)
-        convertItems(of: list, from: old)
     }
 
     /// A store may refuse some of the writes for lack of room. A second call then goes on with those.
-    func convertItems(of list: DocumentID, from old: ListKind) {
-        let new = kind(of: list)
+    func convertItems(of list: DocumentID, to new: ListKind) {
+        let old = kind(of: list)
         // A list without a kind shows every category as it is.
         guard new != old, new != .unspecified else { return }
-        if old == .unspecified, new == .shopping { return convertLateItems(of: list) }
-        convert(wishes(in: list), in: list) { wish in
+        if old == .unspecified, new == .shopping { return convertSections(of: list) }
+        convert(wishes(in: list), in: list, to: new) { wish in
             // What was added before the list became a recipe is none of its ingredients.
             guard old == .recipe, wish.arrived == 0,
                 let written = item(wish.id, in: list)?.shown[.writtenFor]?.text
@@ -29,17 +31,24 @@ extension ListEditor {
     /// Converts the items of a shopping list whose authors took it for a list with sections. The other
     /// direction needs no edit; see `ItemDraft.shown(on:)`.
     func convertLateItems(of list: DocumentID) {
-        guard kind(of: list) == .shopping else { return }
+        if kind(of: list) == .shopping { convertSections(of: list) }
+    }
+
+    private func convertSections(of list: DocumentID) {
         // A store's index of items does not know what this transaction has merged.
         let ids = store.ids(of: .items, in: list)
         guard ids.contains(where: { item($0, in: list)?.mayNeedConversion == true }) else { return }
-        convert(wishes(ids, in: list), in: list) { item($0.id, in: list)?.shown.unconvertedKind }
+        convert(wishes(ids, in: list), in: list, to: .shopping) {
+            item($0.id, in: list)?.shown.unconvertedKind
+        }
     }
 
     /// - Parameter source: the kind that a wish comes from, or nil to leave it.
-    private func convert(_ wishes: [Wish], in list: DocumentID, from source: (Wish) -> ListKind?) {
+    private func convert(
+        _ wishes: [Wish], in list: DocumentID, to target: ListKind, from source: (Wish) -> ListKind?
+    ) {
         let edits = KindConversion.edits(
-            of: wishes, from: source, to: kind(of: list), named: name(of: list),
+            of: wishes, from: source, to: target, named: name(of: list),
             knowing: store.products(for: nil, in: list))
         for edit in edits where store.accepts(optional: edit) {
             writeConversion(edit.changes ?? [], to: edit.key, in: list)

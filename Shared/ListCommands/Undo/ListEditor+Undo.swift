@@ -27,8 +27,12 @@ extension ListEditor {
         }
         for list in step.lists {
             let isShelf = store.syncState(of: list)?.standing.kind == .shelf
-            let changes = step.changes.filter { $0.list == list }
+            var changes = step.changes.filter { $0.list == list }
             let oldKind = kind(of: list)
+            // Other devices would convert the sections that they find on a shopping list.
+            if oldKind == .shopping, let head = changes.firstIndex(where: { $0.key == .head }) {
+                revert(changes.remove(at: head))
+            }
             if !isShelf {
                 let items = changes.filter { $0.key.collection == .items }
                 for change in items where change.isConversion { revertConversion(change) }

@@ -45,7 +45,7 @@ struct RevertAnswer: JSONObject {
             } else if step.intent.removes {
                 removed.append(words)
             } else {
-                changed.append(words)
+                changed.insert(words, at: step.key == .head ? 0 : changed.count)
             }
         }
         if let head = plan.steps.first(where: { $0.key == .head }), let result = head.result {

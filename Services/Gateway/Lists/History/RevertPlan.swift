@@ -92,6 +92,10 @@ package struct RevertPlan {
         let arrived = log[change...].filter { $0.delta.replaced.isEmpty }.map(\.key)
         convert(Set(arrived).subtracting(log[..<change].map(\.key)), of: list)
         steps = steps.filter(\.intent.removes) + steps.filter { !$0.intent.removes }
+        // Devices would convert the sections that they find on a shopping list.
+        if list.listKind != .shopping {
+            steps = steps.filter { $0.key != .head } + steps.filter { $0.key == .head }
+        }
     }
 
     /// If the list gets back another kind, the items that have come since and stay are carried over to it.
