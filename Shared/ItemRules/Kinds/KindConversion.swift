@@ -22,7 +22,7 @@ package struct KindConversion: Sendable {
         self.targetName = targetName
     }
 
-    /// An item whose aisle is still to be guessed has `needsAisle`.
+    /// An item whose aisle is still to be guessed has `needsAisle`. A second call changes nothing more.
     package func carry(_ item: ItemDraft) -> ItemDraft {
         var draft = item
         if source.has(.sections), target == .shopping { leaveSection(&draft) }
@@ -30,7 +30,7 @@ package struct KindConversion: Sendable {
         if source == .recipe, target != .recipe {
             // A list that was a recipe for a while still has its shopping, and the ingredients of others.
             let isSameList = sourceName == targetName
-            let wasShopping = item.section.isNil && (item.isCategoryGuessed || !item.aisle.isNil)
+            let wasShopping = !item.aisle.isNil || item.isCategoryGuessed && item.section.isNil
             if isSameList, wasShopping || !item.recipe.isBlank { return draft }
             draft.recipe = (sourceName.nonEmpty ?? "Recipe").string
             draft.isPasted = true
