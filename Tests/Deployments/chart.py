@@ -1,9 +1,10 @@
-"""The Helm chart before a real API server, and its pods under Podman."""
+"""The Helm chart before a real API server and scheduler, and its pods under Podman."""
 
 import json
 import os
 import re
 import subprocess
+from collections import Counter
 
 import pytest
 import yaml
@@ -56,7 +57,8 @@ def shell(tmp_path, start):
 def pod(shell, resource, name):
     spec = json.loads(shell(f"kubectl get {resource} -o json"))["spec"]
     template = spec.get("jobTemplate", {"spec": spec})["spec"]["template"]
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": template["spec"]}
+    metadata = {"name": name, "labels": template["metadata"]["labels"]}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": template["spec"]}
 
 
 def test_the_api_server_accepts_all_of_it(shell):
@@ -87,6 +89,98 @@ def test_the_api_server_accepts_all_of_it(shell):
         shell(create, json.dumps(careless))
     shell(resume)
     assert shell(replicas) == "1 2 0 2 6 2"
+
+
+def add_node(shell, name, zone, cores):
+    labels = {"kubernetes.io/hostname": name}
+    if zone:
+        labels["topology.kubernetes.io/zone"] = zone
+    node = {
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": name, "labels": labels},
+        "status": {"capacity": {"cpu": cores, "memory": f"{cores}Gi", "pods": 110}},
+    }
+    shell("kubectl create -f -", json.dumps(node))
+    shell(f"kubectl taint node {name} node.kubernetes.io/not-ready-")
+
+
+def schedule(shell, resource, name):
+    """Creates one of a resource's pods, and returns the node that the scheduler chooses."""
+    shell("kubectl create -f -", json.dumps(pod(shell, resource, name)))
+    read_node = f"kubectl get pod {name} -o jsonpath={{.spec.nodeName}}"
+    return eventually(lambda: shell(read_node), f"{name} has a node", 60)
+
+
+@pytest.mark.parametrize(
+    "zones",
+    [
+        pytest.param([None, None, None], id="no-zones"),
+        pytest.param(["a", "a", "a"], id="one-zone"),
+        pytest.param(["a", "a", "b", "b", "c", "c"], id="three-zones"),
+        pytest.param([None, "a", "b"], id="one-node-without-a-zone"),
+        pytest.param([None], id="one-node"),
+    ],
+)
+def test_pods_spread_over_nodes_and_zones(shell, start, zones):
+    zone_of = {f"node-{index}": zone for index, zone in enumerate(zones)}
+    for index, (node, zone) in enumerate(zone_of.items()):
+        # Without spreading, the scheduler would put every pod on the two large nodes.
+        add_node(shell, node, zone, cores=64 if index < 2 else 1)
+    start("kube-scheduler", "--kubeconfig=config", "--leader-elect=false", "--secure-port=0")
+
+    chosen = [schedule(shell, "deploy/larder-storage-replica", f"pod-{n}") for n in range(6)]
+    assert set(chosen[: len(zones)]) == set(zone_of)
+    assert {zone_of[node] for node in chosen[:3]} == set(zones)
+    assert Counter(chosen) == dict.fromkeys(zone_of, len(chosen) // len(zones))
+
+
+def gateway_resources(shell, values, options=""):
+    """Renders the chart, and returns the gateway's resources by kind."""
+    rendered = yaml.safe_load_all(
+        shell(f"helm template larder compose/helm -f - {options}", values)
+    )
+    return {each["kind"]: each for each in rendered if each["metadata"]["name"] == "larder-gateway"}
+
+
+def public_url(resources):
+    [container] = resources["Deployment"]["spec"]["template"]["spec"]["containers"]
+    return {each["name"]: each.get("value") for each in container["env"]}.get("LARDER_PUBLIC_URL")
+
+
+def test_an_ingress_or_a_route_leads_to_the_gateways(shell):
+    ingress_values = documented(PAGE, "ingress:")
+    # After `helm upgrade --reuse-values`, the values may have no httpRoute at all.
+    for options in "", "--set httpRoute=null":
+        resources = gateway_resources(shell, ingress_values, options)
+        assert "HTTPRoute" not in resources
+        assert resources["Ingress"]["spec"]["ingressClassName"] == "traefik"
+        annotations = resources["Ingress"]["metadata"]["annotations"]
+        assert annotations["nginx.ingress.kubernetes.io/proxy-body-size"] == "16m"
+        assert resources["Service"]["spec"]["ports"] == [{"name": "http", "port": 8080}]
+        assert public_url(resources) == "https://lists.example.org"
+
+    def with_route(options=""):
+        return gateway_resources(shell, documented(PAGE, "httpRoute:"), options)
+
+    resources = with_route()
+    assert "Ingress" not in resources
+    assert resources["HTTPRoute"]["spec"]["hostnames"] == ["lists.example.org"]
+    [rule] = resources["HTTPRoute"]["spec"]["rules"]
+    [port] = resources["Service"]["spec"]["ports"]
+    assert rule["backendRefs"] == [{"name": "larder-gateway", "port": port["port"]}]
+    assert rule["timeouts"] == {"request": "0s"}
+    assert port["appProtocol"] == "kubernetes.io/ws"
+    assert public_url(resources) == "https://lists.example.org"
+
+    assert public_url(with_route("--set httpRoute.https=false")) is None
+    both = with_route("--set ingress.host=old.example.org,ingress.tlsSecret=old")
+    assert public_url(both) == "https://old.example.org"
+    [rule] = with_route("--set httpRoute.timeout=")["HTTPRoute"]["spec"]["rules"]
+    assert "timeouts" not in rule
+    for name, mistake in ("parentRefs", "null"), ("timeout", "120"), ("hostname", "example.org"):
+        with pytest.raises(AssertionError, match=name):
+            with_route(f"--set httpRoute.{name}={mistake}")
 
 
 @pytest.fixture

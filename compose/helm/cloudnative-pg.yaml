@@ -1,11 +1,19 @@
 # A Postgres for each zone, whose Secrets are those that values.yaml expects. Larder replicates, so
-# each has one instance, and they keep to different nodes.
+# each has one instance, and they keep to different nodes. This needs three nodes; README.md says
+# what to change for fewer.
+#
+# Set CLUSTERS_ROLLOUT_DELAY in the operator's configuration, as README.md shows. Otherwise an
+# upgrade of the operator restarts all three together, and Larder needs two.
+#
+# smartShutdownTimeout is 0 because Larder keeps its connections open. By default, a stopping
+# Postgres would wait 180 s for them to close, and refuse new ones meanwhile.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata: {name: larder-postgres-z1}
 spec:
   instances: 1
   enablePDB: false
+  smartShutdownTimeout: 0
   storage: {size: 10Gi}
   bootstrap:
     initdb: {database: larder, owner: larder, dataChecksums: true}
@@ -22,6 +30,7 @@ metadata: {name: larder-postgres-z2}
 spec:
   instances: 1
   enablePDB: false
+  smartShutdownTimeout: 0
   storage: {size: 10Gi}
   bootstrap:
     initdb: {database: larder, owner: larder, dataChecksums: true}
@@ -38,6 +47,7 @@ metadata: {name: larder-postgres-z3}
 spec:
   instances: 1
   enablePDB: false
+  smartShutdownTimeout: 0
   storage: {size: 10Gi}
   bootstrap:
     initdb: {database: larder, owner: larder, dataChecksums: true}

@@ -56,9 +56,22 @@ ingress:
   host: ""
   className: ""
   tlsSecret: ""
+  # These two are for ingress-nginx. Traefik needs none.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 16m
     nginx.ingress.kubernetes.io/proxy-read-timeout: "120"
+
+# For the Gateway API, instead of the Ingress or beside it.
+httpRoute:
+  # No HTTPRoute if empty.
+  host: ""
+  # Listeners of existing Gateways, such as [{name: public, namespace: gateways, sectionName: https}].
+  parentRefs: []
+  # Whether devices use https://HOST, which then is LARDER_PUBLIC_URL.
+  https: true
+  # The time limit of a request. 0s is none, for long polls and WebSockets; "" leaves it to the controller.
+  timeout: 0s
+  annotations: {}
 
 networkPolicy:
   enabled: true

@@ -23,6 +23,8 @@ labels: {{- include "larder.labels" . | nindent 2 }}
 {{- $env = merge $env (dict "LARDER_LISTEN" "0.0.0.0:8080" "LARDER_WEB_ROOT" "/opt/larder/webapp" "LARDER_SIGNING_KEY" "/keys/signing-key.pem") }}
 {{- if and $values.ingress.host $values.ingress.tlsSecret }}
 {{- $env = set $env "LARDER_PUBLIC_URL" (print "https://" $values.ingress.host) }}
+{{- else if and ($values.httpRoute).host ($values.httpRoute).https }}
+{{- $env = set $env "LARDER_PUBLIC_URL" (print "https://" $values.httpRoute.host) }}
 {{- end }}
 {{- else if eq $role "bridge" }}
 {{- $env = merge $env (dict "LARDER_LIVE_LISTEN" "0.0.0.0:8081" "LARDER_CHANGES_BIND" "tcp://0.0.0.0:7070" "LARDER_VERIFYING_KEY" "/keys/signing-key.pem.pub") }}

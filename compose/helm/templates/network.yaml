@@ -5,7 +5,12 @@ metadata: {{- include "larder.metadata" $gateway | nindent 2 }}
 spec:
   selector: {{- include "larder.labels" $gateway | nindent 4 }}
   ports:
-    - {name: http, port: 8080}
+    - name: http
+      port: 8080
+      {{- if (.Values.httpRoute).host }}
+      # Some Gateway API controllers pass WebSockets only to a port that asks for them.
+      appProtocol: kubernetes.io/ws
+      {{- end }}
 {{- with .Values.ingress }}
 {{- if .host }}
 ---
@@ -30,6 +35,30 @@ spec:
             pathType: Prefix
             backend:
               service: {name: {{ $.Release.Name }}-gateway, port: {name: http}}
+{{- end }}
+{{- end }}
+{{- with .Values.httpRoute }}
+{{- if .host }}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {{- include "larder.metadata" $gateway | nindent 2 }}
+  annotations: {{ .annotations | default dict | toJson }}
+spec:
+  parentRefs: {{ toJson .parentRefs }}
+  hostnames: [{{ quote .host }}]
+  rules:
+    - matches:
+        - path: {type: PathPrefix, value: /}
+      # Larder believes these headers from a trusted proxy, so a client's own must not get through.
+      filters:
+        - type: RequestHeaderModifier
+          requestHeaderModifier: {remove: [X-Forwarded-Host, X-Forwarded-Prefix]}
+      backendRefs:
+        - {name: {{ $.Release.Name }}-gateway, port: 8080}
+      {{- with .timeout }}
+      timeouts: {request: {{ quote . }}}
+      {{- end }}
 {{- end }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}

@@ -20,14 +20,25 @@ spec:
     spec:
       # Longer than the preStop hook and LARDER_SHUTDOWN_SECONDS together.
       terminationGracePeriodSeconds: 35
+      # No zone here: the scheduler spreads only over nodes that have the label of every constraint.
       topologySpreadConstraints:
-        {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
-        - topologyKey: {{ . }}
+        - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {{- include "larder.labels" $this | nindent 14 }}
-        {{- end }}
+      # Anti-affinity tolerates a missing label. Its hostname term keeps a node without a zone from
+      # attracting most pods when the other nodes have one.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: {{ . }}
+                labelSelector:
+                  matchLabels: {{- include "larder.labels" $this | nindent 20 }}
+            {{- end }}
       {{- include "larder.pod" $this | nindent 6 }}
           {{- if eq $role "bridge" }}
           command: [sh, -c, "LARDER_CHANGES_ADDRESS=tcp://`hostname -I | cut -d' ' -f1`:7070 exec larderd bridge"]
