@@ -59,8 +59,14 @@ actor Device {
     func setEditing(_ isEditing: Bool) { self.isEditing = isEditing }
     /// A device that rests neither pushes nor reads.
     func setResting(_ isResting: Bool) { self.isResting = isResting }
-    func skewClock(milliseconds: Int) { skewMilliseconds = milliseconds }
     func cutPushes(_ place: Wire.Cut?) { cut = place }
+
+    /// Also edits by that clock at once. Otherwise the answer to an earlier edit may tell the device
+    /// the right time first, and no operation would get a wrong one.
+    func skewClock(milliseconds: Int) {
+        skewMilliseconds = milliseconds
+        addItems()
+    }
 
     // MARK: - State
 
