@@ -36,6 +36,12 @@ package struct FileList: Sendable {
 
     package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
 
+    /// Only our JSON says which aisles were guessed.
+    mutating func markGuessedAisles() {
+        guard settings.kind == .shopping, !isExport else { return }
+        for index in wishes.indices { wishes[index].draft.markUsualAisleAsGuess() }
+    }
+
     /// The categories of a file that names no kind are meant for the kind that the person chooses.
     /// A list without a name will be named after its file.
     mutating func changeKind(to kind: ListKind, fileName: Text) {
@@ -43,9 +49,7 @@ package struct FileList: Sendable {
         settings.kind = kind
         guard old != .unspecified || isExport, old != kind, kind != .unspecified else { return }
         let name = name.map { Text($0) } ?? fileName.cut(atLast: ".")?.head ?? fileName
-        // Only JSON marks its guesses, so other files are read like a list without a kind.
-        let source = old == .shopping && !isExport ? .unspecified : old
-        let conversion = KindConversion(from: source, named: name, to: kind, named: name)
+        let conversion = KindConversion(from: old, named: name, to: kind, named: name)
         let copies = KindConversion.completingAisles(of: drafts.map(conversion.copy)) {
             Aisles.sorting($0, beside: [], kind: kind)
         }

@@ -66,6 +66,7 @@ package struct FileReader: Sendable {
             }
             if lists.isEmpty { throw Remark(.noItems) }
             for index in lists.indices {
+                lists[index].markGuessedAisles()
                 if let kind = options.kind {
                     lists[index].changeKind(to: kind, fileName: Text(name))
                 }

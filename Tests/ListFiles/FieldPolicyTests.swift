@@ -133,6 +133,11 @@ struct FieldPolicyTests {
         }
         let imported = try Self.exportAndImport(wishes, as: .packing, in: format)
         #expect(imported.compactMap(\.category) == ["Market"] && imported.count == 2)
+
+        // The app adds these to a list that exists, and an imported list may change its kind later.
+        let conversion = KindConversion(from: .shopping, named: "Home", to: .packing, named: "Bag")
+        let copies = try Self.exportAndImport(wishes, in: format).map(conversion.copy)
+        #expect(copies.compactMap(\.category) == ["Market"])
     }
 
     @Test("The ingredients of a recipe's CSV are for the name of its file")

@@ -96,13 +96,8 @@ package struct KindConversion: Sendable {
 
     /// A chosen aisle becomes a section, and `shown(on:)` hides a guessed one.
     private func leaveAisle(_ draft: inout ItemDraft) {
-        guard let category = draft.chosenCategory else { return }
-        // A list without a kind does not mark its guesses.
-        if source.has(.guesses), Aisles.isUsual(category, for: draft) {
-            draft.isCategoryGuessed = true
-        } else {
-            draft.aisle = category.string
-        }
+        if source.has(.guesses) { draft.markUsualAisleAsGuess() }
+        if let category = draft.chosenCategory { draft.aisle = category.string }
     }
 }
 
@@ -116,6 +111,12 @@ extension ItemView {
 
 extension ItemDraft {
     package var needsAisle: Bool { isCategoryGuessed && category.isNil }
+
+    /// For an item whose source does not mark guesses: a list without a kind, a task app, and any file but JSON.
+    package mutating func markUsualAisleAsGuess() {
+        guard let category = chosenCategory, Aisles.isUsual(category, for: self) else { return }
+        isCategoryGuessed = true
+    }
 
     /// No other item replaces it when it is ticked, since its section would lack it on the way back.
     package var remembersSection: Bool { !section.isBlank }
