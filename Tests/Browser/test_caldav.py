@@ -154,6 +154,27 @@ def test_a_task_that_its_client_moves_back_is_a_new_item(person, market, dav):
     assert person.item(market, "limes")["id"] != first
 
 
+def test_a_task_that_its_client_moves_is_carried_to_the_other_kind(person):
+    bag = person.create_list("Bag", kind="packing")
+    shop = person.create_list("Shop", kind="shopping")
+    cake = person.create_list("Cake", kind="recipe")
+    for source, text in (bag, "Zoe:\nbananas\nsoap"), (shop, "milk"), (cake, "35 g parmesan"):
+        person.call("POST", f"/lists/{source}/items", {"text": text})
+
+    def move(name, source, target, edit=lambda text: text):
+        tasks = Collection.of(person, source).tasks()
+        file = next(file for file, text in tasks.items() if name in text)
+        assert Collection.of(person, source).ask("DELETE", file)[0] == 204
+        assert Collection.of(person, target).put(file, edit(tasks[file]), If_None_Match="*") == 201
+        return person.item(target, name)
+
+    assert move("bananas", bag, shop)["category"] == "Fruit & vegetables"
+    assert move("milk", shop, bag).get("category") is None
+    assert move("parmesan", cake, shop)["recipe"] == "Cake"
+    chosen = move("soap", bag, shop, lambda text: text.replace(":Zoe", ":Market"))
+    assert chosen["category"] == "Market"
+
+
 def test_a_stale_edit_of_one_amount_leaves_the_other(person, market, dav):
     person.add(market, "flour", target=1, unit="kg")
     spoons = person.add(market, "flour", target=2, unit="tbsp")["id"]

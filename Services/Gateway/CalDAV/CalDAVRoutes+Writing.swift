@@ -24,6 +24,7 @@ extension CalDAVRoutes {
             ? KeyedRequest(
                 key: list.hex + file.string + String(decoding: body, as: UTF8.self), content: [],
                 by: request.caller) : nil
+        let former = wish == nil ? try await formerList(of: todo, in: list, request.caller) : nil
         let edited = try await edit(list, at: wish ?? newID, once: once, request) {
             tasks, editor in
             let collections: [DocumentCollection] = [.items, .moved, .retired]
@@ -33,7 +34,8 @@ extension CalDAVRoutes {
             }
             return try Language.typing(in: .named(request.caller.scope?.language.map { Text($0) }))
             {
-                try tasks.put(todo, as: file, if: request.conditions, now: request.now)
+                try tasks.put(
+                    todo, as: file, if: request.conditions, now: request.now, movedFrom: former)
             }
         }
         guard edited.key.collection == .items else { return .noContent }
@@ -50,6 +52,16 @@ extension CalDAVRoutes {
             return nil
         }
         return .noContent
+    }
+
+    /// The client names it, so it is nil unless the caller may read it.
+    private func formerList(of todo: Todo, in list: DocumentID, _ caller: Caller) async throws
+        -> NewItems.FormerList?
+    {
+        guard let id = todo.formerList(whenPutInto: list), caller.covers(id) else { return nil }
+        let reading = try await handler.library.read(id, .list, .access, trace: caller.trace)
+        guard reading.document.role(of: caller) != nil else { return nil }
+        return NewItems.FormerList(reading.document)
     }
 
     /// Throws unless the caller may edit the list.

@@ -1,7 +1,7 @@
 internal import Crypto
 internal import Foundation
 internal import ItemRules
-internal import ListCRDT
+package import ListCRDT
 internal import PlainText
 
 /// The property X-LARDER-SEEN: the row as it was served. Clients return it with their edits, so
@@ -60,6 +60,12 @@ struct SeenTodo {
 }
 
 extension Todo {
+    /// The other list that has served it. Nil if it has got another category since, which is then meant for `list`.
+    package func formerList(whenPutInto list: DocumentID) -> DocumentID? {
+        guard let seen, seen.list != list else { return nil }
+        return seen.changedParts(of: self).contains(.category) ? nil : seen.list
+    }
+
     /// One for each `SeenTodo.Part`. Clients reorder properties, so the order of `extras` does not count.
     var digests: [Text] {
         let sorted = extras.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }

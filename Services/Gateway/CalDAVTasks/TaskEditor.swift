@@ -19,9 +19,12 @@ package struct TaskEditor<Store: ListStore> {
     }
 
     /// Returns the wish that it has added, if the resource is new.
+    ///
+    /// - Parameter former: the list that `Todo.formerList` names, if the caller may read it.
     @discardableResult
     package func put(
-        _ todo: Todo, as file: Text, if conditions: Preconditions, now: Moment
+        _ todo: Todo, as file: Text, if conditions: Preconditions, now: Moment,
+        movedFrom former: NewItems.FormerList? = nil
     ) throws -> EntryID? {
         let found = try find(file, if: conditions)
         guard tasks.names.wish(uid: todo.uid) == found?.wish else { throw TodoError.uidConflict }
@@ -50,7 +53,9 @@ package struct TaskEditor<Store: ListStore> {
             // A client that moves a task back deletes it from the other list, even if this fails.
             let isFromOtherList = todo.seen != nil && seen == nil
             guard isFromOtherList || !tasks.names.hasLeft(todo.uid) else { throw TodoError.gone }
-            return try add(todo, as: file, now: now)
+            var items = newItems(for: todo, now: now)
+            items.formerList = former
+            return try add(items, for: todo, as: file)
         }
         return nil
     }
@@ -109,8 +114,10 @@ package struct TaskEditor<Store: ListStore> {
         return (found, isWhole || note.contains(rule) ? note : (note + "\nRRULE: " + rule).trimmed)
     }
 
-    private func add(_ todo: Todo, as file: Text, now: Moment) throws(CommandError) -> EntryID {
-        let result = try editor.run(.add(newItems(for: todo, now: now)), on: list)
+    private func add(_ items: NewItems, for todo: Todo, as file: Text) throws(CommandError)
+        -> EntryID
+    {
+        let result = try editor.run(.add(items), on: list)
         let wish = result.created.first ?? result.added[0].item
         // A packed item that is unticked instead takes the new name, so that a repeat finds it.
         let isReopened = result.added[0].outcome == .reopened

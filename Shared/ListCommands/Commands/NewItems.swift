@@ -19,7 +19,19 @@ package struct NewItems: Sendable {
         case ingredients(of: DocumentID, servings: Int64?)
     }
 
+    /// The list from which a task app has copied an item, which is all that such an app can do to move it.
+    package struct FormerList: Sendable {
+        let kind: ListKind
+        let name: Text
+
+        package init(_ document: Document) {
+            kind = document.listKind
+            name = Text(document.entries[.head]?.shown[.name]?.text ?? "")
+        }
+    }
+
     package var source: Source
+    package var formerList: FormerList?
     package var details = GivenDetails()
     package var placement = ItemPlacement.end
     /// The time on the person's clock. See `LineReader.now`.

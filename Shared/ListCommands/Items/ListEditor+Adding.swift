@@ -27,12 +27,23 @@ extension ListEditor {
             {
                 draft.language = Language.ofTyped(draft.said.name)?.itemTag
             }
+            if let former = items.formerList { draft = carried(draft, from: former, to: list) }
             drafts.append(draft)
         }
         if items.isLiteral { return try insert(drafts, into: list, at: items.placement) }
         var result = try add(withAisles(drafts, in: list), to: list, at: items.placement)
         result.leftOut = leftOut
         return result
+    }
+
+    private func carried(_ item: ItemDraft, from former: NewItems.FormerList, to list: DocumentID)
+        -> ItemDraft
+    {
+        var draft = item
+        if former.kind == .shopping { draft.markUsualAisleAsGuess() }
+        let conversion = KindConversion(
+            from: former.kind, named: former.name, to: kind(of: list), named: name(of: list))
+        return conversion.copy(draft)
     }
 
     func addTemplate(_ template: DocumentID, to list: DocumentID) throws(CommandError)
