@@ -56,9 +56,11 @@ extension ListEditor {
             case .rewrite(let edit):
                 guard isLastPass, apply([edit], to: list, isUndoable: false) else { return false }
             case .follow(let target):
-                guard let copy = trail[0].wish.map(transfer(from: list, to: target).following),
-                    beginMove(copy, from: list, to: target, isLateEdit: true)
-                else { return false }
+                guard let wish = trail[0].wish else { return false }
+                let copy = following(wish, from: list, to: target)
+                guard beginMove(copy, from: list, to: target, isLateEdit: true) else {
+                    return false
+                }
             }
             trail = [trace(address)]
         }
@@ -67,6 +69,23 @@ extension ListEditor {
             report.missingLists.append(last)
         }
         return false
+    }
+
+    /// A wish that loses its section only now needs an aisle. The target had sections too when it was moved.
+    private func following(_ wish: Wish, from source: DocumentID, to target: DocumentID)
+        -> EntryEdit
+    {
+        let transfer = transfer(from: source, to: target)
+        var copy = transfer.following(wish)
+        let carried = transfer.carried(wish)
+        let losesSection = copy.changes?.contains { $0.field == .section } == true
+        let hasGuess = item(copy.id, in: target)?.shown.register(.laterGuess) != nil
+        guard losesSection, carried.needsAisle, !hasGuess else { return copy }
+        let sorted = Aisles.sorting(
+            [carried], beside: [], knowing: store.products(for: [carried.thing], in: target),
+            kind: kind(of: target))
+        copy.changes?.append(.text(.laterGuess, sorted[0].category ?? ""))
+        return copy
     }
 
     func isRepairable(_ list: DocumentID) -> Bool {
