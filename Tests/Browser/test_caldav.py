@@ -175,6 +175,22 @@ def test_a_task_that_its_client_moves_is_carried_to_the_other_kind(person):
     assert chosen["category"] == "Market"
 
 
+def test_a_task_that_its_client_moves_keeps_its_name_and_amounts(person, market, dav):
+    names = ["21 Seasoning Salute", "Read The Day After Tomorrow"]
+    for name in names:
+        person.add(market, name)
+    person.add(market, "flour", target=1, unit="kg")
+    person.add(market, "flour", target=2, unit="tbsp")
+    for kind in "shopping", "tasks":
+        target = person.create_list(kind, kind=kind)
+        for file, text in dav.tasks().items():
+            assert Collection.of(person, target).put(file, text, If_None_Match="*") == 201
+        items = person.items(target)
+        assert sorted(item["name"] for item in items) == [*names, "flour", "flour"]
+        assert sorted(item["unit"] for item in items if item.get("unit")) == ["kg", "tbsp"]
+        assert not any(item.get("due") for item in items)
+
+
 def test_a_stale_edit_of_one_amount_leaves_the_other(person, market, dav):
     person.add(market, "flour", target=1, unit="kg")
     spoons = person.add(market, "flour", target=2, unit="tbsp")["id"]

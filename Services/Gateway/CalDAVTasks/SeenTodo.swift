@@ -66,6 +66,20 @@ extension Todo {
         return seen.changedParts(of: self).contains(.category) ? nil : seen.list
     }
 
+    /// The name and amounts of the row that it was served for, so that a move does not read them anew.
+    /// Nil if it has another title by now.
+    var servedItems: [ItemDraft]? {
+        guard let seen, !seen.name.isEmpty else { return nil }
+        let title = [seen.amounts.map(\.words).joined(" + "), seen.name].phrase
+        guard title == line else { return nil }
+        let amounts: [Amount?] = seen.amounts.isEmpty ? [nil] : seen.amounts
+        return amounts.map { amount in
+            var draft = ItemDraft(name: "")
+            draft.say(seen.name, amount)
+            return draft
+        }
+    }
+
     /// One for each `SeenTodo.Part`. Clients reorder properties, so the order of `extras` does not count.
     var digests: [Text] {
         let sorted = extras.sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }

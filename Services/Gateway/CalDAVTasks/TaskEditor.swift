@@ -93,7 +93,7 @@ package struct TaskEditor<Store: ListStore> {
 
     private func newItems(for todo: Todo, now: Moment) -> NewItems {
         let (repetition, note) = repetition(of: todo, note: todo.note)
-        var items = NewItems(.line(todo.line))
+        var items = NewItems(todo.servedItems.map { .drafts($0) } ?? .line(todo.line))
         items.now = now.time
         items.details.isChecked = todo.isDone
         items.details.note = note.nonEmpty?.string
