@@ -127,6 +127,7 @@ x-redis-environment: &redis-environment
 
 x-member-environment: &member-environment
   LARDER_REDIS_NODES: redis-1:6379 redis-2:6379 redis-3:6379
+  LARDER_REDIS_FOLDER: /var/lib/larder/redis
   LARDER_REDIS_SENTINELS: sentinel-1:26379 sentinel-2:26379 sentinel-3:26379
   LARDER_REDIS_PEER_PASSWORD: ${LARDER_REDIS_PEER_PASSWORD:-}
   LARDER_REDIS_FAILOVER_MILLISECONDS: ${LARDER_REDIS_FAILOVER_MILLISECONDS:-3000}
@@ -145,7 +146,6 @@ x-sentinel: &sentinel
   <<: *redis
   profiles: [sentinel]
   command: with-passwords redis larder-redis-group sentinel
-  volumes: [*secrets]
   healthcheck:
     test: redis-cli -e -p 26379 sentinel ckquorum larder
     interval: ${LARDER_HEALTH_INTERVAL:-30s}
@@ -185,12 +185,15 @@ services:
   sentinel-1:
     <<: *sentinel
     environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-1:26379"}
+    volumes: ["sentinel-1:/var/lib/larder/redis", *secrets]
   sentinel-2:
     <<: *sentinel
     environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-2:26379"}
+    volumes: ["sentinel-2:/var/lib/larder/redis", *secrets]
   sentinel-3:
     <<: *sentinel
     environment: {<<: *member-environment, LARDER_REDIS_SELF: "sentinel-3:26379"}
+    volumes: ["sentinel-3:/var/lib/larder/redis", *secrets]
   cluster-1:
     <<: *node
     environment: {<<: [*redis-environment, *node-environment], LARDER_REDIS_SELF: "cluster-1:6379"}
@@ -425,6 +428,9 @@ volumes:
   redis-1:
   redis-2:
   redis-3:
+  sentinel-1:
+  sentinel-2:
+  sentinel-3:
   cluster-1:
   cluster-2:
   cluster-3:
