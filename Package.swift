@@ -294,6 +294,7 @@ let package = Package(
                     "Accounts", "Bus", "ItemRules", "JobQueue", "ListCRDT", "Observability",
                     "Redis", "Ring",
                     "WebPush", "ZeroMQ", asyncHTTPClient, logging, metrics, nioCore, nioHTTP1,
+                    nioPosix,
                     serviceLifecycle,
                 ]),
             part(

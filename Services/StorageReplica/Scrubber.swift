@@ -22,6 +22,7 @@ final class Scrubber: Service {
         var own: Set<ShardID> = []
         var due: [ShardID: ContinuousClock.Instant] = [:]
         var damaged: [ShardID: ShardScrub.Damage] = [:]
+        var progress = ScrubProgress()
     }
 
     private let zones: ZoneList
@@ -38,6 +39,7 @@ final class Scrubber: Service {
     func follow(_ own: Set<ShardID>, of ring: [Shard]) {
         state.withLock { state in
             (state.own, state.ring) = (own, ring)
+            state.progress.keep(only: own)
             state.due = state.due.filter { own.contains($0.key) }
             state.damaged = state.damaged.filter { each in ring.contains { $0.id == each.key } }
         }
@@ -64,7 +66,9 @@ final class Scrubber: Service {
         for shard in due {
             let began = ContinuousClock.now
             var pause = Self.pauses.lowerBound
+            state.withLock { $0.progress.begin(shard.id, at: began) }
             if await examine(shard, { try await $0.run() }) {
+                state.withLock { $0.progress.finish(shard.id) }
                 passes.increment()
                 pause = min(
                     max(pause, began.duration(to: .now) * Self.pauseFactor), Self.pauses.upperBound)
@@ -84,6 +88,8 @@ final class Scrubber: Service {
         let reasons = state.withLock { $0.damaged.map { ($0.key.name, $0.value.reason) } }
         damagedCount.record(reasons.count)
         facts.note { $0.damagedShards = Dictionary(uniqueKeysWithValues: reasons) }
+        let unfinished = state.withLock { $0.progress.unfinished(at: .now) }
+        facts.note { $0.unfinishedScrubs = unfinished }
     }
 
     /// Notes what `body` finds. Returns false if the shard could not be read.
@@ -108,6 +114,7 @@ final class Scrubber: Service {
             return true
         } catch {
             if !Task.isCancelled {
+                state.withLock { $0.progress.interrupt(shard.id, reason: "\(error)") }
                 logger.warning(
                     "The scrub was interrupted",
                     metadata: ["shard": "\(shard.id)", "error": "\(error)"])

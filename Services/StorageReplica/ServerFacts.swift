@@ -10,7 +10,8 @@ extension InstanceFacts.Postgres {
         """
         SELECT set_config('transaction_read_only', 'off', true), current_setting('server_version'),
             (extract(epoch FROM clock_timestamp()) * 1000)::bigint, (\(ShardSchema.lastBackup)),
-            current_setting('fsync'), current_setting('full_page_writes')
+            current_setting('fsync'), current_setting('full_page_writes'),
+            current_setting('data_checksums')
         """)
 
     init(_ answer: PostgresResult) throws {
@@ -21,5 +22,6 @@ extension InstanceFacts.Postgres {
             unsafe: settings.filter { $1 == "off" }.map(\.0),
             secondsAhead: BusClock.secondsAhead(UInt64(clamping: try row[2].int())),
             backedUp: row[3].isNull ? nil : UInt64(clamping: try row[3].int()))
+        hasChecksums = try row[6].text() == "on"
     }
 }

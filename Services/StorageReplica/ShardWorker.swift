@@ -235,6 +235,7 @@ struct ShardWorker: Service {
         readiness.set("commits", missing: failing.isEmpty ? nil : reasons)
         around.facts.note { facts in
             facts.failingCommits = failing
+            facts.ownServers = around.servers.own.map(\.name).sorted()
             facts.postgres = answered.byName
             facts.silentZones = troubles.byName
         }

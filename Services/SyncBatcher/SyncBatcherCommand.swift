@@ -56,8 +56,17 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
                 NamedService("worker", worker), NamedService("request-client", ring),
                 NamedService("relay", relay),
                 NamedService("bulk", try Self.bulkWorker(relay, bus, context)),
-            ] + senders
+            ] + senders + Self.reachability(bus, context)
         }
+    }
+
+    private static func reachability(_ bus: BusServices, _ context: ServiceContext)
+        -> [NamedService]
+    {
+        guard let machine = context.identity.machine else { return [] }
+        let service = BridgeReachability(
+            redis: bus.redis, machine: machine, facts: bus.facts, logger: context.logger)
+        return [NamedService("reachability", service)]
     }
 
     /// Jobs whose worker has died need no haste: their gateways have asked the ring themselves.

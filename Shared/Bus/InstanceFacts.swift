@@ -15,6 +15,8 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
         package var secondsAhead: Int64
         /// When a shard on it was last backed up, in milliseconds since 1970.
         package var backedUp: UInt64?
+        /// Nil if a storage-replica of 0.5.0 or earlier tells.
+        package var hasChecksums: Bool?
 
         package init(version: String, unsafe: [String], secondsAhead: Int64, backedUp: UInt64?) {
             (self.version, self.unsafe) = (version, unsafe)
@@ -29,7 +31,7 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
     package var clusterParts: Int? = ClusterParts.count
     /// By how much its machine's clock is ahead of Redis'.
     package var secondsAhead: Int64 = 0
-    /// By server. Storage-replicas tell this and the next three.
+    /// By server. Storage-replicas tell this and the next five.
     package var postgres: [String: Postgres] = [:]
     /// Zone → why its server does not answer.
     package var silentZones: [String: String] = [:]
@@ -37,6 +39,14 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
     package var failingCommits: [String: String] = [:]
     /// Shard → what its scrub has found. Nil if the instance does not scrub.
     package var damagedShards: [String: String]?
+    /// Shard → why its scrub does not finish.
+    package var unfinishedScrubs: [String: String]?
+    /// The servers whose shards it may own.
+    package var ownServers: [String]?
+    /// As `ServiceIdentity.machines`.
+    package var machines: [String]?
+    /// Sync-batchers on several machines tell this.
+    package var machinesWithUnreachedBridge: [String]?
     /// Ring-routers tell these two.
     package var redisVersion: String?
     package var evictionPolicy: String?

@@ -37,7 +37,9 @@ package final class Presence: Service {
     ) {
         var instance = Instance(
             name: identity.instance, role: identity.role, address: "",
-            sinceMilliseconds: wallClockMilliseconds(), host: ServiceIdentity.host)
+            sinceMilliseconds: wallClockMilliseconds(),
+            host: identity.machine ?? ServiceIdentity.host)
+        facts.note { $0.machines = identity.machines }
         instance.door = door
         self.instance = instance
         self.address = address

@@ -7,17 +7,25 @@ package struct ServerChecks: Sendable {
     private let told: [(name: String, facts: InstanceFacts)]
     /// Sorted by zone.
     private let postgres: [(zone: String, facts: InstanceFacts.Postgres)]
+    private let machines: MachineChecks
     private let now: UInt64
 
     package init(_ instances: [Instance], _ facts: [String: InstanceFacts], now: UInt64) {
         self.instances = instances
         self.now = now
+        machines = MachineChecks(instances, facts)
         told = facts.sorted { $0.key < $1.key }.map { ($0, $1) }
         postgres = Dictionary(told.flatMap(\.facts.postgres).map { ($0, $1) }) { $1 }
             .sorted { $0.key < $1.key }.map { ($0, $1) }
     }
 
     package var services: Check {
+        let troubles = machines.troubles
+        guard troubles.isEmpty else {
+            return .fault(
+                "services", troubles.map(\.what).joined(separator: " "),
+                Set(troubles.map(\.todo)).sorted().joined(separator: ". "))
+        }
         let missing = Instance.programs.filter { program in
             !instances.contains { $0.role == program.role }
         }
@@ -36,7 +44,35 @@ package struct ServerChecks: Sendable {
     }
 
     package var settings: [Check] {
-        [commits, clocks, durability, eviction, versions, backup] + damage
+        [commits, clocks, durability, eviction, versions, backup] + damage + checksums + scrubs
+    }
+
+    /// Empty unless they are off.
+    private var checksums: [Check] {
+        let off = postgres.filter { $0.facts.hasChecksums == false }.map(\.zone)
+        if off.isEmpty { return [] }
+        return [
+            .warning(
+                "checksums",
+                "The Postgres of \(off.listed) has no data checksums, so the scrub can miss damage.",
+                "Stop one server at a time, and run on its data folder: pg_checksums --enable")
+        ]
+    }
+
+    /// Empty unless one does not finish.
+    private var scrubs: [Check] {
+        let unfinished = told.flatMap { name, facts in
+            (facts.unfinishedScrubs ?? [:]).map { (shard: $0.key, reason: $0.value, worker: name) }
+        }.sorted { $0.shard < $1.shard }
+        guard let first = unfinished.first else { return [] }
+        let host = instances.first { $0.name == first.worker }?.host ?? ""
+        return [
+            .warning(
+                "scrub",
+                "The scrub of \(unfinished.map(\.shard).listed) does not finish. \(first.reason)",
+                "Damage goes unnoticed meanwhile. Read the log of \(first.worker) on \(host), and that of its Postgres."
+            )
+        ]
     }
 
     /// Empty unless there is some: a scrub that has found nothing may not have ended yet.

@@ -23,6 +23,17 @@ package struct CommonOptions: ParsableArguments, Sendable {
         valueName: "name")
     package var instance = ""
 
+    @Option(
+        variable: "LARDER_MACHINE",
+        help: "This machine, if it is one of several that each run all services.", valueName: "name"
+    )
+    package var machine = ""
+
+    @Option(
+        variable: "LARDER_MACHINES", help: "All those machines, separated by commas.",
+        valueName: "names")
+    package var machines = ""
+
     @Option(variable: "LARDER_LOG_LEVEL", help: "Least important lines to log.", valueName: "level")
     package var logLevel = LogLevel.info
 

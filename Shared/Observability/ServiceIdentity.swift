@@ -7,6 +7,9 @@ package struct ServiceIdentity: Hashable, Sendable {
     /// Unique among running copies. Unless it was configured, it is the role and four hex digits:
     /// `gateway-4f3a`.
     package let instance: String
+    /// Where each of several machines runs all services: this one, and all of them.
+    package private(set) var machine: String?
+    package private(set) var machines: [String]?
 
     /// The name of the machine. In a container it is the container's id, unless it was given a name.
     package static let host: String = {
@@ -24,6 +27,13 @@ package struct ServiceIdentity: Hashable, Sendable {
             if suits(drawn) { name = drawn }
         }
         self.instance = name
+    }
+
+    init(role: String, options: CommonOptions, suits: (String) -> Bool) {
+        self.init(role: role, instance: options.instance, suits: suits)
+        guard !options.machine.isEmpty else { return }
+        machine = options.machine
+        machines = options.machines.split(separator: ",").map(String.init)
     }
 
     private static func randomSuffix() -> String {

@@ -58,7 +58,7 @@ package enum ServiceRuntime {
     ) async throws(ExitCode) {
         raiseDescriptorLimit()
         let context = bootstrap(
-            ServiceIdentity(role: role, instance: options.instance, suits: suits), options)
+            ServiceIdentity(role: role, options: options, suits: suits), options)
         do {
             try await withTaskExecutorPreference(ServiceThread.shared) {
                 let all = try await [NamedService("health", context.health)] + services(context)

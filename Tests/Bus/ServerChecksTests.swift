@@ -24,6 +24,20 @@ struct ServerChecksTests {
         #expect(try #require(check("versions", postgres: postgres, redis: redis)).advice == advice)
     }
 
+    @Test("Missing checksums and a scrub that does not finish are warnings")
+    func unnoticedDamage() {
+        var facts = InstanceFacts()
+        facts.postgres["z1"] = .init(version: "15", unsafe: [], secondsAhead: 0, backedUp: nil)
+        func states() -> [Check.State] {
+            ServerChecks([], ["one": facts], now: 0).settings
+                .filter { ["checksums", "scrub"].contains($0.name) }.map(\.state)
+        }
+        #expect(states().isEmpty)
+        facts.postgres["z1"]?.hasChecksums = false
+        facts.unfinishedScrubs = ["s1": "It is interrupted."]
+        #expect(states() == [.warning, .warning])
+    }
+
     @Test("A Postgres server's wrong clock is named")
     func clock() {
         let found = check("clocks", postgres: "15", ahead: -90, redis: "7")?.finding

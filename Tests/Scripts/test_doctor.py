@@ -4,7 +4,7 @@ import json
 import time
 
 import pytest
-from api import Person, Refused
+from api import Person, Refused, ask
 from deployment import deployed
 from existing import logged, plain_redis, saved, sql
 from programs import TODAY, output, run
@@ -32,6 +32,11 @@ def servers(both):
     """Each test begins and ends without a fault."""
     yield both[0]
     eventually(lambda: not faults(both[0]), "all is well again", 60, pause)
+    eventually(lambda: health(both[0]) == 200, "the health check passes", 60)
+
+
+def health(servers):
+    return ask(servers.url, "GET", "/v1/health")[0]
 
 
 def checks(servers, *options):
@@ -96,6 +101,7 @@ def test_failing_commits_are_told_by_doctor_ring_status_and_readiness(servers):
     sql(servers, ";".join(map(trigger.format, SHARDS)))
     finds(servers, "commits", "fault", "53100")
     assert checks(servers)["write"]["state"] == "fault"
+    eventually(lambda: health(servers) == 503, "the health check fails", 60)
     status = servers.operate("ring", "status")
     assert status.returncode == 1 and "Commits fail on" in status.stdout
     ready = run("curl", "-si", f"{servers.address('storage-replica-1-health')}/readyz").stdout

@@ -161,11 +161,17 @@ package struct GatewayCommand: AsyncParsableCommand {
         _ ring: BusDocumentStore, _ redis: RedisClient, _ shelfJobs: JobQueue, _ origin: Origin,
         _ context: ServiceContext
     ) throws -> GatewayAPI.Parts {
+        let machine = context.identity.machine
         var parts = GatewayAPI.Parts(
             ring: ring, redis: redis, key: try SigningKey.loadOrCreate(path: signingKey),
             addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { origin.text },
-            bridges: { try await Instances(redis: redis).live(role: "bridge") },
+            bridges: {
+                try await Instances(redis: redis).live().filter { $0.isBridge(for: machine) }
+            },
             now: wallClockMilliseconds, logger: context.logger)
+        let watch = ServingWatch(redis: redis, machine: machine, readiness: context.readiness)
+        parts.servingState = { try await watch.state() }
+        parts.machine = machine
         parts.followsRequests = publicURL.isEmpty
         parts.sharedNow = { BusClock.now }
         parts.isSharedClockSet = { BusClock.isSet }

@@ -21,7 +21,9 @@ extension RingFacts {
         }
         facts.requestsWaiting = waiting.dropFirst(shards.count).reduce(0, +)
         facts.instances = try await Instances(redis: redis).live()
-        for told in try await InstanceFacts.read(of: facts.instances, redis).values {
+        let ofInstances = try await InstanceFacts.read(of: facts.instances, redis)
+        facts.machineTroubles = MachineChecks(facts.instances, ofInstances).troubles
+        for told in ofInstances.values {
             facts.failingCommits.merge(told.failingCommits) { $1 }
             facts.damagedShards.merge(told.damagedShards ?? [:]) { $1 }
         }

@@ -28,6 +28,7 @@ package struct RingFacts: Sendable {
     package var failingCommits: [String: String] = [:]
     /// Shard → what its scrub has found.
     package var damagedShards: [String: String] = [:]
+    package var machineTroubles: [MachineChecks.Trouble] = []
     package var survey: (report: SurveyReport, at: UInt64)?
     package var redis = RedisMemory(usedBytes: 0, limitBytes: 0)
     /// Reads and writes that no ring-router has dealt with.

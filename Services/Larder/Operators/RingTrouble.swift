@@ -11,7 +11,8 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
 
     /// All that is wrong, the most important first.
     package static func all(in facts: RingFacts) -> [RingTrouble] {
-        missingPrograms(facts)
+        let ofMachines = facts.machineTroubles.map { RingTrouble(what: $0.what, todo: $0.todo) }
+        return missingPrograms(facts) + ofMachines
             + [
                 damage(facts), pausedQueue(facts), unservedShards(facts), failingCommits(facts),
                 fullRedis(facts),
@@ -60,10 +61,8 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
     /// Says what it means for people that nobody serves these shards. A list needs two of the three
     /// shards that have it.
     private static func loss(of shards: [Shard], _ table: PlacementTable) -> String {
-        let lost = Set(shards.map(\.id))
-        let unusable = Partition.all.count { partition in
-            table.home(of: partition).count { !lost.contains($0) } < min(2, table.replicas)
-        }
+        let served = Set(table.shards.map(\.id)).subtracting(shards.map(\.id))
+        let unusable = Partition.count - table.partitionsWithQuorum(among: served)
         if unusable == 0 { return "every list can be used, but some have only two copies" }
         let percent = max(1, unusable * 100 / Partition.count)
         return "\(percent)% of all lists can be neither read nor saved"

@@ -21,6 +21,7 @@ struct CheckRoutes: Sendable {
     let administration: AdministrationHandler
     let probe: Probe
     let redis: RedisClient
+    let machine: String?
     let address: PublicAddress
     let takeReturns: @Sendable () async throws -> Void
 
@@ -30,7 +31,7 @@ struct CheckRoutes: Sendable {
                 try await administration.admit(caller, .checks)
                 let instances = try await Instances(redis: redis).live()
                 let probed = try await probe.checks(
-                    bridges: instances.filter { $0.role == "bridge" }, trace: call.trace)
+                    bridges: instances.filter { $0.isBridge(for: machine) }, trace: call.trace)
                 let servers = ServerChecks(
                     instances, try await InstanceFacts.read(of: instances, redis), now: probe.now())
                 let failover = try await redis.failoverReadiness().map { [Check.failover($0)] }

@@ -64,7 +64,9 @@ struct Probe: Sendable {
     }
 
     private func live(_ arrivals: [(Instance, Result<Void, any Error>)]) -> Check {
-        if arrivals.isEmpty { return .fault("live", "No bridge runs.", Instance.programAdvice) }
+        if arrivals.isEmpty {
+            return .fault("live", "No bridge runs for this gateway.", Instance.programAdvice)
+        }
         for case (let bridge, .failure(let error)) in arrivals {
             let failure = error as? ProbeFollower.Failure ?? .unreachable("\(error)")
             return .fault("live", "\(bridge.name) \(failure.finding)", failure.advice)

@@ -46,7 +46,10 @@ package struct GatewayAPI: Sendable {
         package var publicURL: @Sendable () -> String
         /// Whether links follow the address at which a request came instead.
         package var followsRequests = false
-        /// The bridges that are up.
+        /// Set if it is one of several machines.
+        package var machine: String?
+        package var servingState: @Sendable () async throws -> ServingState = { ServingState() }
+        /// The bridges that are up, and that it can use.
         package var bridges: @Sendable () async throws -> [Instance]
         package var now: @Sendable () -> UInt64
         /// The clock that all services share, for sessions and tokens.
@@ -164,7 +167,8 @@ package struct GatewayAPI: Sendable {
         let checks = CheckRoutes(
             administration: administration,
             probe: Probe(library: accounts.library, issuer: accounts.issuer, now: parts.sharedNow),
-            redis: parts.redis, address: parts.address, takeReturns: parts.takeReturns)
+            redis: parts.redis, machine: parts.machine, address: parts.address,
+            takeReturns: parts.takeReturns)
         let notifications = NotificationRoutes(
             accounts: accounts,
             subscriptions: SubscriptionStore(
@@ -173,7 +177,7 @@ package struct GatewayAPI: Sendable {
             hosts: parts.pushHosts, address: parts.address, addJob: parts.addNotificationJob,
             findJob: parts.findNotificationJob)
         let routes: [[Route]] = [
-            MetaRoutes(bridges: parts.bridges, address: parts.address).routes,
+            MetaRoutes(parts: parts).routes,
             accountRoutes.routes, signOn.routes, TokenRoutes(accounts: accounts).routes,
             AdministrationRoutes(
                 handler: administration, links: links, log: log, address: parts.address
@@ -219,7 +223,7 @@ package struct GatewayAPI: Sendable {
 }
 
 extension GatewayAPI.Parts {
-    fileprivate var address: PublicAddress {
+    var address: PublicAddress {
         PublicAddress(fixed: publicURL, followsRequests: followsRequests, proxies: proxies)
     }
 }
