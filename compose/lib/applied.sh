@@ -17,12 +17,7 @@ read_definitions() {
 checksum() { awk -v service="$1:" '$1 == service' <<<"$DEFINITIONS" | cksum; } # SERVICE
 
 # Prints the id of each container, and its service.
-identified() {
-  local names
-  mapfile -t names < <(containers '' -a)
-  [ ${#names[@]} -eq 0 ] ||
-    "$ENGINE" inspect -f '{{.Id}} {{index .Config.Labels "com.docker.compose.service"}}' "${names[@]}"
-}
+identified() { list_instances | awk '{ print $5, $1 }'; }
 
 # Runs a command that makes containers, and notes the present settings for these.
 noting_settings() { # COMMAND...
@@ -37,6 +32,4 @@ noting_settings() { # COMMAND...
 }
 
 # A container that something else has made counts as outdated too.
-is_outdated() { # SERVICE CONTAINER
-  ! grep -qxF "$("$ENGINE" inspect -f '{{.Id}}' "$2") $(checksum "$1")" $APPLIED
-}
+is_outdated() { ! grep -qxF "$2 $(checksum "$1")" $APPLIED; } # SERVICE ID

@@ -24,6 +24,8 @@ for tool in cksum printenv; do is_installed $tool || die "$tool is needed; it is
 . lib/env.sh
 . lib/postgres.sh
 . lib/machines.sh
+. lib/instances.sh
+. lib/machine-checks.sh
 
 # Only .env can name existing servers. A shell has these for operator commands, or from scripts/up.
 unset LARDER_REDIS_URL LARDER_POSTGRES_URLS
@@ -93,6 +95,8 @@ wanted() { # SERVICE...
   for service in "$@"; do ! is_wanted "$service" || echo "$service"; done
 }
 
+all_services() { wanted "${SERVERS[@]}" && printf '%s\n' "${PROGRAMS[@]}" && wanted caddy; }
+
 compose() (
   # podman-compose reads .env by other rules, but prefers the environment.
   read_env
@@ -104,6 +108,7 @@ compose() (
     is_wanted "$server" || export "LARDER_RUN_${name^^}=0"
   done
   set_redis_address
+  [[ -z "$MACHINE" || -n "${MACHINE_INSTANCE:-}" ]] || export_instance 0
   # As options, because podman-compose reads COMPOSE_PROFILES only from 1.6 on.
   profiles=()
   for name in $(setting COMPOSE_PROFILES | tr , ' '); do profiles+=(--profile "$name"); done
@@ -121,6 +126,15 @@ compose() (
 containers() { # [SERVICE [-a]]
   "$ENGINE" ps "${@:2}" --format '{{.Names}}' --filter "label=com.docker.compose.project=$PROJECT" \
     ${1:+--filter "label=com.docker.compose.service=$1"} | sort -V
+}
+
+# Prints a line for each container: its service, number (see instances.sh), state, name and id.
+list_instances() {
+  local names labels='{{index .Config.Labels "com.docker.compose.service"}} 0{{index .Config.Labels "larder.instance"}}'
+  mapfile -t names < <(containers '' -a)
+  [ ${#names[@]} -eq 0 ] ||
+    "$ENGINE" inspect -f "$labels {{.State.Status}} {{.Name}} {{.Id}}" "${names[@]}" |
+    sed 's/<no value>//' | awk '{ sub("^/", "", $4); print $1, $2 + 0, $3, $4, $5 }'
 }
 
 # Stops containers, with time to finish what they have accepted, and removes them.
@@ -156,6 +170,7 @@ variable() { # PROGRAM
 # does not. Earlier versions had a container named operator.
 remove_extra() {
   local service name number
+  if [ -n "$MACHINE" ]; then remove_extra_instances; return; fi
   for service in "${PROGRAMS[@]}" operator; do
     name="$(variable "$service")"
     number="$(setting "$name" "$(sed -n "s/.*{$name:-\([0-9]*\)}.*/\1/p" compose.yaml)")"

@@ -7,7 +7,11 @@ read_env() {
   local newline=$'\n' blank=$'[ \t\r]'
   local nothing="^$blank*(#[^$newline]*)?($newline|\$)"
   local key="^$blank*(export$blank+)?([][A-Za-z0-9_.-]+)$blank*([=:]$blank*|$newline|\$)"
-  [ ! -e .env ] || rest="$(cat .env && echo .)" || die "cannot read $PWD/.env"
+  if [ -e .env ]; then
+    [[ -r .env && ! -d .env ]] || die "cannot read $PWD/.env"
+    # Unlike cat, this starts no process. It only succeeds at a zero byte, which cat's caller drops.
+    if IFS= read -rd '' rest <.env; then rest="$(cat .env && echo .)"; else rest+=.; fi
+  fi
   # Parsing is slow, and every setting asks for it. Only with variables can the same text mean something else.
   [[ "$rest" != "${ENV_PARSED-none}" || "$rest" == *\$* ]] || return 0
   declare -gA ENV_VALUES=()
@@ -116,7 +120,7 @@ env_substitute() { # NAME OPERATOR OPERAND
 
 # Sets `value` from the environment, or else from .env. Fails if neither has the name.
 env_find() { # NAME
-  if value="$(printenv "$1")"; then return; fi
+  if [ -v "$1" ] && value="$(printenv "$1")"; then return; fi
   value="${ENV_VALUES[$1]-}"
   [ -n "${ENV_VALUES[$1]+set}" ]
 }

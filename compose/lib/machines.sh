@@ -17,24 +17,41 @@ read_machines() {
   MACHINE="$(setting LARDER_MACHINE)"
   [ -n "$MACHINE" ] || return 0
   IFS=, read -ra MACHINES <<<"$(setting LARDER_MACHINES)"
+  read_ports
   for place in "${!POSTGRES[@]}"; do
     name="$(capitals "${POSTGRES[place]}")"
-    export "LARDER_POSTGRES_$name=${MACHINES[place]:-}" "LARDER_RUN_POSTGRES_$name=1"
+    export "LARDER_POSTGRES_$name=${MACHINES[place]:+${MACHINES[place]}:$MACHINE_PORT_POSTGRES}" "LARDER_RUN_POSTGRES_$name=1"
   done
   place="$(place_of "$MACHINE")" || die "LARDER_MACHINE in .env is not among LARDER_MACHINES"
   export MACHINE_SERVER="${POSTGRES[place]}" LARDER_REDIS_MODE=sentinel
-  export LARDER_{GATEWAY,RING_ROUTER,STORAGE_REPLICA,SYNC_BATCHER,BRIDGE}S=1
-  export MACHINE_REDIS_NODES="${MACHINES[0]}:6379 ${MACHINES[1]}:6379 ${MACHINES[2]}:6379"
-  export MACHINE_SENTINELS="${MACHINE_REDIS_NODES//:/:2}"
+  export MACHINE_REDIS_NODES="${MACHINES[0]}:$MACHINE_PORT_REDIS ${MACHINES[1]}:$MACHINE_PORT_REDIS ${MACHINES[2]}:$MACHINE_PORT_REDIS"
+  export MACHINE_SENTINELS="${MACHINE_REDIS_NODES//:$MACHINE_PORT_REDIS/:$MACHINE_PORT_SENTINEL}"
   MACHINE_SERVICES="$(service_of "$MACHINE_SERVER") redis-$((place + 1)) sentinel-$((place + 1))"
   read_gateway_address
 }
 
-# The gateway listens where it would be published.
+# Sets MACHINE_PORT_REDIS from LARDER_PORT_REDIS, and so on.
+read_ports() {
+  local pair name port
+  for pair in LARDER_PORT_POSTGRES=5432 LARDER_PORT_REDIS=6379 LARDER_PORT_SENTINEL=26379 \
+    LARDER_PORT_CHANGES=7070 LARDER_PORT_BRIDGE=8081 LARDER_PORT_HEALTH=9191; do
+    name="${pair%=*}"
+    port="$(setting "$name" "${pair#*=}")"
+    [[ "$port" =~ ^[1-9][0-9]{3,4}$ && $port -ge 1024 && $port -le 65400 ]] || die "$name is a port from 1024 to 65400, not $port"
+    export "MACHINE_${name#LARDER_}=$port"
+  done
+  MACHINE_HEALTH_HOST="$(setting LARDER_HEALTH_HOST 127.0.0.1)"
+  [[ "$MACHINE_HEALTH_HOST" == 127.0.0.1 || "$MACHINE_HEALTH_HOST" == 0.0.0.0 ]] ||
+    die "LARDER_HEALTH_HOST is 127.0.0.1 or 0.0.0.0, not $MACHINE_HEALTH_HOST"
+}
+
+# The gateways listen where they would be published.
 read_gateway_address() {
-  [[ "$(setting LARDER_GATEWAY_PUBLISH 8080:8080)" =~ ^(([0-9.]+):)?([0-9]+):8080$ ]] ||
-    die "on several machines, LARDER_GATEWAY_PUBLISH is PORT:8080 or ADDRESS:PORT:8080"
+  [[ "$(setting LARDER_GATEWAY_PUBLISH 8080:8080)" =~ ^(([0-9.]+):)?([0-9]+)(-([0-9]+))?:8080$ ]] ||
+    die "on several machines, LARDER_GATEWAY_PUBLISH is PORT:8080, FIRST-LAST:8080, or one of these after ADDRESS:"
   export MACHINE_GATEWAY_BIND="${BASH_REMATCH[2]:-0.0.0.0}" MACHINE_GATEWAY_PORT="${BASH_REMATCH[3]}"
+  MACHINE_GATEWAY_PORTS=$((${BASH_REMATCH[5]:-$MACHINE_GATEWAY_PORT} - MACHINE_GATEWAY_PORT + 1))
+  [ $MACHINE_GATEWAY_PORTS -ge 1 ] || die "the ports of LARDER_GATEWAY_PUBLISH must ascend"
   export MACHINE_GATEWAY_HOST="${MACHINE_GATEWAY_BIND/#0.0.0.0/127.0.0.1}" MACHINE_PROXIES
   MACHINE_PROXIES="$(setting LARDER_TRUSTED_PROXIES)"
   [ -z "$(setting LARDER_DOMAIN)" ] || MACHINE_PROXIES+="${MACHINE_PROXIES:+,}$MACHINE_GATEWAY_HOST"
@@ -47,21 +64,6 @@ sentinel_hosts() {
 }
 
 refuse_on_machines() { [ -z "$MACHINE" ] || die "this is one of several machines: see \"$1\" in compose/guide/machines.md"; } # HEADING
-
-# Prints a line for each other machine, with the status of servers/larder-peers. A fault has to last,
-# since containers may just be starting.
-check_machines() {
-  local container said status deadline=$((SECONDS + 5))
-  container="$(containers "$(service_of "$MACHINE_SERVER")")"
-  [ -n "$container" ] || die "this machine's Postgres is not running: compose/up starts what is missing"
-  while
-    status=0
-    said="$("$ENGINE" exec "$container" larder-peers "$MACHINE" "${MACHINES[@]}")" || status=$?
-    [[ $status == 1 && $SECONDS -lt $deadline ]]
-  do sleep 1; done
-  echo "$said"
-  return $status
-}
 
 # Ends the script unless all machines are in order and have founded the ring; with 75 if it is up to others.
 await_machines() {

@@ -37,11 +37,13 @@ replace_together() { # SERVICE...
 # Replaces the outdated containers, and all of the named services. Those that are alone go together,
 # which makes one pause. Servers come before programs, which may need their new passwords.
 replace_containers() { # SERVICE...
-  local service container step first=() later=() alone=()
+  local instances service own container id step first=() later=() alone=()
+  instances="$(list_instances)"
   for service in $(all_services); do
-    for container in $(containers "$service" -a); do
+    while read -r own _ _ container id <&3; do
+      [ "$own" = "$service" ] || continue
       if [[ " $* " != *" $service "* ]]; then
-        is_outdated "$service" "$container" || continue
+        is_outdated "$service" "$id" || continue
         echo "$container does not have the present settings"
       fi
       if is_alone "$service"; then
@@ -52,7 +54,7 @@ replace_containers() { # SERVICE...
       else
         later+=("$service $container")
       fi
-    done
+    done 3<<<"$instances"
   done
   for step in "${first[@]}" "${later[@]}"; do
     if [ "$step" = together ]; then replace_together "${alone[@]}"; else replace_one "${step% *}" "${step#* }"; fi

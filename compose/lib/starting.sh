@@ -18,6 +18,7 @@ WAIT_SECONDS="$(setting LARDER_START_WAIT_SECONDS "$(setting LARDER_WAIT_SECONDS
 prepare() {
   local name needed=(larder) missing=()
   check_settings
+  [ -z "$MACHINE" ] || check_ports
   need_compose
   check_docker_snap
   refuse_other_compose
@@ -33,6 +34,12 @@ prepare() {
   for name in "${needed[@]}"; do
     if "$ENGINE" image inspect "$(image "$name")" >/dev/null 2>&1; then
       need_form "$name"
+      forgets_roles "$name" || continue
+      if [ -z "$(setting LARDER_IMAGE)" ]; then
+        missing+=("$name")
+      else
+        echo "warning: Redis may not recover from a power cut with $(image "$name"): name a newer LARDER_SERVERS_VERSION" >&2
+      fi
     elif [ -z "$(setting LARDER_IMAGE)" ]; then
       missing+=("$name")
     else
@@ -50,14 +57,22 @@ need_form() { # NAME
     die "$(image "$1") is of another version than this folder: compose/build-image builds the images anew, or name newer ones in .env"
 }
 
-all_services() { wanted "${SERVERS[@]}" && printf '%s\n' "${PROGRAMS[@]}" && wanted caddy; }
+# Whether the image of the servers is one up to 0.5.0, whose Redis forgets its role at each start.
+forgets_roles() { # NAME
+  [[ "$1" = larder-servers && "$(redis_mode)" = sentinel ]] &&
+    [ "$("$ENGINE" image inspect -f '{{index .Config.Labels "larder.keeps-roles"}}' "$(image "$1")")" != yes ]
+}
 
-# Starts the containers that are missing. Without --no-recreate, podman-compose would stop all
-# containers of a service whose number has changed.
+# Starts the containers that are missing.
 start_missing() { # [SERVICE...]
   [ -n "${DEFINITIONS:-}" ] || read_definitions
   # shellcheck disable=SC2046 # names are words
   [[ -z "$MACHINE" || $# -gt 0 ]] || set -- $(all_services)
+  if [ -n "$MACHINE" ]; then start_instances "$@"; else compose_up "$@"; fi
+}
+
+# Without --no-recreate, podman-compose would stop all containers of a service whose number has changed.
+compose_up() { # [SERVICE...]
   # podman-compose 1.3 reports an error for each container that is there already.
   noting_settings compose up -d --no-recreate --no-build "$@" 2>&1 >/dev/null |
     sed '/container name .* is already in use/d' >&2 || die "not all containers could be started; the reason is above"
@@ -69,7 +84,7 @@ probe() { # SERVICE CONTAINER
   # shellcheck disable=SC2016 # the container's shell expands it
   case "$1" in
     redis | redis-* | cluster-*) check='REDISCLI_AUTH=$(with-passwords redis printenv LARDER_REDIS_OPERATOR_PASSWORD) redis-cli -e --user operator ping' ;;
-    sentinel-*) check='redis-cli -e -p 26379 ping' ;;
+    sentinel-*) check='redis-cli -e -p ${LARDER_REDIS_SELF##*:} ping' ;;
     postgres-*) check='pg_isready -h 127.0.0.1' ;;
     caddy) check='larder-caddy --check' ;;
     backup) check=true ;; # it waits for the others by itself
@@ -83,13 +98,15 @@ restarts() { "$ENGINE" inspect -f '{{.RestartCount}}' "$1"; } # CONTAINER
 # Waits until all containers of the services can work. Ends the script, with the reason, if one keeps
 # ending or takes too long.
 await_ready() { # SERVICE...
-  local service container said deadline=$((SECONDS + WAIT_SECONDS)) waiting=() still began
+  local instances service own container said deadline=$((SECONDS + WAIT_SECONDS)) waiting=() still began
   local -A service_of=() restarts_before=()
+  instances="$(list_instances)"
   for service in "$@"; do
-    for container in $(containers "$service" -a); do
+    while read -r own _ _ container _; do
+      [ "$own" = "$service" ] || continue
       service_of[$container]="$service"
       waiting+=("$container")
-    done
+    done <<<"$instances"
   done
   while [ ${#waiting[@]} -gt 0 ]; do
     # One time for the whole round, so that the first service is blamed and not one that waits for it.

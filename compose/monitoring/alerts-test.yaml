@@ -274,3 +274,20 @@ tests:
             exp_annotations:
               summary: bridge at b:9090 starts again and again
               runbook_url: compose/monitoring/README.md#larderprogramrestarting
+
+  # One of three machines loses its bridge.
+  - interval: 1m
+    input_series:
+      - series: up{job="bridge", instance="10.0.0.2:9195", machine="10.0.0.2"}
+        values: 1 0 0 0
+      - series: up{job="other", instance="10.0.0.2:9100", machine="10.0.0.2"}
+        values: 0x3
+    alert_rule_test:
+      - {alertname: LarderInstanceDown, eval_time: 1m, exp_alerts: []}
+      - alertname: LarderInstanceDown
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: bridge, instance: "10.0.0.2:9195", machine: 10.0.0.2}
+            exp_annotations:
+              summary: bridge on 10.0.0.2 does not answer
+              runbook_url: compose/monitoring/README.md#larderinstancedown

@@ -128,3 +128,12 @@ groups:
         annotations:
           summary: "{{ $labels.job }} at {{ $labels.instance }} starts again and again"
           runbook_url: compose/monitoring/README.md#larderprogramrestarting
+
+      # Only the targets of `compose/machine targets` have this label.
+      - alert: LarderInstanceDown
+        expr: up{machine!="", job=~"gateway|ring-router|storage-replica|sync-batcher|bridge"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} on {{ $labels.machine }} does not answer"
+          runbook_url: compose/monitoring/README.md#larderinstancedown
