@@ -30,12 +30,23 @@ class Checkout:
     def __init__(self, host, work):
         self.host, self.folder = host, work / f"host{host}"
         self.project = f"larder-test-{os.getpid()}-{host}"
+        self.check_out()
+
+    def check_out(self, release=None):
+        """Takes the scripts of a commit, or those of this tree. The settings stay."""
+        if release:
+            archive = subprocess.check_output(["git", "archive", release, "compose"], cwd=ROOT)
+            unpack = ["tar", "-x", "--exclude", "build-image", "-C", self.folder]
+            subprocess.run(unpack, input=archive, check=True)
+            return
         private = shutil.ignore_patterns(
             ".env*", "backups", "larder.join", "*.override.*", "build-image"
         )
-        shutil.copytree(ROOT / "compose", self.folder / "compose", ignore=private)
+        shutil.copytree(
+            ROOT / "compose", self.folder / "compose", ignore=private, dirs_exist_ok=True
+        )
 
-    def run(self, command, status=0):
+    def run(self, command, status=0, quiet=False):
         began = time.monotonic()
         done = subprocess.run(
             [*inside(self.host), "bash", "-ec", command],
@@ -46,7 +57,8 @@ class Checkout:
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
         )
-        print(f"{self.host}$ {command} ({time.monotonic() - began:.0f} s)")
+        if not quiet:
+            print(f"{self.host}$ {command} ({time.monotonic() - began:.0f} s)")
         assert done.returncode == status, done.stdout
         return done.stdout
 

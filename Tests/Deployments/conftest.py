@@ -1,7 +1,46 @@
 import subprocess
+import time
 
 import pytest
 from checkout import Checkout
+from faults import KINDS
+from host import Host
+from network import Network
+from three_machines import deploy, is_well
+from traffic import ITEM
+
+
+def pytest_addoption(parser):
+    parser.addoption("--seed", nargs="+", type=int, default=[int(time.time())])
+    parser.addoption("--rounds", type=int, default=60)
+    parser.addoption("--kinds", nargs="+", choices=list(KINDS))
+    parser.addoption("--release")
+
+
+@pytest.fixture(scope="session")
+def cables():
+    return Network([1, 2, 3, 4, 9], ITEM)
+
+
+@pytest.fixture
+def network(cables):
+    yield cables
+    for faults in cables.cut, cables.closed, cables.dropped, cables.unconnectable:
+        faults.clear()
+
+
+@pytest.fixture
+def hosts(request, network, checkout):
+    """Three machines that serve, each with a small disk of its own."""
+    made = [Host(machine) for machine in deploy(checkout, request.config.option.release)]
+    for host in made:
+        request.addfinalizer(host.unmount_disk)
+        containers = host.checkout.containers()
+        host.stop(*containers)
+        host.mount_disk()
+        host.start(*containers)
+        is_well(host.checkout)
+    return made
 
 
 @pytest.fixture

@@ -1,48 +1,17 @@
 """Follows compose/guide/machines.md, with a network namespace for each machine."""
 
-import shutil
 import time
 
-import pytest
-from checkout import ROOT, documented, podman
-from network import OUTSIDE, Network, address
-from traffic import ITEM, Traffic, register
-from waiting import eventually
+from checkout import podman
+from network import address
+from three_machines import SITE, deploy, guide, is_well, join
+from traffic import Traffic, register
 
 PAUSE_SECONDS_MAX = 15
-SITE = (ROOT / "compose/proxy/Caddyfile-machines").read_text()
-
-
-def guide(beginning):
-    return documented("guide/machines.md", f"compose/{beginning}")
-
-
-@pytest.fixture(scope="module")
-def network():
-    return Network([1, 2, 3, 4, 9], ITEM)
-
-
-def join(machine, source, status=0):
-    shutil.copy(source.folder / "compose/larder.join", machine.folder)
-    return machine.run(guide("machine join"), status)
-
-
-def is_well(machine):
-    def check():
-        return "ok       failover" in machine.run(
-            "compose/larder ring status; compose/larder doctor"
-        )
-
-    eventually(check, "all is well", 90, lambda: time.sleep(2))
 
 
 def test_any_machine_may_fail(network, checkout, proxy):
-    one, two, three = machines = [checkout(host) for host in (1, 2, 3)]
-    one.set(LARDER_TRUSTED_PROXIES=address(OUTSIDE), LARDER_POSTGRES_PASSWORD="pa@ss/w#rd")
-    one.run(guide("machine init"))
-    assert "10.0.0.3 does not answer" in join(two, one)
-    assert "Larder is up" in join(three, one)
-    is_well(one)
+    one, two, three = machines = deploy(checkout, LARDER_POSTGRES_PASSWORD="pa@ss/w#rd")
     traffic = Traffic(register(proxy(SITE)))
     pauses = {}
 
@@ -153,8 +122,7 @@ def test_a_mistyped_address_and_a_restore(network, checkout):
     one.run("compose/backup")
     for machine in machines:
         assert "no such container" not in machine.run(guide("down -v"))
-    one.run("sed -i /^LARDER_MACHINE/d compose/.env; compose/restore compose/backups/*Z")
-    one.run(guide("machine init"))
+    one.run(guide("machine restore").replace("FOLDER", "compose/backups/*Z"))
     join(two, one)
     join(three, one)
     assert anna.names(groceries) == ["milk"]

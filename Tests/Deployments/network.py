@@ -11,6 +11,8 @@ from collections import deque
 
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x1, 0x1000
 TCP = 6
+SYN = 0x02
+ACK = 0x10
 # The last byte of this process' own address, where the proxy and the devices are.
 OUTSIDE = 254
 
@@ -29,6 +31,9 @@ class Network:
         self.cut = set()
         # Pairs of host and TCP port.
         self.closed = set()
+        # Pairs of source and target: no packet passes, or only those of existing connections.
+        self.dropped = set()
+        self.unconnectable = set()
         # Seconds in each direction between two hosts.
         self.delay = 0
         self.secret = secret.encode()
@@ -71,4 +76,10 @@ class Network:
         source, target = packet[15], packet[19]
         if packet[0] >> 4 != 4 or target not in self.devices or self.cut & {source, target}:
             return False
-        return packet[9] != TCP or (target, int.from_bytes(packet[22:24])) not in self.closed
+        if (source, target) in self.dropped:
+            return False
+        if packet[9] != TCP:
+            return True
+        if packet[33] & (SYN | ACK) == SYN and (source, target) in self.unconnectable:
+            return False
+        return (target, int.from_bytes(packet[22:24])) not in self.closed

@@ -22,18 +22,22 @@ def register(url, name="anna"):
     status, _, body = ask(url, "POST", "/v1/users", {"username": name, "password": PASSWORD})
     assert status == 201, body
     answer = json.loads(body)
-    return Person(url, name, answer["user"]["id"], answer["accessToken"], "")
+    person = Person(url, name, answer["user"]["id"], answer["accessToken"], "")
+    # It outlasts an access token.
+    person.token = person.call("POST", "/tokens", {"name": "traffic"})["token"]
+    return person
 
 
 class Traffic:
     def __init__(self, person, live_url=None):
         self.person, self.live_url = person, live_url or person.url
         self.list = person.create_list("Groceries")
-        # It outlasts an access token.
-        person.token = person.call("POST", "/tokens", {"name": "traffic"})["token"]
         # By name: when it was first sent and when acknowledged; when the subscriber had it.
         self.saved, self.seen = {}, {}
+        # The subscriber's items, by id.
+        self.copy = {}
         self.stopped = threading.Event()
+        self.finished = threading.Event()
         self.threads = [
             threading.Thread(target=job, daemon=True) for job in (self._write, self._follow)
         ]
@@ -45,7 +49,8 @@ class Traffic:
         while not self.stopped.wait(0.25):
             key, sent = uuid.uuid4().hex, time.monotonic()
             while not self._add(key):
-                time.sleep(0.1)
+                if self.finished.wait(0.1):
+                    return
             self.saved[f"{ITEM}-{key}"] = sent, time.monotonic()
 
     def _add(self, key):
@@ -70,7 +75,7 @@ class Traffic:
         """The writer never rests for long, so silence means that the connection is lost."""
         follow = {"list": self.list, "items": True, "context": ""}
         url = f"{self.live_url.replace('http', 'ws')}/v1/live"
-        while not self.stopped.wait(0.2):
+        while not self.finished.wait(0.2):
             socket = websocket.WebSocket()
             try:
                 socket.connect(url, timeout=TIMEOUT_SECONDS)
@@ -79,17 +84,31 @@ class Traffic:
                 while text := socket.recv():
                     if items := json.loads(text).get("items"):
                         follow["context"] = items["version"]
-                        for each in items["set"]:
-                            self.seen.setdefault(each["item"]["name"], time.monotonic())
+                        self._update_copy(items)
             except (OSError, websocket.WebSocketException):
                 continue
             finally:
                 socket.shutdown()
 
+    def _update_copy(self, message):
+        copy = {} if message["reset"] else dict(self.copy)
+        for each in message["set"]:
+            copy[each["item"]["id"]] = each["item"]
+            self.seen.setdefault(each["item"]["name"], time.monotonic())
+        for removed in message["removed"]:
+            copy.pop(removed, None)
+        self.copy = copy
+
+    def seconds_for(self, edits, within):
+        """Waits until so many more edits are acknowledged."""
+        began = time.monotonic()
+        wanted = len(self.saved) + edits
+        eventually(lambda: len(self.saved) >= wanted, "edits are saved", within)
+        return time.monotonic() - began
+
     def flows(self, edits=8):
         """Waits for more edits, and until the subscriber has all."""
-        wanted = len(self.saved) + edits
-        eventually(lambda: len(self.saved) >= wanted, "edits are saved", 120)
+        self.seconds_for(edits, within=120)
         names = list(self.saved)
         eventually(lambda: all(name in self.seen for name in names), "edits are seen", 60)
 
@@ -109,9 +128,18 @@ class Traffic:
         print(f"longest {max(times):.1f} s, over 2 s {pauses}; subscriber {silence:.1f} s")
         return times, silence
 
+    def abandon(self):
+        """After a failure, the writer would otherwise go on with the next test's machines."""
+        self.stopped.set()
+        self.finished.set()
+
     def finish(self):
         self.flows()
         self.stopped.set()
         self.threads[0].join(60)
-        assert sorted(self.person.names(self.list)) == sorted(self.saved)
+        items = self.person.call("GET", f"/lists/{self.list}")["items"]
+        assert sorted(item["name"] for item in items) == sorted(self.saved)
+        exact = {item["id"]: item for item in items}
+        eventually(lambda: self.copy == exact, "the subscriber's copy is exact", 60)
+        self.finished.set()
         print(f"## all {len(self.saved)} acknowledged edits are there, once")
