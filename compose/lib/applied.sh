@@ -6,15 +6,46 @@
 APPLIED=.env.applied
 touch $APPLIED
 
-# Sets DEFINITIONS to the services as Compose reads them now, each line behind its service's name.
+# Compose takes seconds to read its files. So this keeps the last CHECKSUMS, below the checksum of their inputs.
+CACHED_CHECKSUMS=.env.checksums
+
+# Prints a line for each service: its name, and the checksum of its definition as Compose reads it now.
 # The number of containers does not change the containers themselves.
-read_definitions() {
-  DEFINITIONS="$(compose config | awk '/^[^ ]/ { inside = $0 == "services:" }
+definition_checksums() {
+  local definitions service
+  definitions="$(compose config | awk '/^[^ ]/ { inside = $0 == "services:" }
     inside && /^  [^ ]/ { service = $1 } inside && !/^ *replicas:/ { print service, $0 }')" ||
     die "Compose cannot read compose.yaml with these settings; the reason is above"
+  for service in $(awk '!seen[$1]++ { print $1 }' <<<"$definitions"); do
+    echo "${service%:} $(awk -v service="$service" '$1 == service' <<<"$definitions" | cksum)"
+  done
 }
 
-checksum() { awk -v service="$1:" '$1 == service' <<<"$DEFINITIONS" | cksum; } # SERVICE
+# Fails if there are further Compose files, since these may read anything.
+definition_inputs() {
+  local name
+  [[ -z "$(setting COMPOSE_FILE)" && -z "$(compgen -G '*compose.override.*')" ]] || return 1
+  echo "$ENGINE $PWD"
+  cat compose.yaml ${MACHINE:+machine.yaml} lib/*.sh
+  read_env
+  for name in "${ENV_NAMES[@]}"; do echo "$name=${ENV_VALUES[$name]-}"; done
+  for name in "${!LARDER_@}" "${!COMPOSE_@}"; do echo "$name=${!name}"; done
+}
+
+# Sets CHECKSUMS to what definition_checksums prints.
+read_checksums() {
+  local inputs
+  inputs="$(definition_inputs | cksum)" || inputs=''
+  if [[ -n "$inputs" && -e $CACHED_CHECKSUMS && "$(sed -n 1p $CACHED_CHECKSUMS)" == "$inputs" ]]; then
+    CHECKSUMS="$(sed 1d $CACHED_CHECKSUMS)"
+    return
+  fi
+  CHECKSUMS="$(definition_checksums)" || exit
+  printf '%s\n' "$inputs" "$CHECKSUMS" >$CACHED_CHECKSUMS.new
+  mv $CACHED_CHECKSUMS.new $CACHED_CHECKSUMS
+}
+
+checksum() { sed -n "s/^$1 //p" <<<"$CHECKSUMS"; } # SERVICE
 
 # Prints the id of each container, and its service.
 identified() { list_instances | awk '{ print $5, $1 }'; }

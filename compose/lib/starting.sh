@@ -65,7 +65,7 @@ forgets_roles() { # NAME
 
 # Starts the containers that are missing.
 start_missing() { # [SERVICE...]
-  [ -n "${DEFINITIONS:-}" ] || read_definitions
+  [ -n "${CHECKSUMS:-}" ] || read_checksums
   # shellcheck disable=SC2046 # names are words
   [[ -z "$MACHINE" || $# -gt 0 ]] || set -- $(all_services)
   if [ -n "$MACHINE" ]; then start_instances "$@"; else compose_up "$@"; fi
