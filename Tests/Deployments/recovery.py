@@ -209,14 +209,16 @@ def test_a_restore_takes_one_command_on_each_and_passwords_change(network, check
     anna.add(groceries, "junk")
     restore = "compose/restore compose/backups/*Z"
     with ThreadPoolExecutor() as pool:
-        waiting = [pool.submit(machine.run, guide("restore --wait")) for machine in (one, three)]
+        # After a failure, the pool would otherwise wait for ever.
+        wait = f"timeout 1800 {guide('restore --wait')}"
+        waiting = [pool.submit(machine.run, wait) for machine in (one, three)]
         two.run("mkdir empty && ! compose/restore empty")
         anna.add(groceries, "still served")
 
-        # Ctrl-C, as soon as it stops its services.
+        # As soon as it stops its services. A run in the background would ignore SIGINT.
         interrupted = f"""set -m; {restore} >said 2>&1 &
             until grep -q ^Stopping said; do kill -0 $!; sleep 0.2; done
-            kill -INT -$!; wait $! || cat said"""
+            kill -TERM -$!; wait $! || cat said"""
         assert "changed no data" in two.run(interrupted)
         tells(one, "compose/machine check", "stopped for a restore")
 

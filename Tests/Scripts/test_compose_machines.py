@@ -16,7 +16,7 @@ MACHINES = "LARDER_MACHINES=10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4\n"
 def test_a_machine_runs_only_the_servers_of_its_place(folder, own, servers):
     write(folder, f"{MACHINES}LARDER_MACHINE=10.0.0.{own}\nLARDER_POSTGRES_Z3=postgres-z1\n")
     assert call(folder, "eval", 'wanted "${SERVERS[@]}" | xargs') == servers
-    assert call(folder, "postgres_of", "z3") == "10.0.0.3"
+    assert call(folder, "postgres_of", "z3") == "10.0.0.3:5432"
 
 
 @pytest.mark.parametrize(
@@ -28,8 +28,10 @@ def test_a_machine_runs_only_the_servers_of_its_place(folder, own, servers):
         ("machine file 10.0.0.1 10.0.0.3 10.0.0.2", "must keep its place"),
         ("machine file 10.0.0.9 10.0.0.2 10.0.0.3", "10.0.0.1, is missing"),
         ("machine join up", "no readable file"),
-        ("up ring-router=2", "one of several machines"),
-        ("restore .", "one of several machines"),
+        ("machine restore nowhere 10.0.0.1 10.0.0.2 10.0.0.3", "nowhere is no folder"),
+        ("up ring-router=11", "runs 1 to 10"),
+        ("up ring-router=0", "runs 1 to 10"),
+        ("up gateway=2", "each gateway needs a port"),
     ],
 )
 def test_a_mistake_is_named_and_changes_nothing(folder, command, reason):

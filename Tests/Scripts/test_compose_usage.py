@@ -46,6 +46,7 @@ def test_help_asks_nothing_of_the_engine(call, tmp_path, script):
         ("grow 2 z1/b --dry-run", "takes no option"),
         ("restore", "name the folder of a backup"),
         ("restore nowhere", "nowhere is no folder"),
+        ("restore --wiat", "or say only --wait"),
     ],
 )
 def test_a_wrong_call_is_refused_first(call, tmp_path, command, said):
