@@ -108,7 +108,7 @@ final class MonitoredStack: Sendable {
     func restarts() async throws {
         for count in 1...3 {
             try await stack.end("bridge", SIGKILL)
-            if count == 1 { try await expect("LarderProgramMissing") }
+            if count == 1 { try await expect("LarderProgramMissing", "LarderInstanceDown") }
             try stack.start("bridge")
             let starts = #"changes(process_start_time_seconds{job="bridge"}[5m])"#
             try await eventually(

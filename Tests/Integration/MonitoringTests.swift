@@ -15,6 +15,7 @@ extension Integration {
             for words in [
                 ["test", "rules", "\(folder)/alerts-test.yaml"],
                 ["check", "config", "\(folder)/prometheus.yaml"],
+                ["check", "config", "\(folder)/prometheus-machines.yaml"],
             ] {
                 let result = try await CommandResult.of(
                     "/usr/bin/promtool", words, environment: [:])

@@ -46,7 +46,8 @@ package final class PrometheusServer: Sendable {
         let jobs = stack.layout.services.map { name in
             """
               - job_name: \(name)
-                static_configs: [{targets: ["\(stack.healthAddress(of: name))"]}]
+                static_configs:
+                  - {targets: ["\(stack.healthAddress(of: name))"], labels: {machine: local}}
 
             """
         }
