@@ -156,6 +156,22 @@ struct KnownViolationTests {
                 ], clocks: [1054, 1049, 1035], kinds: [.tasks, .tasks]),
             "law 8: a revert has put a wish on both lists"
         ),
+        (
+            Story(
+                [
+                    .act(1, .changeKind, row: 4), .meet, .act(0, .useTemplate), .meet,
+                    .act(0, .undo), .act(1, .undo), .meet,
+                ], clocks: [1017, 1028, 1022], kinds: [.shopping, .shopping]),
+            "law 3: a removed wish is back"
+        ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(0, .tick), .meet, .act(2, .paste), .act(2, .tick),
+                    .act(2, .addPlain), .act(1, .untick), .meet,
+                ], clocks: [1015, 1015, 1051], kinds: [.shopping, .packing]),
+            "law 1: a row asks for less than its wishes"
+        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)
