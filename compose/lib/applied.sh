@@ -28,7 +28,7 @@ definition_inputs() {
   echo "$ENGINE $PWD"
   cat compose.yaml ${MACHINE:+machine.yaml} lib/*.sh
   read_env
-  for name in "${ENV_NAMES[@]}"; do echo "$name=${ENV_VALUES[$name]-}"; done
+  for name in "${!ENV_VALUES[@]}"; do echo "$name=${ENV_VALUES[$name]}"; done | sort
   for name in "${!LARDER_@}" "${!COMPOSE_@}"; do echo "$name=${!name}"; done
 }
 
