@@ -172,6 +172,14 @@ struct KnownViolationTests {
                 ], clocks: [1015, 1015, 1051], kinds: [.shopping, .packing]),
             "law 1: a row asks for less than its wishes"
         ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(0, .tick), .meet, .act(0, .undo), .act(2, .startAgain),
+                    .sync(2), .act(0, .plus), .act(0, .remove), .sync(0), .act(1, .remove),
+                    .sync(1), .act(2, .remove), .sync(2),
+                ], clocks: [1001, 1017, 1025]), "law 3: a lowered amount is back"
+        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)
