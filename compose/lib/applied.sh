@@ -16,7 +16,7 @@ definition_checksums() {
   definitions="$(compose config | awk '/^[^ ]/ { inside = $0 == "services:" }
     inside && /^  [^ ]/ { service = $1 } inside && !/^ *replicas:/ { print service, $0 }')" ||
     die "Compose cannot read compose.yaml with these settings; the reason is above"
-  for service in $(awk '!seen[$1]++ { print $1 }' <<<"$definitions"); do
+  awk '!seen[$1]++ { print $1 }' <<<"$definitions" | while read -r service; do
     echo "${service%:} $(awk -v service="$service" '$1 == service' <<<"$definitions" | cksum)"
   done
 }
