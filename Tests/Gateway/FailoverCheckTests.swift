@@ -17,7 +17,10 @@ struct FailoverCheckTests {
             (.init(replicas: [a: 1, b: 2]), .ok, "a:1 (1) and b:2 (2)"),
             (.init(replicas: [a: 1, b: 0]), .warning, "follows the Redis at b:2."),
             (.init(replicas: [a: 2], silent: [b]), .warning, "No sentinel answers at b:2."),
-            (.init(replicas: [a: 2], silent: [b], obstacle: "no quorum"), .warning, "no quorum"),
+            (
+                .init(replicas: [a: 2], silent: [b], obstacle: "no quorum"), .warning,
+                "no quorum. No sentinel answers at b:2."
+            ),
         ]
         for (readiness, state, finding) in cases {
             let check = Check.failover(readiness)

@@ -1,6 +1,8 @@
 """Each check of `larder doctor`, with its fault."""
 
 import json
+import os
+import signal
 import time
 
 import pytest
@@ -120,6 +122,17 @@ def test_without_a_router_and_then_with_an_evicting_redis(servers, both):
     logged(servers, "ring-router", "allkeys-lru")
     both[1].config_set("maxmemory-policy", "noeviction")
     restart(servers, "ring-router")
+
+
+def test_a_redis_that_does_not_answer_is_named(servers, both):
+    process = both[1].info("server")["process_id"]
+    os.kill(process, signal.SIGSTOP)
+    try:
+        found = checks(servers)
+    finally:
+        os.kill(process, signal.SIGCONT)
+    assert "The gateway cannot use Redis" in found["services"]["finding"], found
+    assert "proxy" not in found["websocket"]["advice"], found
 
 
 def test_live_updates_that_do_not_arrive(servers):

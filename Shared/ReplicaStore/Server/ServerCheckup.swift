@@ -34,7 +34,7 @@ extension Administration {
             let advice =
                 error.code == "unreachable"
                 ? "Start the gateway, or name its address. Its log says why it has ended."
-                : "See that Redis and Postgres run and have room: larder ring status"
+                : "The gateway runs, but could make no check. Its log says why, and so does: larder ring status"
             return [CheckAnswer("services", "fault", error.description, advice)]
         }
         guard ofTheWay else { return report.checks }
@@ -68,8 +68,13 @@ extension Administration {
     }
 
     private static func webSocket(_ client: GatewayClient) async -> CheckAnswer {
+        let address: String
+        do { address = try await client.liveAddress() } catch {
+            return CheckAnswer(
+                "websocket", "fault", "The gateway names no live address. \(error)",
+                "See the checks services and live.")
+        }
         do {
-            let address = try await client.liveAddress()
             try await LiveConnection(address: address, token: "").knock()
             return CheckAnswer("websocket", "ok", "\(address) can be opened.")
         } catch {

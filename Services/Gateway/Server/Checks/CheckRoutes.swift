@@ -28,20 +28,9 @@ struct CheckRoutes: Sendable {
     var routes: [Route] {
         [
             .signedIn(.post, AdministrationRoutes.path + "/checks") { call, caller in
-                try await administration.admit(caller, .checks)
-                let instances = try await Instances(redis: redis).live()
-                let probed = try await probe.checks(
-                    bridges: instances.filter { $0.isBridge(for: machine) }, trace: call.trace)
-                let servers = ServerChecks(
-                    instances, try await InstanceFacts.read(of: instances, redis), now: probe.now())
-                let failover = try await redis.failoverReadiness().map { [Check.failover($0)] }
-                let accounts = administration.accounts
-                let rollback = await accounts.rollbacks.check(accounts.directory).map { [$0] }
-                let rare = (failover ?? []) + (rollback ?? [])
+                let checks = try await checks(for: caller)
                 return .json(
-                    Report(
-                        address: address.of(call), nowMilliseconds: probe.now(),
-                        checks: [servers.services] + probed + servers.settings + rare))
+                    Report(address: address.of(call), nowMilliseconds: probe.now(), checks: checks))
             },
             .signedIn(.post, AdministrationRoutes.path + "/rollback") { _, caller in
                 try await administration.admit(caller, .settingsChanges)
@@ -50,5 +39,38 @@ struct CheckRoutes: Sendable {
                 return .noContent
             },
         ]
+    }
+
+    /// Without Redis, only the operator's token can be checked, so only the operator is told why.
+    private func checks(for caller: Caller) async throws -> [Check] {
+        do {
+            try await administration.admit(caller, .checks)
+            return try await allChecks(trace: caller.trace)
+        } catch RateLimitError.unavailable(let error) where caller.user == .operators {
+            return await checksWithoutRedis(error)
+        } catch let error as RedisError where caller.user == .operators {
+            return await checksWithoutRedis(error)
+        }
+    }
+
+    private func allChecks(trace: UInt64) async throws -> [Check] {
+        let instances = try await Instances(redis: redis).live()
+        let probed = try await probe.checks(
+            bridges: instances.filter { $0.isBridge(for: machine) }, on: machine, trace: trace)
+        let servers = ServerChecks(
+            instances, try await InstanceFacts.read(of: instances, redis), now: probe.now())
+        let failover = try await redis.failoverReadiness().map { [Check.failover($0)] }
+        let accounts = administration.accounts
+        let rollback = await accounts.rollbacks.check(accounts.directory).map { [$0] }
+        let rare = (failover ?? []) + (rollback ?? [])
+        return [servers.services] + probed + servers.settings + rare
+    }
+
+    private func checksWithoutRedis(_ error: RedisError) async -> [Check] {
+        let fault = Check.redisUnusable(redis.trouble ?? "\(error)", from: machine)
+        // Sentinels may still answer. If they do not, the reason above says so.
+        guard let readiness = try? await redis.failoverReadiness() else { return [fault] }
+        let failover = Check.failover(readiness)
+        return failover.state == .ok ? [fault] : [fault, failover]
     }
 }

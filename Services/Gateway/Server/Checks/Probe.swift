@@ -15,7 +15,8 @@ struct Probe: Sendable {
     let issuer: AccessTokenIssuer
     let now: @Sendable () -> UInt64
 
-    func checks(bridges: [Instance], trace: UInt64) async throws -> [Check] {
+    /// - Parameter machine: that of the bridges, if there are several machines.
+    func checks(bridges: [Instance], on machine: String?, trace: UInt64) async throws -> [Check] {
         let token = try await issuer.issue(
             user: .operators, username: "doctor", family: .zero, now: now())
         let followers = await each(bridges) { bridge in
@@ -32,7 +33,7 @@ struct Probe: Sendable {
                 write, read, .fault("live", "Nothing was written to tell of.", Self.ringAdvice),
             ]
         }
-        return [write, read, live(Array(zip(bridges, arrivals)))]
+        return [write, read, live(Array(zip(bridges, arrivals)), on: machine)]
     }
 
     private func write(trace: UInt64) async -> (Check, Context?) {
@@ -63,7 +64,9 @@ struct Probe: Sendable {
         }
     }
 
-    private func live(_ arrivals: [(Instance, Result<Void, any Error>)]) -> Check {
+    private func live(_ arrivals: [(Instance, Result<Void, any Error>)], on machine: String?)
+        -> Check
+    {
         if arrivals.isEmpty {
             return .fault("live", "No bridge runs for this gateway.", Instance.programAdvice)
         }
@@ -71,7 +74,8 @@ struct Probe: Sendable {
             let failure = error as? ProbeFollower.Failure ?? .unreachable("\(error)")
             return .fault("live", "\(bridge.name) \(failure.finding)", failure.advice)
         }
-        return .ok("live", "Every bridge has told of the edit.")
+        let bridges = machine.map { "Every bridge on \($0)" } ?? "Every bridge"
+        return .ok("live", "\(bridges) has told of the edit.")
     }
 
     /// Does the same for all at once. The results are in their order.
