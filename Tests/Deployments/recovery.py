@@ -112,7 +112,7 @@ def test_replicas_that_have_long_lost_their_primary_are_promoted(played):
 
 
 def test_each_fault_is_named_and_fails_a_health_check(played, network, start):
-    one, two, _ = played.hosts
+    one, two, three = played.hosts
     two.stop(two.container("bridge"))
     equals(lambda: status(2, "/v1/endpoints"), 503, "the balancer is told")
     # A gateway keeps what it has read for a second.
@@ -121,6 +121,7 @@ def test_each_fault_is_named_and_fails_a_health_check(played, network, start):
     for command in "ring status", "doctor":
         said = tells(one.checkout, f"compose/larder {command}", "On 10.0.0.2, no bridge")
         assert "Run on 10.0.0.2: compose/up" in said and "firewall" not in said, said
+    assert "Every bridge on 10.0.0.1 has told" in said, said
     played.traffic.flows()
 
     start(*inside(2), "python3", "-m", "http.server", "--bind", "127.0.0.1", "8081")
@@ -133,6 +134,8 @@ def test_each_fault_is_named_and_fails_a_health_check(played, network, start):
     network.dropped = {(3, 1), (3, 2)}
     equals(lambda: status(3, "/v1/endpoints"), 503, "the balancer is told", 30)
     tells(one.checkout, "compose/larder doctor", "No service of 10.0.0.3")
+    said = tells(three.checkout, "compose/larder doctor", "The gateway on 10.0.0.3 cannot use")
+    assert "No sentinel answers at 10.0.0.1:26379 and 10.0.0.2:26379" in said, said
     network.dropped = set()
     network.closed = {(2, 7070)}
     tells(one.checkout, "compose/larder doctor", "The bridge on 10.0.0.2 runs, but")
@@ -205,7 +208,7 @@ def test_a_restore_takes_one_command_on_each_and_passwords_change(network, check
     anna = register(f"http://{address(1)}:8080")
     groceries = anna.create_list("Groceries")
     anna.add(groceries, "milk")
-    two.run("compose/backup")
+    assert f"/backups is {two.folder}/compose/backups" in two.run("compose/backup")
     anna.add(groceries, "junk")
     restore = "compose/restore compose/backups/*Z"
     with ThreadPoolExecutor() as pool:
@@ -221,6 +224,7 @@ def test_a_restore_takes_one_command_on_each_and_passwords_change(network, check
             kill -TERM -$!; wait $! || cat said"""
         assert "changed no data" in two.run(interrupted)
         tells(one, "compose/machine check", "stopped for a restore")
+        assert "stopped for a restore" in one.run("compose/up", status=1)
 
         said = [two.run(restore), *(each.result() for each in waiting)]
         assert all("Larder is up" in each for each in said)

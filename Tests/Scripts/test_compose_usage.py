@@ -55,6 +55,15 @@ def test_a_wrong_call_is_refused_first(call, tmp_path, command, said):
     assert not (tmp_path / "calls").exists()
 
 
+def test_a_folder_of_backups_is_not_restored(call, tmp_path):
+    for name in "2026-12-17T03-00-00Z", "2026-12-18T03-00-00Z":
+        (tmp_path / "kept" / name).mkdir(parents=True)
+        (tmp_path / "kept" / name / "manifest.json").touch()
+    done = call(f"restore {tmp_path}/kept/", docker=DOCKER)
+    assert done.returncode == 2 and "kept/2026-12-18T03-00-00Z\n" in done.stderr, done.stderr
+    assert not (tmp_path / "calls").exists()
+
+
 def test_down_passes_the_options_of_compose_on(call, tmp_path):
     options = "--remove-orphans --rmi local -t 5 --timeout=5 gateway"
     output(call(f"down {options}", docker=DOCKER))

@@ -8,7 +8,7 @@ warn_if_slow() { # ENGINE
   local answer='' status=0
   IFS= read -r -d '' -t 3 answer || status=$?
   [ $status -le 128 ] ||
-    echo "warning: still waiting for $1. If \`$1 ps\` hangs too, restart $1, or choose the other engine with CONTAINER_ENGINE." >&2
+    echo "warning: still waiting for $1, which may only be busy. If \`$1 ps\` never answers, restart $1, or choose the other engine with CONTAINER_ENGINE." >&2
   printf %s "$answer"
   cat
 }

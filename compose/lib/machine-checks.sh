@@ -20,6 +20,10 @@ restore_step() { # ADDRESS
   fi
 }
 
+STOPPED_FOR_RESTORE="its services are stopped for a restore: finish compose/restore FOLDER. To give up, press Ctrl-C in compose/restore --wait here, which you may have to start again, and run compose/up"
+
+is_stopped_for_restore() { [[ -z "$(containers gateway)" && "$(restore_step "$MACHINE")" == stop* ]]; }
+
 own_addresses() { ip -4 -o address | awk '$4 !~ /^127\./ { sub("/.*", "", $4); print $4 }' | xargs; }
 is_own() { [[ " $(own_addresses) " == *" $1 "* ]]; } # ADDRESS
 
@@ -87,8 +91,8 @@ own_faults() { # WANTED-INSTANCES
     echo "the disk of $folder is full: make room, and the servers go on by themselves"
     return
   fi
-  if [[ "$1" == *"gateway 0 missing"* && "$(restore_step "$MACHINE")" == stop* ]]; then
-    echo "its services are stopped for a restore: finish compose/restore FOLDER, or end compose/restore --wait here and run compose/up"
+  if [[ "$1" == *"gateway 0 missing"* ]] && is_stopped_for_restore; then
+    echo "$STOPPED_FOR_RESTORE"
     return
   fi
   sockets="$(listening)"
