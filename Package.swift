@@ -197,7 +197,7 @@ let package = Package(
         system("CLibZMQ", in: "ZeroMQ", apt: "libzmq3-dev"),
         adapter(
             "Redis", over: "CHiredis",
-            [logging, nioCore, nioPosix, nioSSL, serviceLifecycle]),
+            ["Observability", logging, nioCore, nioPosix, nioSSL, serviceLifecycle]),
         adapter("Postgres", over: "CLibPQ", [logging, serviceLifecycle]),
         adapter("ZeroMQ", over: "CLibZMQ", [logging, serviceLifecycle]),
 

@@ -74,7 +74,7 @@ package struct BridgeCommand: AsyncParsableCommand {
     package func run() async throws {
         try await ServiceRuntime.run(role: "bridge", options: common) { context in
             let key = try await loadKey(within: Self.keyPatience, logger: context.logger)
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let requestClient = RequestClient(
                 redis: bus.redis, sender: bus.sender, logger: context.logger)
             let subscriber = try ZeroMQSubscriber(bind: changesBind, logger: context.logger)
@@ -88,11 +88,12 @@ package struct BridgeCommand: AsyncParsableCommand {
                 isClockSet: { BusClock.isSet }, onDelivery: deliveries.note)
             let verifier = await AccessTokenVerifier(
                 key, sessions: AccountDocuments(ring: requestClient))
-            let endings = NewsTail(
-                bus.redis, stream: EndedSessions.stream, from: .after("0"), logger: context.logger
-            ) { entry in
-                if let session = verifier.ended.take(entry) { hub.connected.end(session) }
-            }
+            let endings = FollowedStream(
+                EndedSessions.stream, from: .after("0"),
+                take: { entries in
+                    entries.compactMap(verifier.ended.take).forEach(hub.connected.end)
+                })
+            requestClient.follow([endings, presence.otherBridges])
             let server = try await LiveServer.bind(
                 listen, origins: origins.values, name: context.identity.instance, hub: hub,
                 verifier: verifier,
@@ -113,7 +114,6 @@ package struct BridgeCommand: AsyncParsableCommand {
                 NamedService("subscriber", subscriber),
                 NamedService("open", presence), NamedService("hub", hub),
                 NamedService("deliveries", deliveries), NamedService("inlet", inlet),
-                NamedService("ended-sessions", endings),
                 NamedService("server", server),
             ]
         }

@@ -44,7 +44,11 @@ struct RedisWatch: Service {
             logger.warning("\(danger) \(RedisMemory.policyAdvice)")
         }
         policy = memory.policy
-        facts.note { $0.evictionPolicy = memory.policy }
+        let use = RedisUse(memory, clients: try await redis.info("clients"))
+        facts.note { facts in
+            facts.evictionPolicy = memory.policy
+            facts.redisUse = use
+        }
         guard withVersion else { return }
         let server = try await redis.info("server")
         facts.note { $0.redisVersion = server["redis_version"] }

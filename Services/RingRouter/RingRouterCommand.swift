@@ -41,7 +41,7 @@ package struct RingRouterCommand: AsyncParsableCommand {
         ) { context in
             legacy.warn(context.logger)
             LegacyRouterMetrics.register()
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let readiness = context.readiness
             readiness.set("placement", missing: "no placement table yet")
             let router = Router(

@@ -21,6 +21,7 @@ package final class Router: Service {
 
     private let redis: RedisClient
     private let sender: BusSender
+    private let outbox: RouterOutbox
     private let events: EventLog
     private let view: RingView
     private let board: SurveyBoard
@@ -42,6 +43,7 @@ package final class Router: Service {
     ) {
         self.redis = redis
         self.sender = sender
+        outbox = RouterOutbox(sender: sender, logger: logger)
         events = EventLog(sender: sender)
         view = RingView(redis: redis)
         board = SurveyBoard(redis: redis, instance: sender.instance)
@@ -82,25 +84,24 @@ package final class Router: Service {
         }
         rest.cancel()
         await rest.value
+        outbox.release()
         // Another router begins anew what this one leaves.
         if core.withLock({ $0.isSurveying }) { try? await board.giveTurnBack() }
     }
 
     private func feed(_ event: RouterCore.Event) {
-        let (effects, next) = core.withLock {
-            ($0.handle(event, now: BusClock.now), $0.nextAlarm)
+        let (effects, next, isIdle) = core.withLock {
+            ($0.handle(event, now: BusClock.now), $0.nextAlarm, $0.operationCount == 0)
         }
         for effect in effects { carryOut(effect) }
+        if isIdle { outbox.release() }
         if let next { alarm.set(at: next) }
     }
 
     private func carryOut(_ effect: RouterCore.Effect) {
         switch effect {
         case .send(let kind, let part, let receiver, let epoch):
-            if !sender.post(kind, part, to: receiver.stream, epoch: epoch) {
-                logger.warning(
-                    "A message was dropped: too many wait", metadata: ["kind": "\(kind)"])
-            }
+            outbox.post(.init(kind: kind, part: part, stream: receiver.stream, epoch: epoch))
         case .refreshPlacement: refresh.set(at: 0)
         case .surveyed(let report):
             sender.post(board.commands(for: report, now: BusClock.now))
@@ -133,27 +134,25 @@ package final class Router: Service {
             redis, stream: stream, group: Keys.ringGroup, consumer: sender.instance,
             pastBytesMax: StreamBounds.readBytesMax)
         let decoder = EnvelopeDecoder(stream: stream, sender: sender, logger: logger)
-        var isTold = false
+        let isTold = Atomic(false)
         repeat {
             do throws(RedisError) {
-                while let entries = try await requests.next() {
-                    for envelope in entries.lazy.compactMap({ decoder.envelope($0) }) {
-                        take(envelope)
-                    }
+                try await requests.read { [self] entries in
+                    entries.compactMap(decoder.envelope).forEach(take)
                     sender.post(requests.commandsForAck(entries.map(\.id)))
-                    isTold = false
+                    isTold.store(false, ordering: .relaxed)
                 }
                 return
             } catch  where stream != Keys.ring && error.code == "NOPERM" {
-                if !isTold {
+                if !isTold.load(ordering: .relaxed) {
                     logger.warning("\(stream) waits until Redis has this release's users")
                 }
             } catch {
-                if !isTold {
+                if !isTold.load(ordering: .relaxed) {
                     logger.error("Requests cannot be read", metadata: ["error": "\(error)"])
                 }
             }
-            isTold = true
+            isTold.store(true, ordering: .relaxed)
         } while (try? await ServiceThread.shared.sleep(for: Self.retryPause)) != nil
     }
 
@@ -168,16 +167,13 @@ package final class Router: Service {
     }
 
     private func readAnswers() async {
-        let answers = EnvelopeTail(
-            redis: redis, instance: sender.instance, sender: sender, logger: logger)
-        while let envelopes = await answers.next() {
-            for envelope in envelopes {
-                for part in envelope.parts {
-                    if envelope.kind == .tended {
-                        pass(.tended, part) { .instance($0.asker) }
-                    } else {
-                        feed(.answer(envelope.kind, part))
-                    }
+        let answers = EnvelopeTail(redis: redis, sender: sender, logger: logger)
+        await answers.runReadingAhead { [self] envelope in
+            for part in envelope.parts {
+                if envelope.kind == .tended {
+                    pass(.tended, part) { .instance($0.asker) }
+                } else {
+                    feed(.answer(envelope.kind, part))
                 }
             }
         }

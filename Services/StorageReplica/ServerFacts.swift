@@ -3,16 +3,14 @@ import Postgres
 import ShardStore
 
 extension InstanceFacts.Postgres {
-    /// This query fails on a read-only standby server, where a shard could not be written. It
+    /// Selecting these fails on a read-only standby server, where a shard could not be written. It
     /// writes nothing itself, so that the disk of an idle server can rest.
-    static let question = Statement(
-        "serves",
-        """
-        SELECT set_config('transaction_read_only', 'off', true), current_setting('server_version'),
-            (extract(epoch FROM clock_timestamp()) * 1000)::bigint, (\(ShardSchema.lastBackup)),
-            current_setting('fsync'), current_setting('full_page_writes'),
-            current_setting('data_checksums')
-        """)
+    static let columns = [
+        "set_config('transaction_read_only', 'off', true)", "current_setting('server_version')",
+        "(extract(epoch FROM clock_timestamp()) * 1000)::bigint", "(\(ShardSchema.lastBackup))",
+        "current_setting('fsync')", "current_setting('full_page_writes')",
+        "current_setting('data_checksums')",
+    ]
 
     init(_ answer: PostgresResult) throws {
         let row = answer.rows[0]

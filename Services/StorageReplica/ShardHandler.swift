@@ -61,7 +61,7 @@ package struct ShardHandler: Sendable {
         // All owners of a shard use the same consumer name. So a new owner finds at once what the
         // last one left unfinished.
         consumer = StreamConsumer(
-            redis, stream: stream, group: Keys.shardGroup, consumer: "owner",
+            redis, stream: stream, group: Keys.shardGroup, consumer: "owner", isOnlyMember: true,
             pastBytesMax: StreamBounds.readBytesMax)
     }
 
@@ -119,8 +119,8 @@ package struct ShardHandler: Sendable {
 
     private func takeIn() async throws {
         let decoder = EnvelopeDecoder(stream: stream, sender: sender, logger: logger)
-        while let entries = try await consumer.next() {
-            for entry in entries { takeIn(entry, decoder) }
+        try await consumer.read { entries in
+            for entry in entries { self.takeIn(entry, decoder) }
         }
     }
 

@@ -142,16 +142,20 @@ package final class ShardServers: Sendable {
 
     /// Notes the shards whose tables are no longer those that their owner remembers.
     private func ask(about owned: [Tables], _ server: Server) async throws {
-        let questions = owned.map { each in
-            let schema = ShardSchema(each.shard.id).name
-            let question = Statement(
-                "owner_of_\(schema)", "SELECT number, batch FROM \(schema).owner WHERE batch >= $1")
-            return (question, [PostgresParameter.int(each.memory.lastBatch)])
+        let questions = owned.enumerated().map { index, each in
+            "(SELECT number FROM \(ShardSchema(each.shard.id).name).owner WHERE batch >= $\(index + 1))"
         }
-        let answers = try await server.connection.pipeline(
-            [(InstanceFacts.Postgres.question, [])] + questions)
-        for (each, answer) in zip(owned, answers.dropFirst()) {
-            do { try each.memory.owner.check(answer) } catch { note(error, each) }
+        let columns = InstanceFacts.Postgres.columns + questions
+        let statement = Statement(unnamed: "SELECT \(columns.joined(separator: ", "))")
+        let answers = try await server.connection.pipeline([
+            (statement, owned.map { .int($0.memory.lastBatch) })
+        ])
+        let row = answers[0].rows[0]
+        for (index, each) in owned.enumerated() {
+            let number = row[InstanceFacts.Postgres.columns.count + index]
+            if try number.isNull || number.int() != each.memory.owner.number {
+                note(ShardFailure.ownershipLost, each)
+            }
         }
         note(try InstanceFacts.Postgres(answers[0]), of: server)
     }

@@ -71,7 +71,7 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
     package func run() async throws {
         try await ServiceRuntime.run(role: "storage-replica", options: common) { context in
             legacy.warn(context.logger)
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let servers = try ShardServers(
                 postgresUrls, own: ownServers.values.compactMap { ServerID($0) },
                 logger: context.logger)

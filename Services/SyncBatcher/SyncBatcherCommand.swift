@@ -29,7 +29,7 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
     package func run() async throws {
         try await ServiceRuntime.run(role: "sync-batcher", options: common) { context in
             legacy.warn(context.logger)
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let bridges = try Bridges(logger: context.logger)
             let ring = RequestClient(redis: bus.redis, sender: bus.sender, logger: context.logger)
             let relay = BulkRelay(ring: ring, logger: context.logger)
@@ -37,8 +37,7 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
             let changes = ChangePublisher(
                 sender: bus.sender, bridges: bridges, logger: context.logger,
                 onInteractiveEdit: relay.noteInteractiveEdit, onAnnounced: desk.note)
-            var options = WorkerOptions(
-                name: context.identity.instance, batchMax: batchJobs, inFlightMax: 2 * batchJobs)
+            var options = WorkerOptions(context, batchMax: batchJobs, inFlightMax: 2 * batchJobs)
             options.lockDuration = .seconds(15)
             options.stalledInterval = .seconds(5)
             let worker = PartedWorker(
@@ -75,7 +74,7 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
     ) throws -> PartedWorker {
         PartedWorker(
             queue: try PartedQueue(redis: bus.redis, name: BulkJob.queue, events: .none),
-            options: WorkerOptions(name: context.identity.instance, batchMax: 32, inFlightMax: 128)
+            options: WorkerOptions(context, batchMax: 32, inFlightMax: 128)
                 .unhurried,
             logger: context.logger
         ) { relay.handle($0) }

@@ -5,13 +5,16 @@ internal import ServiceLifecycle
 internal import Synchronization
 
 /// Sends messages to streams. A lone message leaves at once. Under load, messages to the same
-/// stream share one entry, and all entries that wait go out in one pipeline.
+/// stream share one entry, and all entries that wait go out in one pipeline. The next one waits for its
+/// answer, unless Redis is distant.
 package final class BusSender: Service {
     /// Messages and commands that may wait. Beyond that `post` refuses more.
     package static let waitingMax = 50_000
     /// Bytes of payloads and commands that may wait.
     package static let waitingBytesMax = 32 << 20
     private static let pipelineBytesMax = 4 << 20
+    /// Batches in flight to a distant Redis.
+    private static let flightsMax = 8
 
     private struct Heading: Hashable {
         var stream: String
@@ -47,6 +50,9 @@ package final class BusSender: Service {
         self.logger = logger
         ringParts = .ofRing(redis: redis, logger: logger)
     }
+
+    /// The round-trip time if Redis is distant, and otherwise nil.
+    package var distance: Duration? { redis.distance }
 
     /// Queues a message. False means that the queue is full and the message was not accepted.
     @discardableResult
@@ -117,19 +123,45 @@ package final class BusSender: Service {
     /// those that use it, so that it stops after them.
     package func run() async {
         await withGracefulShutdownHandler {
-            while await signal.wait() { await flush() }
+            await sendUntilClosed()
             waiting.withLock { $0.isLast = true }
-            await flush()
+            await flush(takeWaiting())
         } onGracefulShutdown: {
             self.signal.close()
         }
     }
 
-    private func flush() async {
-        let batch = waiting.withLock { waiting in
+    private func sendUntilClosed() async {
+        await withTaskGroup(of: Void.self) { flights in
+            var count = 0
+            while await signal.wait() {
+                if count == Self.flightsMax {
+                    await flights.next()
+                    count -= 1
+                }
+                let batch = takeWaiting()
+                // A later batch could overtake one of several pipelines.
+                let mayOverlap = batch.watchers.isEmpty && batch.bytes < Self.pipelineBytesMax
+                if mayOverlap, redis.distance != nil {
+                    flights.addTask { await self.flush(batch) }
+                    count += 1
+                } else {
+                    if count > 0 { await flights.waitForAll() }
+                    count = 0
+                    await flush(batch)
+                }
+            }
+        }
+    }
+
+    private func takeWaiting() -> Waiting {
+        waiting.withLock { waiting in
             defer { waiting = Waiting(isLast: waiting.isLast) }
             return waiting
         }
+    }
+
+    private func flush(_ batch: Waiting) async {
         defer { for watcher in batch.watchers { watcher.resume() } }
         var commands: [RedisCommand] = []
         var bytes = 0

@@ -10,8 +10,11 @@ package struct BusServices: Sendable {
     package let facts = OwnFacts()
     private let context: ServiceContext
 
-    package init(_ context: ServiceContext, redisURL: String) throws {
-        let configuration = try RedisConfiguration.ofLarder(url: redisURL)
+    package init(_ context: ServiceContext) throws {
+        let options = context.options
+        StreamBounds.fit(toMegabytes: options.redisMegabytes)
+        var configuration = try RedisConfiguration.ofLarder(url: options.redisURL.text)
+        configuration.limits.distantFrom = .milliseconds(options.redisDistantMilliseconds)
         redis = RedisClient(configuration, name: context.identity.instance, logger: context.logger)
         sender = BusSender(
             redis: redis, instance: context.identity.instance, logger: context.logger)
@@ -39,7 +42,13 @@ package struct BusServices: Sendable {
     {
         Presence(
             context.identity, address: address, door: door, facts: facts, redis: redis,
-            readiness: context.readiness,
-            logger: context.logger)
+            readiness: context.readiness, logger: context.logger, onFull: makeRoom)
+    }
+
+    /// A small Redis may be full of old changes, which only new ones would push out.
+    @Sendable private func makeRoom() {
+        guard StreamBounds.isFitted, context.identity.role == "sync-batcher" else { return }
+        sender.post(
+            [Keys.changes, Keys.access].map { RedisCommand("XTRIM", .string($0), "MAXLEN", 0) })
     }
 }

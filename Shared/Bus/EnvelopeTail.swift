@@ -1,6 +1,7 @@
 internal import ListCRDT
 package import Logging
 package import Redis
+internal import Synchronization
 
 /// Reads the answers to this instance from its reply stream.
 ///
@@ -8,28 +9,62 @@ package import Redis
 /// Answers to an earlier process of the same name match no question, since ids start at a random
 /// number.
 package struct EnvelopeTail: Sendable {
-    private let tail: StreamTail
+    package typealias Take = @Sendable (Envelope) -> Void
+
+    private let redis: RedisClient
     private let decoder: EnvelopeDecoder
 
-    package init(redis: RedisClient, instance: String, sender: BusSender, logger: Logger) {
-        tail = StreamTail(
-            redis, stream: Keys.reply(instance), from: .after("0-0"),
-            pastBytesMax: StreamBounds.readBytesMax)
-        decoder = EnvelopeDecoder(stream: Keys.reply(instance), sender: sender, logger: logger)
+    package init(redis: RedisClient, sender: BusSender, logger: Logger) {
+        self.redis = redis
+        decoder = EnvelopeDecoder(
+            stream: Keys.reply(sender.instance), sender: sender, logger: logger)
     }
 
-    /// Waits for the next envelopes. Nil when the service stops.
-    package func next() async -> [Envelope]? {
-        while true {
-            do {
-                guard let entries = try await tail.next() else { return nil }
-                decoder.sender.post(tail.commandsForRemoval(of: entries))
-                return entries.compactMap { decoder.envelope($0) }
-            } catch {
-                decoder.logger.error(
-                    "The reply stream cannot be read", metadata: ["error": "\(error)"])
-                guard (try? await Task.sleep(for: .seconds(1))) != nil else { return nil }
+    /// Runs until cancelled, and follows `news` over the same connection.
+    func run(beside news: [FollowedStream], _ take: @escaping Take) async {
+        let past = Mutex(StreamPast(bytesMax: StreamBounds.readBytesMax))
+        let replies = FollowedStream(
+            decoder.stream, from: .after("0-0"),
+            take: { entries in
+                decoder.sender.post(
+                    past.withLock { $0.removal(after: entries, of: decoder.stream) })
+                entries.compactMap(decoder.envelope).forEach(take)
+            })
+        await NewsTail(redis, [replies] + news, logger: decoder.logger).follow()
+    }
+
+    /// For routers, which need the second of three answers as soon as the first. Once Redis is distant,
+    /// this keeps several reads in flight, and that takes a consumer group. At that change, old answers
+    /// are passed to `take` again.
+    package func runReadingAhead(_ take: @escaping Take) async {
+        let distant = AsyncSignal()
+        let isDistant = await withTaskGroup { group in
+            group.addTask {
+                await run(beside: []) { envelope in
+                    take(envelope)
+                    if redis.distance != nil { distant.raise() }
+                }
+                distant.close()
             }
+            defer { group.cancelAll() }
+            return await distant.wait()
+        }
+        if isDistant { await readAsGroup(take) }
+    }
+
+    private func readAsGroup(_ take: @escaping Take) async {
+        let consumer = StreamConsumer(
+            redis, stream: decoder.stream, group: Keys.ringGroup, consumer: decoder.sender.instance,
+            isOnlyMember: true, pastBytesMax: StreamBounds.readBytesMax)
+        do {
+            try await consumer.read { entries in
+                entries.compactMap(decoder.envelope).forEach(take)
+                decoder.sender.post(consumer.commandsForAck(entries.map(\.id)))
+            }
+        } catch {
+            decoder.logger.warning(
+                "Answers are read one batch at a time", metadata: ["error": "\(error)"])
+            await run(beside: [], take)
         }
     }
 }

@@ -47,9 +47,12 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
     package var machines: [String]?
     /// Sync-batchers on several machines tell this.
     package var machinesWithUnreachedBridge: [String]?
-    /// Ring-routers tell these two.
+    /// As `RedisClient.refusedConnections`.
+    package var refusedConnections: String?
+    /// Ring-routers tell these three.
     package var redisVersion: String?
     package var evictionPolicy: String?
+    package var redisUse: RedisUse?
 
     package init() {}
 
@@ -73,6 +76,15 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
             "Check the disk, and rebuild from the other copies: larder shards rebuild "
                 + shards.map(\.key).joined(separator: " ")
         )
+    }
+
+    /// - Parameter refused: `refusedConnections` by the instances' names. Nil if it is empty.
+    package static func trouble(ofConnections refused: [String: String])
+        -> (what: String, todo: String)?
+    {
+        if refused.isEmpty { return nil }
+        let findings = refused.map { "\($0): \($1)." }.sorted()
+        return (findings.joined(separator: " "), RedisPlan.connectionsAdvice)
     }
 
     /// By the instances' names. Those of 0.2.0 tell nothing.

@@ -71,36 +71,3 @@ package enum Keys {
     /// The name of the instance's machine or container. It expires unless the instance renews it.
     package static func alive(_ instance: String) -> String { "larder:alive:\(instance)" }
 }
-
-/// How many bytes a stream may hold from each sender, and how large one entry may be.
-///
-/// Requests and answers are removed soon after they were read. Their limit matters only when nobody
-/// reads them, because a shard has no owner or a service hangs. What is then removed unread is
-/// lost, and whoever waits for it learns so at its deadline.
-package enum StreamBounds {
-    /// For streams of requests to the ring or to a shard, and of answers.
-    package static let carriedBytesMax = 32 << 20
-    /// How much of those streams stays after it was read, for people who follow a trace.
-    package static let readBytesMax = 768 << 10
-    /// For the stream `larder:changes`.
-    package static let changesBytesMax = 16 << 20
-    /// For each of the streams `larder:events`, `larder:access` and `larder:dead`.
-    package static let newsBytesMax = 4 << 20
-    /// Entries in the stream `larder:presence`. The largest has 17 kB.
-    package static let presenceEntriesMax = 1_000
-    /// Messages in one entry.
-    package static let partsPerEntryMax = 256
-    /// Payload bytes in one entry. A single message may be larger, up to the size of a push.
-    package static let entryBytesMax = 1 << 19
-    /// How many seconds a reply stream remains after its reader has gone.
-    package static let replySecondsToLive = 60
-
-    package static func bytesMax(of stream: String) -> Int {
-        switch stream {
-        case Keys.changes: changesBytesMax
-        case Keys.access, Keys.events, Keys.dead: newsBytesMax
-        // Each of three primaries has two parts.
-        default: Keys.ringParts.contains(stream) ? carriedBytesMax / 2 : carriedBytesMax
-        }
-    }
-}

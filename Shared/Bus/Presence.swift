@@ -18,8 +18,8 @@ package final class Presence: Service {
     }
 
     private static let interval = Duration.milliseconds(Instances.silenceMillisecondsMax / 3)
-    /// For this long after an announcement, heartbeats only say that it still holds.
-    private static let announcementHolds = Duration.seconds(30)
+    /// Every so many heartbeats also set the clock, or also extend the keys that live for a minute.
+    private static let (beatsPerClock, beatsPerExtension) = (3, 15)
     private static let lifetime = RedisArgument.int(Int64(Instances.silenceMillisecondsMax))
 
     private let redis: RedisClient
@@ -29,11 +29,14 @@ package final class Presence: Service {
     private let readiness: Readiness
     private let logger: Logger
     private let renewals = Atomic(0)
-    private let last = Mutex<(what: Announcement, at: ContinuousClock.Instant)?>(nil)
+    private let last = Mutex<Announcement?>(nil)
+    private let onFull: @Sendable () -> Void
 
+    /// - Parameter onFull: called at each heartbeat that Redis refuses for lack of memory.
     package init(
         _ identity: ServiceIdentity, address: @escaping Address, door: Instance.Door? = nil,
-        facts: OwnFacts = OwnFacts(), redis: RedisClient, readiness: Readiness, logger: Logger
+        facts: OwnFacts = OwnFacts(), redis: RedisClient, readiness: Readiness, logger: Logger,
+        onFull: @escaping @Sendable () -> Void = {}
     ) {
         var instance = Instance(
             name: identity.instance, role: identity.role, address: "",
@@ -47,19 +50,17 @@ package final class Presence: Service {
         self.redis = redis
         self.readiness = readiness
         self.logger = logger
+        self.onFull = onFull
         readiness.set("redis", missing: "not connected yet")
     }
 
     package func run() async {
         await cancelWhenGracefulShutdown { [self] in
+            var limit: String?
             repeat {
-                do {
-                    try await announce()
-                    readiness.set("redis", missing: nil)
-                } catch {
-                    readiness.set("redis", missing: "\(error)")
-                    logger.debug("Presence not announced", metadata: ["error": "\(error)"])
-                }
+                let reached = await beat()
+                if let reached, limit == nil { logger.warning("\(reached)") }
+                limit = reached
             } while (try? await ServiceThread.shared.sleep(untilNext: Self.interval)) != nil
         }
         do {
@@ -72,34 +73,72 @@ package final class Presence: Service {
         }
     }
 
+    /// Returns which limit of Redis is reached and what to do about it, or nil if none is.
+    private func beat() async -> String? {
+        let refusal = redis.refusedConnections
+        facts.note { $0.refusedConnections = refusal }
+        do {
+            try await announce()
+            readiness.set("redis", missing: refusal)
+            return refusal.map { "\($0). \(RedisPlan.connectionsAdvice)" }
+        } catch {
+            readiness.set("redis", missing: "\(error)")
+            logger.debug("Presence not announced", metadata: ["error": "\(error)"])
+            if error.code == "OOM" { onFull() }
+            return RedisPlan.advice(about: "\(error)").map { "\(error). \($0)" }
+        }
+    }
+
     /// Announces the instance now, because its address has changed.
     package func announce() async throws(RedisError) {
         var instance = instance
         instance.address = (try? await address()) ?? ""
         let present = Announcement(instance: instance, facts: facts.present)
         // If anything below fails, the next heartbeat tells all again.
-        let before = last.withLock { $0.take() }
-        if let before, before.what == present, .now - before.at < Self.announcementHolds,
-            try await renew()
-        {
-            return last.withLock { $0 = before }
-        }
-        try await tell(present)
-        last.withLock { $0 = (present, .now) }
+        let isUnchanged = last.withLock { $0.take() } == present
+        let isRenewed = isUnchanged ? try await renew(instance) : false
+        if !isRenewed { try await tell(present) }
+        last.withLock { $0 = present }
     }
 
     /// False if Redis has forgotten the instance, or takes no writes.
-    private func renew() async throws(RedisError) -> Bool {
-        let door = instance.door.map { _ in
-            RedisCommand("PEXPIRE", .string(instance.doorKey), Self.lifetime)
-        }
-        let alive = RedisCommand(
-            "SET", .string(Keys.alive(instance.name)), .string(instance.host), "PX", Self.lifetime,
-            "XX")
-        let commands = [door, alive].compactMap(\.self)
-        let setsClock = renewals.add(1, ordering: .relaxed).newValue.isMultiple(of: 3)
-        let replies = setsClock ? try await send(commands) : try await redis.pipeline(commands)
-        return replies.allSatisfy { $0 == .integer(1) || $0 == .status("OK") }
+    private func renew(_ instance: Instance) async throws(RedisError) -> Bool {
+        let count = renewals.add(1, ordering: .relaxed).newValue
+        let extends = count.isMultiple(of: Self.beatsPerExtension)
+        async let clock: Void = count.isMultiple(of: Self.beatsPerClock) ? setClock() : ()
+        let arguments =
+            [instance.name, instance.host, instance.door == nil ? "" : "door"]
+            + (extends ? [instance.listing] : [])
+        let reply = try await redis.poll(
+            lua: Self.renewing, keys: [Keys.alive(""), Keys.instances],
+            arguments: arguments.map(RedisArgument.string))
+        await clock
+        if extends { _ = try await redis.send(extensionOfReplies) }
+        return reply == .integer(1)
+    }
+
+    /// `SET` comes first, since a full Redis refuses it only before a script's other writes.
+    private static let renewing = """
+        local alive, lifetime = KEYS[1] .. ARGV[1], \(Instances.silenceMillisecondsMax)
+        local set = redis.pcall('SET', alive, ARGV[2], 'PX', lifetime, 'XX')
+        if not set or set.err then return 0 end
+        if ARGV[3] == 'door' and redis.call('PEXPIRE', alive .. ':door', lifetime) == 0 then return 0 end
+        if not ARGV[4] then return 1 end
+        redis.call('HSET', KEYS[2], ARGV[1], ARGV[4])
+        return redis.call('EXPIRE', alive .. ':facts', \(StreamBounds.replySecondsToLive))
+        """
+
+    private var extensionOfReplies: RedisCommand {
+        RedisCommand(
+            "EXPIRE", .string(Keys.reply(instance.name)),
+            .int(Int64(StreamBounds.replySecondsToLive)))
+    }
+
+    /// If Redis does not answer, the heartbeat beside it reports that.
+    private func setClock() async {
+        let asked = BusClock.uptime
+        guard let time = try? await redis.poll([RedisCommand("TIME")]).first else { return }
+        BusClock.follow(time, asked: asked, logger: logger)
     }
 
     private func tell(_ announcement: Announcement) async throws(RedisError) {
@@ -122,7 +161,7 @@ package final class Presence: Service {
         let door = instance.door.map { keep(instance.doorKey, $0.text) } ?? []
         let replies = try await send(
             door + [facts] + keep(Keys.alive(instance.name), instance.host)
-                + [listing, RedisCommand("EXPIRE", .string(Keys.reply(instance.name)), seconds)])
+                + [listing, extensionOfReplies])
         // Redis may answer and still refuse writes: because its memory or disk is full, or because
         // it is a replica.
         if let failure = replies.compactMap(\.failure).first { throw failure }

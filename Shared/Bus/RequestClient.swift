@@ -37,6 +37,7 @@ package final class RequestClient: Service {
     private let logger: Logger
     private let open = Mutex(Open())
     private let alarm = DeadlineTimer()
+    private let news = Mutex<[FollowedStream]>([])
 
     package var instance: String { sender.instance }
 
@@ -45,6 +46,9 @@ package final class RequestClient: Service {
         self.sender = sender
         self.logger = logger
     }
+
+    /// Follows other streams over the connection of the answers. To be called before `run()`.
+    package func follow(_ streams: [FollowedStream]) { news.withLock { $0 += streams } }
 
     /// Reads one document from the ring. The result is `unreachable` if the deadline passes.
     package func read(
@@ -126,9 +130,9 @@ package final class RequestClient: Service {
     }
 
     private func readAnswers() async {
-        let replies = EnvelopeTail(redis: redis, instance: instance, sender: sender, logger: logger)
-        while let envelopes = await replies.next() {
-            for part in envelopes.lazy.flatMap(\.parts) { settle(part.id, part.payload) }
+        let replies = EnvelopeTail(redis: redis, sender: sender, logger: logger)
+        await replies.run(beside: news.withLock { $0 }) { envelope in
+            for part in envelope.parts { self.settle(part.id, part.payload) }
         }
     }
 

@@ -44,7 +44,26 @@ package struct ServerChecks: Sendable {
     }
 
     package var settings: [Check] {
-        [commits, clocks, durability, eviction, versions, backup] + damage + checksums + scrubs
+        [commits, clocks, durability, eviction, versions, backup] + redisLimits + damage + checksums
+            + scrubs
+    }
+
+    /// Empty unless one is reached, or nearly.
+    private var redisLimits: [Check] {
+        let refused = Dictionary(uniqueKeysWithValues: told).compactMapValues(\.refusedConnections)
+        if let trouble = InstanceFacts.trouble(ofConnections: refused) {
+            return [.fault("connections", trouble.what, trouble.todo)]
+        }
+        let use = told.lazy.compactMap(\.facts.redisUse).first
+        let limits = [
+            ("connections", use?.connectionsPercent, RedisPlan.connectionsAdvice),
+            ("memory", use?.memoryPercent, RedisPlan.memoryAdvice),
+        ]
+        return limits.compactMap { name, percent, advice in
+            percent.map {
+                .warning(name, "Redis uses \($0) % of the \(name) that it allows.", advice)
+            }
+        }
     }
 
     /// Empty unless they are off.

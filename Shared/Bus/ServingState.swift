@@ -21,10 +21,12 @@ package struct ServingState: Equatable, Sendable {
     ) {
         let working = (table?.shards ?? []).filter { shard in
             guard let holder = holders[shard.id] else { return false }
-            return facts[holder]?.failingCommits[shard.id.name] == nil
+            return facts[holder]?.refusedConnections == nil
+                && facts[holder]?.failingCommits[shard.id.name] == nil
                 && facts[holder]?.silentZones[shard.server.name] == nil
         }
-        let roles = Set(instances.map(\.role))
+        let connected = instances.filter { facts[$0.name]?.refusedConnections == nil }
+        let roles = Set(connected.map(\.role))
         let usable = table?.partitionsWithQuorum(among: Set(working.map(\.id))) ?? 0
         if usable == 0 || !roles.contains("ring-router") {
             writable = .none
@@ -33,7 +35,7 @@ package struct ServingState: Equatable, Sendable {
         }
 
         let cutOff = machine.map(MachineChecks(instances, facts).cutOff) ?? []
-        let hasBridge = instances.contains { $0.isBridge(for: machine) }
+        let hasBridge = connected.contains { $0.isBridge(for: machine) }
         hasLiveUpdates = hasBridge && roles.contains("sync-batcher") && cutOff.isEmpty
     }
 }

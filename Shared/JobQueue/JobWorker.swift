@@ -80,7 +80,7 @@ package final class JobWorker: Service {
             await withDiscardingTaskGroup { group in
                 group.addTask { await self.beat() }
                 group.addTask { await self.countWaiting() }
-                group.addTask { await self.stayListed() }
+                if options.hasPythonName { group.addTask { await self.stayListed() } }
                 mailbox.wake()
                 loop: for await _ in mailbox.wakes {
                     for effect in mailbox.effects() {

@@ -1,3 +1,5 @@
+package import Observability
+
 /// The limits and intervals of a worker.
 package struct WorkerOptions: Sendable {
     /// The worker's name in dashboards.
@@ -18,6 +20,8 @@ package struct WorkerOptions: Sendable {
     package var closeDuration = Duration.seconds(10)
     /// How long an idle worker waits to be woken before it checks the queue by itself.
     package var idleDuration = Duration.seconds(15)
+    /// Whether it keeps a second connection, by whose name Bull's client for Python lists it.
+    package var hasPythonName = false
     /// How often the waiting jobs are counted for the metrics.
     var countInterval = Duration.seconds(10)
 
@@ -25,6 +29,12 @@ package struct WorkerOptions: Sendable {
         self.name = name
         self.batchMax = min(max(batchMax, 1), 1_000)
         self.inFlightMax = max(inFlightMax, 1)
+    }
+
+    /// For a worker of this service.
+    package init(_ context: ServiceContext, batchMax: Int, inFlightMax: Int) {
+        self.init(name: context.identity.instance, batchMax: batchMax, inFlightMax: inFlightMax)
+        hasPythonName = context.options.pythonWorkerNames
     }
 
     /// The same for jobs that may wait minutes after a crash. Such a worker asks Redis less while

@@ -4,11 +4,32 @@ package import ArgumentParser
 /// variable, and that over the default.
 package struct CommonOptions: ParsableArguments, Sendable {
     package static let shutdownSecondsMax = 600
+    private static let redisMegabytesMin = 25
 
     @Option(
         variable: "LARDER_REDIS_URL", help: "Redis, which carries jobs and streams.",
         valueName: "url")
     package var redisURL: ServiceURL = "redis://127.0.0.1:6379"
+
+    @Option(
+        variable: "LARDER_REDIS_MEGABYTES",
+        help:
+            "The memory of a Redis with less than 256 MB: streams then keep less. 0: it has more.",
+        valueName: "number")
+    package var redisMegabytes = 0
+
+    @Option(
+        variable: "LARDER_REDIS_DISTANT_MILLISECONDS",
+        help: "From this round-trip time to Redis on, several batches are kept in flight.",
+        valueName: "number")
+    package var redisDistantMilliseconds = 3
+
+    @Option(
+        variable: "LARDER_PYTHON_WORKER_NAMES",
+        help:
+            "Whether each job worker opens a second connection, by whose name Bull's client for Python lists it.",
+        valueName: "true|false")
+    package var pythonWorkerNames = false
 
     @Option(
         variable: "LARDER_HEALTH_LISTEN",
@@ -51,6 +72,13 @@ package struct CommonOptions: ParsableArguments, Sendable {
 
     package func validate() throws {
         try OptionEnvironment.current.validate()
+        guard redisMegabytes == 0 || redisMegabytes >= Self.redisMegabytesMin else {
+            throw ValidationError(
+                "--redis-megabytes must be 0, or \(Self.redisMegabytesMin) or more.")
+        }
+        guard redisDistantMilliseconds >= 0 else {
+            throw ValidationError("--redis-distant-milliseconds must be 0 or more.")
+        }
         guard (1...Self.shutdownSecondsMax).contains(shutdownSeconds) else {
             throw ValidationError(
                 "--shutdown-seconds must be from 1 to \(Self.shutdownSecondsMax).")

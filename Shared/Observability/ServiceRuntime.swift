@@ -8,6 +8,7 @@ import UnixSignals
 /// What `ServiceRuntime` gives a program to build its services with.
 package struct ServiceContext: Sendable {
     package let identity: ServiceIdentity
+    package let options: CommonOptions
     package let logger: Logger
     package let readiness: Readiness
     package let health: HealthServer
@@ -17,6 +18,7 @@ package struct ServiceContext: Sendable {
         identity: ServiceIdentity, options: CommonOptions, logger: Logger, registry: MetricsRegistry
     ) {
         self.identity = identity
+        self.options = options
         self.logger = logger
         self.registry = registry
         readiness = Readiness()

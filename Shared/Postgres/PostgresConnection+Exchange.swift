@@ -61,7 +61,8 @@ extension PostgresConnection {
         plan.reserveCapacity(steps.count)
         for (statement, values) in steps {
             try ParameterBuffer.check(values)
-            plan.append(isPooled ? .unnamed : try statements.resolve(statement, values))
+            let isUnnamed = isPooled || statement.name.isEmpty
+            plan.append(isUnnamed ? .unnamed : try statements.resolve(statement, values))
         }
         return plan
     }

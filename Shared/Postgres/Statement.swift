@@ -10,6 +10,9 @@ package struct Statement: Sendable, Hashable {
         self.name = name
         self.sql = sql
     }
+
+    /// For SQL that is made as the program runs. It is sent and planned at each use.
+    package init(unnamed sql: String) { self.init("", sql) }
 }
 
 /// The statements that are prepared on one connection.
@@ -24,7 +27,7 @@ struct PreparedStatements {
     enum Resolution: Equatable {
         case prepared(String)
         case prepare(String, types: [UInt32])
-        /// Sent as text each time, for a pooler.
+        /// Sent as text each time, as a pooler needs it.
         case unnamed
     }
 

@@ -42,22 +42,24 @@ final class KeptConnection: Sendable {
 
     let configuration: RedisConfiguration
     let name: String
-    private let dropsWhenCancelled: Bool
+    let isDedicated: Bool
     private let logger: Logger
     private let loop: any EventLoop
     private let outbox: Mutex<Outbox>
     private let life: NIOLoopBoundBox<Life>
     private let refusedWriteAt = Mutex<ContinuousClock.Instant?>(nil)
+    private let roundTrips = Mutex(RoundTripWindow())
+    private let failedAttempts = Atomic(0)
     private let readOnly = Mutex<@Sendable () -> Void>({})
 
-    /// With `dropsWhenCancelled`, cancelling a command that was already sent closes the connection,
+    /// With `isDedicated`, cancelling a command that was already sent closes the connection,
     /// so that the server ends the command too.
     init(
-        _ configuration: RedisConfiguration, name: String, dropsWhenCancelled: Bool, logger: Logger
+        _ configuration: RedisConfiguration, name: String, isDedicated: Bool, logger: Logger
     ) {
         self.configuration = configuration
         self.name = name
-        self.dropsWhenCancelled = dropsWhenCancelled
+        self.isDedicated = isDedicated
         var logger = logger
         logger[metadataKey: "redis"] = "\(configuration.address)"
         logger[metadataKey: "connection"] = "\(name)"
@@ -76,6 +78,23 @@ final class KeptConnection: Sendable {
 
     /// Why there is no connection, for people; nil when connected.
     var trouble: String? { outbox.withLock { $0.trouble } }
+
+    /// The same, once several attempts in a row have failed.
+    var lastingTrouble: String? {
+        failedAttempts.load(ordering: .relaxed) >= lastingAttempts ? trouble : nil
+    }
+
+    /// Nil until enough commands are answered, and for a dedicated connection, whose commands block.
+    var roundTrip: Duration? { roundTrips.withLock { $0.shortest } }
+
+    func noteAnswer(to sentAt: NIODeadline) {
+        guard !isDedicated else { return }
+        let now = NIODeadline.now()
+        roundTrips.withLock {
+            $0.note(
+                .nanoseconds((now - sentAt).nanoseconds), now: .nanoseconds(now.uptimeNanoseconds))
+        }
+    }
 
     /// When the server last refused a write for lack of room.
     var lastRefusedWrite: ContinuousClock.Instant? { refusedWriteAt.withLock { $0 } }
@@ -113,7 +132,7 @@ final class KeptConnection: Sendable {
     }
 
     func cancel(_ request: Request) {
-        guard request.cancel(), dropsWhenCancelled else { return }
+        guard request.cancel(), isDedicated else { return }
         drop("the caller was cancelled")
     }
 
@@ -173,8 +192,9 @@ extension KeptConnection {
         }
         life.value.phase = .open(handler)
         life.value.backoff.reset()
+        failedAttempts.store(0, ordering: .relaxed)
         outbox.withLock { $0.trouble = nil }
-        logger.log(level: dropsWhenCancelled ? .debug : .info, "connected to Redis")
+        logger.log(level: isDedicated ? .debug : .info, "connected to Redis")
         write()
     }
 
@@ -189,6 +209,7 @@ extension KeptConnection {
             return write()
         }
         note(end)
+        failedAttempts.add(1, ordering: .relaxed)
         var random = SystemRandomNumberGenerator()
         life.value.phase = .pausing
         loop.scheduleTask(in: TimeAmount(life.value.backoff.next(using: &random))) {
@@ -247,7 +268,7 @@ extension KeptConnection {
             return (outbox.trouble != end.description, refused ? outbox.takeAll() : [])
         }
         logger.log(
-            level: isNew && !dropsWhenCancelled ? .warning : .debug,
+            level: isNew && !isDedicated ? .warning : .debug,
             "no connection to Redis: \(end)")
         for request in waiting {
             request.resolve(.failure(.refused("\(configuration.address): \(end)")))
@@ -308,6 +329,9 @@ extension KeptConnection {
         stop.promise.succeed()
     }
 }
+
+/// These take about a second, in which a restarted server has accepted all connections again.
+private let lastingAttempts = 6
 
 /// Error codes at log-in that waiting does not cure.
 private let refusals: Set<String> = ["WRONGPASS", "NOAUTH", "NOPERM"]

@@ -33,7 +33,7 @@ final class Lane: Sendable {
         var state = State()
         if finder == nil {
             state.connections[configuration.seeds[0]] = KeptConnection(
-                configuration, name: name, dropsWhenCancelled: isDedicated, logger: logger)
+                configuration, name: name, isDedicated: isDedicated, logger: logger)
         }
         only = state.connections.values.first
         self.state = Mutex(state)
@@ -53,6 +53,14 @@ final class Lane: Sendable {
             guard let connection = connections[primary] else { return "not connected yet" }
             return connection.trouble.map { "\(primary): \($0)" }
         }.first
+    }
+
+    var lastingTrouble: String? { connections.compactMap(\.lastingTrouble).min() }
+
+    /// That of the nearest primary.
+    var roundTrip: Duration? {
+        if let only { return only.roundTrip }
+        return connections.compactMap(\.roundTrip).min()
     }
 
     var lastRefusedWrite: ContinuousClock.Instant? {
@@ -101,7 +109,7 @@ final class Lane: Sendable {
             if state.phase == .stopped { return nil }
             if let known = state.connections[endpoint] { return known }
             let connection = KeptConnection(
-                configuration.forPrimary(endpoint), name: name, dropsWhenCancelled: isDedicated,
+                configuration.forPrimary(endpoint), name: name, isDedicated: isDedicated,
                 logger: logger)
             state.connections[endpoint] = connection
             connection.onReadOnly(state.onReadOnly)

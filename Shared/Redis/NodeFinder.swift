@@ -118,7 +118,7 @@ final class NodeFinder: Sendable {
             if let known = state.probes[teller] { return known }
             var settings = configuration.forAsking(teller)
             settings.limits.waitMax = Self.patience
-            let probe = KeptConnection(settings, name: "", dropsWhenCancelled: true, logger: logger)
+            let probe = KeptConnection(settings, name: "", isDedicated: true, logger: logger)
             state.probes[teller] = probe
             probe.start()
             return probe

@@ -11,7 +11,10 @@ final class RedisChannelHandler: ChannelInboundHandler {
 
     private struct InFlight {
         let request: Request
-        let deadline: NIODeadline
+        /// When it was sent. On a dedicated connection, when the request before it was answered, if later.
+        var since: NIODeadline
+
+        var deadline: NIODeadline { since + request.answerMax }
     }
 
     private let connection: KeptConnection
@@ -53,6 +56,7 @@ final class RedisChannelHandler: ChannelInboundHandler {
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+        if let oldest = inFlight.first { connection.noteAnswer(to: oldest.since) }
         do throws(ProtocolFailure) {
             try unwrapInboundIn(data).withUnsafeReadableBytes { bytes throws(ProtocolFailure) in
                 try reader.read(bytes) { receive($0) }
@@ -95,7 +99,7 @@ final class RedisChannelHandler: ChannelInboundHandler {
             case .one(let command): command.write(into: &buffer)
             case .many(let commands): for command in commands { command.write(into: &buffer) }
             }
-            inFlight.append(InFlight(request: request, deadline: now + request.answerMax))
+            inFlight.append(InFlight(request: request, since: now))
         }
         if buffer.readableBytes > 0 { context.writeAndFlush(wrapOutboundOut(buffer), promise: nil) }
         settle()
@@ -147,6 +151,10 @@ final class RedisChannelHandler: ChannelInboundHandler {
         }
         inFlight.removeFirst()
         settled(oldest)
+        // The server begins to block for the next command only now.
+        if connection.isDedicated, !inFlight.isEmpty {
+            inFlight[inFlight.startIndex].since = .now()
+        }
     }
 
     private func failure(in reply: RedisValue) -> RedisError? {

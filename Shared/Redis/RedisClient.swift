@@ -92,6 +92,19 @@ package final class RedisClient: Service {
     /// Why the shared connection cannot be used now, for people; nil when it can.
     package var trouble: String? { shared.trouble }
 
+    /// Why some dedicated connections cannot be opened although the shared one works, for people.
+    /// That is what a server's limit on connections looks like.
+    package var refusedConnections: String? {
+        let reasons = lanes.dropFirst().compactMap(\.lastingTrouble)
+        guard let reason = reasons.min(), trouble == nil else { return nil }
+        return "Redis refuses \(reasons.count) of its \(lanes.count) connections: \(reason)"
+    }
+
+    /// The round-trip time if the server is distant, and otherwise nil.
+    package var distance: Duration? {
+        shared.roundTrip.flatMap { $0 >= configuration.limits.distantFrom ? $0 : nil }
+    }
+
     /// Whether the server refused a write for lack of room within the last `time`. The next write
     /// would probably be refused too.
     package func refusedWrites(within time: Duration) -> Bool {

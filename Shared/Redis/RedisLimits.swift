@@ -19,6 +19,9 @@ package struct RedisLimits: Sendable {
     /// actual pause is a random part of that, at least half.
     package var pauseMin = Duration.milliseconds(25)
     package var pauseMax = Duration.seconds(2)
+    /// A server counts as distant from this round-trip time on. Senders and readers then keep several
+    /// batches in flight.
+    package var distantFrom = Duration.milliseconds(3)
 
     package init() {}
 }

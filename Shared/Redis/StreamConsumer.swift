@@ -2,8 +2,7 @@ internal import Logging
 internal import ServiceLifecycle
 internal import Synchronization
 
-/// A member of a consumer group, which gets each entry at least once. `next()` is for one caller at
-/// a time.
+/// A member of a consumer group, which gets each entry at least once.
 ///
 /// It reads first the entries that it was given before and has not acknowledged, then those that a
 /// dead consumer left, then new ones. The same object does not return an entry again while that is
@@ -23,7 +22,12 @@ package final class StreamConsumer: Sendable {
         var inHand: [String: Int] = [:]
         var past: StreamPast?
         var claimDue = ContinuousClock.now
+        /// When entries were last read, or may have been.
+        var activeAt = ContinuousClock.now
     }
+
+    /// Further reads in flight to a distant server. They wait there one after the other.
+    private static let readsAhead = 7
 
     private let client: RedisClient
     private let connection: DedicatedConnection
@@ -32,18 +36,23 @@ package final class StreamConsumer: Sendable {
     private let consumer: String
     private let batchMax: Int
     private let claimAfter: Duration
+    private let isOnlyMember: Bool
     private let state: Mutex<State>
+    /// How many further reads run.
+    private let ahead = Atomic(0)
 
     /// - `consumer` is this worker's name in the group. A worker that keeps its name over a restart
     ///   finds its own pending entries at once.
     /// - `batchMax` is the most entries returned at once.
     /// - `claimAfter` is how long an entry may be pending with another member before it is taken
     ///   over.
+    /// - `isOnlyMember` says that no other member leaves entries, so an idle consumer looks for none.
     /// - `pastBytesMax` is about how many acknowledged bytes may stay in the stream; nil removes
     ///   nothing. Older entries are removed even if another member has not finished them yet.
     package init(
         _ client: RedisClient, stream: String, group: String, consumer: String,
-        batchMax: Int = 256, claimAfter: Duration = .seconds(30), pastBytesMax: Int? = nil
+        batchMax: Int = 256, claimAfter: Duration = .seconds(30), isOnlyMember: Bool = false,
+        pastBytesMax: Int? = nil
     ) {
         self.client = client
         connection = client.dedicatedConnection(named: "group:\(group)")
@@ -52,7 +61,38 @@ package final class StreamConsumer: Sendable {
         self.consumer = consumer
         self.batchMax = batchMax
         self.claimAfter = claimAfter
+        self.isOnlyMember = isOnlyMember
         state = Mutex(State(past: pastBytesMax.map(StreamPast.init)))
+    }
+
+    /// Passes all entries to `take`, until `next()` would return nil or throw.
+    ///
+    /// After each answer, a single read leaves the stream unwatched for a round trip. So several are
+    /// kept in flight while the server is distant.
+    package func read(_ take: @escaping @Sendable ([StreamEntry]) -> Void) async throws(RedisError)
+    {
+        let failure: RedisError? = await withDiscardingTaskGroup { group in
+            defer { group.cancelAll() }
+            do throws(RedisError) {
+                while let entries = try await next() {
+                    take(entries)
+                    while client.distance != nil, ahead.load(ordering: .relaxed) < Self.readsAhead {
+                        ahead.add(1, ordering: .relaxed)
+                        group.addTask {
+                            await self.readWhileDistant(take)
+                            self.ahead.subtract(1, ordering: .relaxed)
+                        }
+                    }
+                }
+                return nil
+            } catch { return error }
+        }
+        if let failure { throw failure }
+    }
+
+    /// An error that waiting does not cure reaches the first read too, which reports it.
+    private func readWhileDistant(_ take: ([StreamEntry]) -> Void) async {
+        while client.distance != nil, let entries = try? await next() { take(entries) }
     }
 
     /// Returns the next entries, at least one, and waits for them, even while Redis is away or
@@ -69,7 +109,10 @@ package final class StreamConsumer: Sendable {
             } catch {
                 // Entries in a lost answer are already pending for this consumer, so read those
                 // first.
-                state.withLock { $0.position = .own(after: "0") }
+                state.withLock { state in
+                    state.position = .own(after: "0")
+                    state.activeAt = .now
+                }
                 guard try await StreamWait.mayGoOn(after: error) else { return nil }
             }
         }
@@ -100,12 +143,13 @@ package final class StreamConsumer: Sendable {
     }
 }
 
+/// Commands that do not block use the shared connection, where they wait for no read in flight.
 extension StreamConsumer {
     private func read(isIdle: Bool) async throws(RedisError) -> StreamReply {
         switch dueRead() {
         case .own(let after):
             let reply = StreamReply(
-                ofRead: try await connection.send(readGroup(block: nil, after: after)))
+                ofRead: try await client.send(readGroup(block: nil, after: after)))
             state.withLock { $0.position = reply.lastID.map { .own(after: $0) } ?? .new }
             try await drop(reply.trimmed)
             return reply
@@ -114,16 +158,23 @@ extension StreamConsumer {
         case .new:
             let untilClaim = state.withLock { ContinuousClock.now.duration(to: $0.claimDue) }
             let longest = isIdle ? StreamWait.laterBlock : StreamWait.firstBlock
-            let block = min(longest, max(.milliseconds(1), untilClaim))
+            // Reads in flight begin at unknown times, so they cannot end when a claim is due.
+            let endsForClaim = client.distance == nil && state.withLock { expectsLeftEntries($0) }
+            let block = endsForClaim ? min(longest, max(.milliseconds(1), untilClaim)) : longest
             return StreamReply(
                 ofRead: try await connection.blocking(
                     readGroup(block: block, after: ">"), upTo: block))
         }
     }
 
+    /// The only member's own entries stay pending if their acknowledgement is lost.
+    private func expectsLeftEntries(_ state: State) -> Bool {
+        !isOnlyMember || .now - state.activeAt < claimAfter * 2
+    }
+
     private func dueRead() -> Position {
         state.withLock { state in
-            if case .new = state.position, state.claimDue <= .now {
+            if case .new = state.position, state.claimDue <= .now, expectsLeftEntries(state) {
                 state.claimDue = .now + claimAfter / 2
                 state.position = .left(from: "0-0")
             }
@@ -136,7 +187,7 @@ extension StreamConsumer {
             "XAUTOCLAIM", .string(stream), .string(group), .string(consumer),
             .int(claimAfter.wholeMilliseconds),
             .string(from), "COUNT", .int(Int64(batchMax)))
-        let parts = try await connection.send(command).array ?? []
+        let parts = try await client.send(command).array ?? []
         let cursor = parts.first?.string ?? "0-0"
         let reply = StreamReply(parts.dropFirst().first)
         state.withLock { $0.position = cursor == "0-0" ? .new : .left(from: cursor) }
@@ -156,6 +207,7 @@ extension StreamConsumer {
     /// Leaves out entries that were returned before and are not yet acknowledged.
     private func handOut(_ reply: StreamReply) -> [StreamEntry] {
         state.withLock { state in
+            if !reply.entries.isEmpty { state.activeAt = .now }
             if state.inHand.count > inHandMax { state.inHand = [:] }
             return reply.entries.filter {
                 state.inHand.updateValue($0.byteCount, forKey: $0.id) == nil
@@ -172,7 +224,7 @@ extension StreamConsumer {
     /// data. It begins with the oldest entry in the stream.
     private func foundGroup() async throws(RedisError) -> Bool {
         do throws(RedisError) {
-            _ = try await connection.send(
+            _ = try await client.send(
                 RedisCommand("XGROUP", "CREATE", .string(stream), .string(group), "0", "MKSTREAM"))
         } catch  where error.code == "BUSYGROUP" {
             // Another member has created it already.

@@ -23,6 +23,14 @@ package struct StreamPast: Sendable {
         (bytes, mark) = (0, latest)
         return isMuch ? latest : previous
     }
+
+    /// For the only reader of a stream: the commands to send once `entries` are processed.
+    package mutating func removal(after entries: [StreamEntry], of stream: String) -> [RedisCommand]
+    {
+        let bytes = entries.reduce(0) { $0 + $1.byteCount }
+        let old = add(bytes, before: entries.last.map { StreamEntry.successor(of: $0.id) })
+        return old.map { [.trim(stream, before: $0)] } ?? []
+    }
 }
 
 extension RedisCommand {

@@ -1,8 +1,8 @@
 internal import ServiceLifecycle
 internal import Synchronization
 
-/// Reads a stream from a given point on, without a consumer group, so every reader sees every
-/// entry. It is for one caller at a time.
+/// Reads streams from a given point on, without a consumer group, so every reader sees every
+/// entry. It is for one caller at a time, and has one connection for all its streams.
 ///
 /// After a lost connection it continues behind the last entry that it returned, unless what
 /// followed has been removed from the stream meanwhile. If the stream has gone back to before that
@@ -16,45 +16,63 @@ package final class StreamTail: Sendable {
     }
 
     private let connection: DedicatedConnection
-    private let stream: String
+    private let streams: [String]
+    private let storedNames: [String]
     private let batchMax: Int
-    private let lastID: Mutex<String?>
-    private let past: Mutex<StreamPast?>
+    /// In the order of `streams`.
+    private let lastIDs: Mutex<[String?]>
 
-    /// `batchMax` is the most entries returned at once. `pastBytesMax` is for a stream that only
-    /// this reader reads: see `commandsForRemoval(of:)`.
+    /// - Parameter streams: in a cluster, they must share a slot.
+    /// - Parameter batchMax: the most entries of one stream that are returned at once.
     package init(
-        _ client: RedisClient, stream: String, from start: Start, batchMax: Int = 256,
-        pastBytesMax: Int? = nil
+        _ client: RedisClient, streams: [(name: String, start: Start)], batchMax: Int = 256
     ) {
-        connection = client.dedicatedConnection(named: "tail:\(stream)")
-        self.stream = stream
+        let names = streams.map(\.name)
+        connection = client.dedicatedConnection(named: "tail:\(names.joined(separator: ","))")
+        self.streams = names
+        storedNames = names.map(client.storedName)
         self.batchMax = batchMax
-        let known: String? = if case .after(let id) = start { id } else { nil }
-        lastID = Mutex(known)
-        past = Mutex(pastBytesMax.map(StreamPast.init))
+        lastIDs = Mutex(streams.map { if case .after(let id) = $0.start { id } else { nil } })
     }
 
-    /// Fixes the position that `.now` stands for.
+    package convenience init(
+        _ client: RedisClient, stream: String, from start: Start, batchMax: Int = 256
+    ) {
+        self.init(client, streams: [(stream, start)], batchMax: batchMax)
+    }
+
+    /// Fixes the positions that `.now` stands for. It waits for Redis, and throws, as `next()` does.
     package func prepare() async throws(RedisError) {
-        _ = try await position()
+        while !StreamWait.isOver {
+            do throws(RedisError) {
+                _ = try await positions()
+                return
+            } catch {
+                guard try await StreamWait.mayGoOn(after: error) else { return }
+            }
+        }
     }
 
     /// Returns the next entries, at least one, and waits for them, even while Redis is away. Nil
     /// means that the task is cancelled, its service shuts down, or the client is stopped. Throws
     /// only server errors that waiting does not cure.
     package func next() async throws(RedisError) -> [StreamEntry]? {
+        try await nextOfEach()?.flatMap(\.self)
+    }
+
+    /// The same with a list for each stream, in their order.
+    package func nextOfEach() async throws(RedisError) -> [[StreamEntry]]? {
         var block = StreamWait.firstBlock
         var wasCutOff = false
         while !StreamWait.isOver {
             do throws(RedisError) {
                 if wasCutOff { try await rewindIfAhead() }
                 wasCutOff = false
-                let reply = StreamReply(ofRead: try await read(after: try await position(), block))
+                let replies = try await read(after: try await positions(), block)
                 block = StreamWait.laterBlock
-                guard let last = reply.lastID else { continue }
-                lastID.withLock { $0 = last }
-                return reply.entries
+                guard replies.contains(where: { $0.lastID != nil }) else { continue }
+                lastIDs.withLock { ids in ids = zip(replies, ids).map { $0.lastID ?? $1 } }
+                return replies.map(\.entries)
             } catch {
                 wasCutOff = true
                 guard try await StreamWait.mayGoOn(after: error) else { return nil }
@@ -63,38 +81,39 @@ package final class StreamTail: Sendable {
         return nil
     }
 
-    /// Commands to send once `entries` are processed: they remove entries after which about
-    /// `pastBytesMax` further bytes have been read.
-    package func commandsForRemoval(of entries: [StreamEntry]) -> [RedisCommand] {
-        let bytes = entries.reduce(0) { $0 + $1.byteCount }
-        let old = past.withLock {
-            $0?.add(bytes, before: entries.last.map { StreamEntry.successor(of: $0.id) })
+    private func positions() async throws(RedisError) -> [String] {
+        for index in streams.indices where lastIDs.withLock({ $0[index] }) == nil {
+            let newest = try await connection.send(
+                RedisCommand("XREVRANGE", .string(streams[index]), "+", "-", "COUNT", 1))
+            lastIDs.withLock { $0[index] = StreamReply(newest).lastID ?? "0-0" }
         }
-        return old.map { [.trim(stream, before: $0)] } ?? []
-    }
-
-    private func position() async throws(RedisError) -> String {
-        if let known = lastID.withLock({ $0 }) { return known }
-        let newest = try await connection.send(
-            RedisCommand("XREVRANGE", .string(stream), "+", "-", "COUNT", 1))
-        let id = StreamReply(newest).lastID ?? "0-0"
-        lastID.withLock { $0 = id }
-        return id
+        return lastIDs.withLock { $0.compactMap(\.self) }
     }
 
     /// A server whose clock is behind its predecessor's gives ids that this reader has passed.
     private func rewindIfAhead() async throws(RedisError) {
-        guard let before = lastID.withLock({ $0 }).flatMap(StreamEntry.predecessor) else { return }
-        let found = try await connection.send(
-            RedisCommand("XREAD", "COUNT", 1, "STREAMS", .string(stream), .string(before)))
-        if found.isNull { lastID.withLock { $0 = "0-0" } }
+        for (index, stream) in streams.enumerated() {
+            guard let last = lastIDs.withLock({ $0[index] }),
+                let before = StreamEntry.predecessor(of: last)
+            else { continue }
+            let found = try await connection.send(
+                RedisCommand("XREAD", "COUNT", 1, "STREAMS", .string(stream), .string(before)))
+            if found.isNull { lastIDs.withLock { $0[index] = "0-0" } }
+        }
     }
 
-    private func read(after id: String, _ block: Duration) async throws(RedisError) -> RedisValue {
+    private func read(after ids: [String], _ block: Duration) async throws(RedisError)
+        -> [StreamReply]
+    {
+        let options: [RedisArgument] = [
+            "COUNT", .int(Int64(batchMax)), "BLOCK", .int(block.wholeMilliseconds), "STREAMS",
+        ]
         let command = RedisCommand(
-            "XREAD", "COUNT", .int(Int64(batchMax)), "BLOCK", .int(block.wholeMilliseconds),
-            "STREAMS", .string(stream), .string(id))
-        return try await connection.blocking(command, upTo: block)
+            "XREAD", arguments: options + (streams + ids).map(RedisArgument.string))
+        let found = try await connection.blocking(command, upTo: block).array ?? []
+        return storedNames.map { name in
+            StreamReply(found.first { $0.array?.first?.string == name }?.array?.last)
+        }
     }
 }
 

@@ -71,10 +71,7 @@ struct GatewayHarness: Sendable {
             }
             try await withThrowingTaskGroup { group in
                 group.addTask { try await server.run() }
-                let endings = NewsTail(
-                    client, stream: EndedSessions.stream, from: .after("0"), logger: logger
-                ) { entry in _ = gateway.endedSessions.take(entry) }
-                group.addTask { await endings.run() }
+                group.addTask { await NewsTail(client, gateway.news, logger: logger).run() }
                 defer { group.cancelAll() }
                 let port = try await server.boundAddress().port
                 try await body(

@@ -21,4 +21,23 @@ struct PollTests {
         }
         try await server.stop()
     }
+
+    @Test("Polls that are made together keep their own arguments, answers and failures")
+    func together() async throws {
+        let server = try await RedisServer.started()
+        try await withClient(of: server) { redis in
+            for _ in 1...3 {
+                let joining = "return KEYS[1] .. table.concat(ARGV)"
+                async let one = redis.poll(lua: joining, keys: ["k"], arguments: ["a", "b"])
+                async let two = redis.poll(lua: joining, keys: ["k"], arguments: ["c"])
+                async let count = redis.poll(lua: "return #ARGV", keys: [])
+                await #expect(throws: RedisError.self) {
+                    try await redis.poll(lua: "return redis.call('NONSENSE')", keys: [])
+                }
+                let answers = try await (one.string, two.string, count.int)
+                #expect(answers == ("kab", "kc", 0))
+            }
+        }
+        try await server.stop()
+    }
 }

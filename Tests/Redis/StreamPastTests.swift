@@ -38,13 +38,14 @@ struct StreamPastTests {
     func read() async throws {
         let server = try await RedisServer.started()
         try await withClient(of: server) { client in
-            let tail = StreamTail(client, stream: "s", from: .after("0"), pastBytesMax: 192 << 10)
+            let tail = StreamTail(client, stream: "s", from: .after("0"))
+            var past = StreamPast(bytesMax: 192 << 10)
             try await client.fill(sizes: Array(repeating: 100_000, count: 30))
             var count = 0
             while count < 30 {
                 let entries = try #require(try await tail.next())
                 count += entries.count
-                _ = try await client.pipeline(tail.commandsForRemoval(of: entries))
+                _ = try await client.pipeline(past.removal(after: entries, of: "s"))
             }
             #expect(try await client.memory() <= 192 << 10)
         }

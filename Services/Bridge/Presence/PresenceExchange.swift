@@ -25,6 +25,8 @@ package final class PresenceExchange: Service {
     /// Raised when there may be news for followers.
     private let news = AsyncSignal()
     private let isBeatDue = Atomic(true)
+    /// Without open lists, the bridge has no key to renew.
+    private let mayHaveKey = Atomic(false)
     private let sessions = Atomic<UInt64>(0)
 
     package init(redis: RedisClient, instance: String, logger: Logger) {
@@ -77,7 +79,6 @@ package final class PresenceExchange: Service {
         await cancelWhenGracefulShutdown {
             await withDiscardingTaskGroup { tasks in
                 tasks.addTask { await self.share() }
-                tasks.addTask { await self.listen() }
                 tasks.addTask { await self.keepTime() }
             }
         }
@@ -116,8 +117,12 @@ package final class PresenceExchange: Service {
     private func beat(isFirst: Bool) async throws(RedisError) {
         let key = RedisArgument.string(Keys.open(instance))
         if isFirst { _ = try await redis.send(RedisCommand("DEL", key)) }
-        let isThere =
-            try await redis.send(RedisCommand("EXPIRE", key, .int(Self.secondsToLive))).int == 1
+        var isThere = false
+        if mayHaveKey.load(ordering: .relaxed) {
+            isThere =
+                try await redis.send(RedisCommand("EXPIRE", key, .int(Self.secondsToLive))).int == 1
+            mayHaveKey.store(isThere, ordering: .relaxed)
+        }
         let others = try await Instances(redis: redis).live(role: "bridge").map(\.name).filter {
             $0 != instance
         }
@@ -128,6 +133,7 @@ package final class PresenceExchange: Service {
     }
 
     private func carryOut(_ work: PresenceBoard.Work) async throws(RedisError) {
+        if !work.writes.isEmpty { mayHaveKey.store(true, ordering: .relaxed) }
         let replies = try await redis.pipeline(
             writes(work.writes)
                 + work.looks.map { look in
@@ -169,27 +175,15 @@ package final class PresenceExchange: Service {
         ]
     }
 
-    /// Listens for changes at other bridges.
-    private func listen() async {
-        while !Task.isCancelled, !Task.isShuttingDownGracefully {
-            do throws(RedisError) { try await follow() } catch {
-                logger.debug("Presence not heard", metadata: ["error": "\(error)"])
-                try? await Task.sleep(for: .seconds(1))
-            }
-        }
-    }
-
-    private func follow() async throws(RedisError) {
-        let tail = StreamTail(redis, stream: Keys.presence, from: .now)
-        try await tail.prepare()
-        change { $0.lookAgain() }
-        while let entries = try await tail.next() {
+    /// Tells of changes at other bridges, once somebody follows it.
+    var otherBridges: FollowedStream {
+        FollowedStream(Keys.presence, from: .now) { [self] in
+            change { $0.lookAgain() }
+        } take: { [self] entries in
             for entry in entries {
                 guard let bridge = entry.text("from"), bridge != instance,
                     let lists = entry.text("lists")
-                else {
-                    continue
-                }
+                else { continue }
                 change { $0.changed(at: bridge, PresenceText.lists(in: lists)) }
             }
         }

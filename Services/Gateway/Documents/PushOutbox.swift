@@ -10,7 +10,8 @@ internal import Synchronization
 /// A wave costs the services behind the gateway nearly the same work (an entry in each stream, a
 /// transaction on each shard), however many pushes it holds. So a few large waves are cheaper than
 /// many small ones. The next wave waits for the answers to the last one, but for `waveTime` at most,
-/// so that a slow document does not hold up the others.
+/// so that a slow document does not hold up the others. If Redis is distant, it waits only a quarter of a
+/// round trip.
 final class PushOutbox: Sendable {
     private static let waveTime = Duration.milliseconds(100)
     /// How long the next wave waits, at most, for more pushes after the last wave was answered.
@@ -61,6 +62,7 @@ final class PushOutbox: Sendable {
         if !sender.post(.write, wave.pushes, to: Keys.ring) {
             refused.increment(by: wave.pushes.count)
         }
-        change(after: Self.waveTime) { $0.expire(wave.submissions) }
+        let patience = sender.distance.map { min($0 / 4, Self.waveTime) } ?? Self.waveTime
+        change(after: patience) { $0.expire(wave.submissions) }
     }
 }

@@ -107,7 +107,7 @@ package struct GatewayCommand: AsyncParsableCommand {
     package func run() async throws {
         try await ServiceRuntime.run(role: "gateway", options: common, suits: Keys.avoidsChanges) {
             context in
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let requestClient = RequestClient(
                 redis: bus.redis, sender: bus.sender, logger: context.logger)
             let changes = try ChangeOutbox(redis: bus.redis, logger: context.logger)
@@ -128,17 +128,17 @@ package struct GatewayCommand: AsyncParsableCommand {
             let signOn = try provider.connect(now: parts.now, logger: parts.logger)
             parts.provider = signOn.provider
             let gateway = await GatewayAPI(parts)
+            requestClient.follow(gateway.news)
+            let ringWatch = RingWatch(
+                redis: bus.redis, readiness: context.readiness, logger: context.logger)
             let server = GatewayServer(gateway, listen: listen, logger: context.logger)
             let worker = JobWorker(
                 queue: shelfJobs,
-                options: WorkerOptions(
-                    name: context.identity.instance, batchMax: 16, inFlightMax: 32),
+                options: WorkerOptions(context, batchMax: 16, inFlightMax: 32),
                 logger: context.logger, each: { await gateway.work($0) })
             let trashWorker = JobWorker(
                 queue: trashJobs,
-                options: WorkerOptions(
-                    name: context.identity.instance, batchMax: 1, inFlightMax: 1
-                ).unhurried,
+                options: WorkerOptions(context, batchMax: 1, inFlightMax: 1).unhurried,
                 logger: context.logger, each: { await gateway.trash.work($0) })
             let presence = bus.presence {
                 let bound = try await server.boundAddress()
@@ -152,8 +152,7 @@ package struct GatewayCommand: AsyncParsableCommand {
                 NamedService("shelves", worker), NamedService("trash", trashWorker),
                 NamedService("bulk", bulk),
             ] + (try Self.upkeep(of: gateway, shards, bus.redis, context))
-                + Self.followers(of: bus.redis, for: gateway, context)
-                + [NamedService("server", server)]
+                + [NamedService("ring", ringWatch), NamedService("server", server)]
         }
     }
 
@@ -198,7 +197,7 @@ package struct GatewayCommand: AsyncParsableCommand {
         let sessions = SessionSweeper(sessions: gateway.sessions, logger: context.logger)
         let upkeep = Upkeep(shards: shards, gateway: gateway, sessions: sessions)
         // A job may take many minutes. A gateway that stops leaves it to the next one.
-        var options = WorkerOptions(name: context.identity.instance, batchMax: 1, inFlightMax: 1)
+        var options = WorkerOptions(context, batchMax: 1, inFlightMax: 1)
         options.closeDuration = .milliseconds(500)
         let worker = JobWorker(
             queue: try JobQueue(redis: redis, name: Upkeep.queue, events: .none) { BusClock.now },
@@ -208,24 +207,6 @@ package struct GatewayCommand: AsyncParsableCommand {
             NamedService(
                 "upkeep", GuardedWorker(worker, schedules: Upkeep.schedules, logger: context.logger)
             ),
-        ]
-    }
-
-    /// What keeps the gateway informed of the ring, of changed roles and of ended sessions.
-    private static func followers(
-        of redis: RedisClient, for gateway: GatewayAPI, _ context: ServiceContext
-    ) -> [NamedService] {
-        let logger = context.logger
-        return [
-            NamedService(
-                "ring", RingWatch(redis: redis, readiness: context.readiness, logger: logger)),
-            NamedService(
-                "access", AccessTail(redis: redis, access: gateway.access, logger: logger)),
-            NamedService(
-                "ended-sessions",
-                NewsTail(
-                    redis, stream: EndedSessions.stream, from: .after("0"), logger: logger,
-                    take: { [ended = gateway.endedSessions] in _ = ended.take($0) })),
         ]
     }
 }

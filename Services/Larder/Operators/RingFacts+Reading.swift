@@ -23,6 +23,7 @@ extension RingFacts {
         facts.instances = try await Instances(redis: redis).live()
         let ofInstances = try await InstanceFacts.read(of: facts.instances, redis)
         facts.machineTroubles = MachineChecks(facts.instances, ofInstances).troubles
+        facts.refusedConnections = ofInstances.compactMapValues(\.refusedConnections)
         for told in ofInstances.values {
             facts.failingCommits.merge(told.failingCommits) { $1 }
             facts.damagedShards.merge(told.damagedShards ?? [:]) { $1 }

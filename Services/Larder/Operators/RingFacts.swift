@@ -28,6 +28,8 @@ package struct RingFacts: Sendable {
     package var failingCommits: [String: String] = [:]
     /// Shard → what its scrub has found.
     package var damagedShards: [String: String] = [:]
+    /// Instance → which of its connections Redis refuses.
+    package var refusedConnections: [String: String] = [:]
     package var machineTroubles: [MachineChecks.Trouble] = []
     package var survey: (report: SurveyReport, at: UInt64)?
     package var redis = RedisMemory(usedBytes: 0, limitBytes: 0)

@@ -14,11 +14,18 @@ package struct RingTrouble: Encodable, Equatable, Sendable {
         let ofMachines = facts.machineTroubles.map { RingTrouble(what: $0.what, todo: $0.todo) }
         return missingPrograms(facts) + ofMachines
             + [
-                damage(facts), pausedQueue(facts), unservedShards(facts), failingCommits(facts),
+                refusedConnections(facts), damage(facts), pausedQueue(facts), unservedShards(facts),
+                failingCommits(facts),
                 fullRedis(facts),
                 eviction(facts), staleCopies(facts),
                 noSurvey(facts),
             ].compactMap(\.self)
+    }
+
+    private static func refusedConnections(_ facts: RingFacts) -> RingTrouble? {
+        InstanceFacts.trouble(ofConnections: facts.refusedConnections).map {
+            RingTrouble(what: $0.what, todo: $0.todo)
+        }
     }
 
     private static func damage(_ facts: RingFacts) -> RingTrouble? {

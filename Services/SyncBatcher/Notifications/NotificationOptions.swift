@@ -49,7 +49,7 @@ struct NotificationOptions: ParsableArguments {
             courier: Courier(
                 documents: documents, subscriptions: subscriptions, client: client, logger: logger))
         // A push service that hangs does not keep the program from stopping.
-        var options = WorkerOptions(name: context.identity.instance, batchMax: 8, inFlightMax: 32)
+        var options = WorkerOptions(context, batchMax: 8, inFlightMax: 32)
         options.closeDuration = .seconds(1)
         let worker = JobWorker(
             queue: queue, options: options.unhurried, logger: logger, each: notifier.work)

@@ -28,7 +28,7 @@ struct BrokenGatewayCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await ServiceRuntime.run(role: "gateway", options: common) { context in
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let requestClient = RequestClient(
                 redis: bus.redis, sender: bus.sender, logger: context.logger)
             let changes = try ChangeOutbox(redis: bus.redis, logger: context.logger)
@@ -44,6 +44,7 @@ struct BrokenGatewayCommand: AsyncParsableCommand {
                 now: wallClockMilliseconds, logger: context.logger)
             parts.registration = .open
             let gateway = await GatewayAPI(parts)
+            requestClient.follow([gateway.access.news])
             let worker = JobWorker(
                 queue: shelfJobs,
                 options: WorkerOptions(
@@ -52,9 +53,6 @@ struct BrokenGatewayCommand: AsyncParsableCommand {
             return bus.named(address: address) + [
                 NamedService("changes", changes), NamedService("request-client", requestClient),
                 NamedService("shelves", worker),
-                NamedService(
-                    "access",
-                    AccessTail(redis: bus.redis, access: gateway.access, logger: context.logger)),
                 NamedService(
                     "server", GatewayServer(gateway, listen: listen, logger: context.logger)),
             ]

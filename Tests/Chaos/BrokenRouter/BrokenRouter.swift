@@ -20,7 +20,7 @@ struct BrokenRouterCommand: AsyncParsableCommand {
         // This quorum would be sound for a single copy, but the ring keeps three.
         let quorum = try QuorumConfiguration(n: 1, w: 1, r: 1)
         try await ServiceRuntime.run(role: "ring-router", options: common) { context in
-            let bus = try BusServices(context, redisURL: common.redisURL.text)
+            let bus = try BusServices(context)
             let readiness = context.readiness
             readiness.set("placement", missing: "no placement table yet")
             let router = Router(

@@ -37,7 +37,8 @@ package struct Authenticator: Sendable {
         guard let token = Self.token(in: headers) else { throw AccessTokenError.invalid }
         try requireClock()
         let caller = Caller(try await claims(of: token), trace)
-        if isFull() { throw APIError.full }
+        // The operator's checks have to report it.
+        if isFull(), caller.user != .operators { throw APIError.full }
         guard rates.admit(caller.rated, now: now()) else {
             throw APIError.tooManyRequests(
                 waitSeconds: rates.secondsToAsk(caller.rated, now: now()))

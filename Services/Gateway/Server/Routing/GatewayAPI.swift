@@ -196,6 +196,16 @@ package struct GatewayAPI: Sendable {
         return RouteTable(routes.joined().map(log.noting), startup: parts.startup)
     }
 
+    /// What keeps the gateway informed of changed roles and of ended sessions.
+    package var news: [FollowedStream] {
+        let endings = FollowedStream(
+            EndedSessions.stream, from: .after("0"),
+            take: { [endedSessions] entries in
+                for entry in entries { _ = endedSessions.take(entry) }
+            })
+        return [access.news, endings]
+    }
+
     /// Carries out a job from the queue `membership`.
     package func work(_ job: Job) async -> JobOutcome {
         job.name == AccountKeeper.jobName ? await accounts.work(job) : await shelves.work(job)
