@@ -413,7 +413,7 @@ let package = Package(
                     "Observability", "PlainText", "Redis",
                     "ReplicaStore", "Ring", "SyncProtocol", "TestSupport", crypto, hummingbird,
                     jwtKit, logging, serviceLifecycle,
-                ]),
+                ], excluding: ["round-trips.txt"]),
             tests("ReplicaCore", ["ListCRDT", "ReplicaCore", "SyncProtocol", "TestSupport"]),
             tests(
                 "ReplicaStore",

@@ -133,6 +133,12 @@ package final class AccessTokenVerifier: Sendable {
         return try? checked(known.claims, now: now)
     }
 
+    /// Spares the first request with a new token the question to the ring, which has just answered it.
+    package func noteConfirmed(_ token: String, now: UInt64) async {
+        guard let claims = await payload(of: token)?.claims(now: now) else { return }
+        verified.withLock { $0.insert(Verified(claims: claims, checkedAt: now), for: token) }
+    }
+
     package func verify(_ token: String, now: UInt64) async throws(AccessTokenError) -> AccessClaims
     {
         if token.utf8.starts(with: TokenSecret.prefix.utf8) {

@@ -11,17 +11,21 @@ struct TokenCheck: Sendable {
     {
         let (id, home) = (secret.id, DocumentID.tokensDocument(of: secret.user))
         let use = PersonalToken.keyOfUse(id)
+        async let account = account(of: secret.user)
         guard let document = await documents.read(home, entries: [PersonalToken.key(id), use])
         else { throw .unconfirmed }
         guard let token = PersonalToken(id, in: document), now < token.expiresMilliseconds ?? .max
         else { throw .revoked }
-        let username = try await name(of: secret.user)
+        guard let account = await account else { throw .unconfirmed }
+        // So a locked or deleted account is refused even if revoking its tokens has failed.
+        guard let username = account[.username]?.text, account[.locked]?.truth != true else {
+            throw .revoked
+        }
         let used = token.usedMilliseconds ?? 0
         if max(now, used) - min(now, used) >= Self.lifetime {
-            // If this is not confirmed, the next check does it.
-            _ = await documents.replace(
-                [(use, [(.seenMilliseconds, .int(Int64(clamping: now)))])], over: document, in: home
-            )
+            let note: EntryContent = (use, [(.seenMilliseconds, .int(Int64(clamping: now)))])
+            // The request does not wait for this. If it is not confirmed, the next check does it.
+            Task { await documents.replace([note], over: document, in: home) }
         }
         return AccessClaims(
             user: secret.user, username: username, family: id,
@@ -30,17 +34,12 @@ struct TokenCheck: Sendable {
             scope: token.scope)
     }
 
-    /// The name that the person has by now. Throws if the account is locked or gone, so that this
-    /// holds even if revoking its tokens has failed.
-    private func name(of user: UserID) async throws(AccessTokenError) -> String {
+    /// What the directory has of the person by now. Nil if too few shards answer.
+    private func account(of user: UserID) async -> Fields? {
         let key = DirectoryLayout.key(of: user)
         async let beyond = documents.read(.directoryEntries(of: user), entries: [key])
         guard let root = await documents.read(.directory, entries: [key]), let beyond = await beyond
-        else { throw .unconfirmed }
-        let account = DirectoryLayout.account([root.entries[key], beyond.entries[key]])
-        guard let name = account[.username]?.text, account[.locked]?.truth != true else {
-            throw .revoked
-        }
-        return name
+        else { return nil }
+        return DirectoryLayout.account([root.entries[key], beyond.entries[key]])
     }
 }

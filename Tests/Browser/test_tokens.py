@@ -85,7 +85,10 @@ def test_the_bridge_follows_what_a_token_is_for_notes_its_use_and_closes_when_it
         person.add(groceries, "tea")
         while "tea" not in json.dumps(change := answer("change")):
             assert change["list"] == groceries
-        assert all(token["usedAt"] for token in person.call("GET", "/tokens")["tokens"])
+        eventually(
+            lambda: all(token["usedAt"] for token in person.call("GET", "/tokens")["tokens"]),
+            "their use is noted",
+        )
         person.call("DELETE", f"/tokens/{narrow['id']}")
         while (frame := socket.recv_data())[0] != websocket.ABNF.OPCODE_CLOSE:
             pass

@@ -38,6 +38,7 @@ final class MemoryDocumentStore: DocumentStore {
     }
 
     private let state = Mutex(State())
+    let rounds = RingRounds()
 
     var reads: [ReadPayload] { state.withLock { $0.reads } }
     var submissions: [Submission] { state.withLock { $0.submissions } }
@@ -89,7 +90,8 @@ final class MemoryDocumentStore: DocumentStore {
     }
 
     func read(_ id: DocumentID, _ question: ReadPayload, trace: UInt64) async -> ReadResult {
-        state.withLock { state in
+        await withCheckedContinuation { turn in rounds.enter { turn.resume() } }
+        return state.withLock { state in
             state.reads.append(question)
             if state.unreachable.contains(id) { return ReadResult(.unreachable) }
             guard let kept = state.kept[id] else { return ReadResult(.found) }
@@ -145,7 +147,7 @@ final class MemoryDocumentStore: DocumentStore {
     }
 
     func write(_ submission: Submission, then: @escaping @Sendable ([WriteResult]) -> Void) {
-        then(written(submission))
+        rounds.enter { then(self.written(submission)) }
     }
 
     private func written(_ submission: Submission) -> [WriteResult] {

@@ -47,8 +47,12 @@ struct TokenRoutesTests {
             let added = try await gateway.send(
                 "POST", "/v1/lists/\(list)/items", #"{"text":"2 kg apples"}"#, token: token)
             #expect(added.status == 201 && added.text("name") == "apples")
-            let listed = try await gateway.send("GET", "/v1/tokens", token: ada).array("tokens")
-            #expect(listed.count == 1 && listed[0]["usedAt"] is String && listed[0]["token"] == nil)
+            var listed: [[String: Any]] = []
+            try await eventually("its use is noted") {
+                listed = try await gateway.send("GET", "/v1/tokens", token: ada).array("tokens")
+                return listed.first?["usedAt"] is String
+            }
+            #expect(listed.count == 1 && listed[0]["token"] == nil)
             let secret = try #require(Identifier(hex: String(token.suffix(32))))
             let stored = gateway.ring.submissions.flatMap(\.writes)
                 .filter { $0.document == .tokensDocument(of: adaID) }.flatMap { $0.delta.encoded() }
@@ -75,7 +79,11 @@ struct TokenRoutesTests {
             func own() async throws -> GatewayHarness.Answer {
                 try await gateway.send("GET", "/v1/tokens/current", token: token)
             }
-            let first = try await own()
+            var first = try await own()
+            try await eventually("its use is noted") {
+                first = try await own()
+                return first.json["usedAt"] is String
+            }
             let changes = [
                 ("PUT", "/v1/username", #"{"username":"adele","password":"correct horse"}"#),
                 (
@@ -90,7 +98,9 @@ struct TokenRoutesTests {
             clock.pass(seconds: 86_399)
             let last = try await own()
             #expect((last.json["user"] as? [String: String])?["username"] == "adele")
-            #expect(last.text("usedAt") > first.text("usedAt"))
+            try await eventually("the later use is noted") {
+                try await own().text("usedAt") > first.text("usedAt")
+            }
             clock.pass(seconds: 1)
             #expect(try await own().code == "unauthorized")
         }

@@ -151,8 +151,9 @@ package struct AccountHandler: Sendable {
             if APIError(error).code != .wrongCredentials { await forgive(uses) }
             throw error
         }
+        async let admission: Void = admit(.loginsPerPerson, record.user.hex)
         await forgive(uses)
-        try await admit(.loginsPerPerson, record.user.hex)
+        try await admission
         let session = try await sessions.open(
             user: record.user, username: record.username, at: visit)
         try await confirm(session, of: record, secret, trace: trace)
@@ -209,9 +210,12 @@ package struct AccountHandler: Sendable {
         (try? Username(name)).map { devices.token(for: $0, now: now()) }
     }
 
+    /// - Parameter session: one that the ring has just confirmed.
     func accessToken(_ session: Session) async throws -> String {
-        try await issuer.issue(
+        let token = try await issuer.issue(
             user: session.user, username: session.username, family: session.family,
             refreshToken: session.refreshToken, now: now())
+        await verifier.noteConfirmed(token, now: now())
+        return token
     }
 }

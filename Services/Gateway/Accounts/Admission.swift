@@ -33,8 +33,9 @@ extension AccountHandler {
     }
 
     /// Checks that a person who has given the right password may enter.
-    func welcome(_ account: AccountRecord, trace: UInt64) async throws {
-        let listed = try await listed(account.user, trace: trace)
+    ///
+    /// - Parameter listed: what the directory has of them, read after their session was opened.
+    func welcome(_ account: AccountRecord, _ listed: Listed?, trace: UInt64) async throws {
         guard listed?.isLocked != true else { throw APIError.accountLocked }
         if listed?.username != account.username { await listOrReport(account, trace: trace) }
     }

@@ -66,6 +66,7 @@ extension AccountHandler {
     {
         do {
             let username = try Username(record.username)
+            async let listed = listed(record.user, trace: trace)
             let verifier = try await self.record(username, trace: trace)?.verifier
             if verifier != record.verifier {
                 guard try await hasher.matches(Password(secret), verifier, askedBy: [username.text])
@@ -74,7 +75,7 @@ extension AccountHandler {
                 await renew(record, secret, trace: trace)
             }
             // Not before: an account that is gone must not be entered in the directory again.
-            try await welcome(record, trace: trace)
+            try await welcome(record, listed, trace: trace)
         } catch {
             await discard(session)
             throw error

@@ -49,9 +49,10 @@ extension CalDAVRoutes {
         case .entrance, .root, .principal, .home:
             try answer.add(request.href(path), request.properties(of: path))
             guard path == .home, request.includesMembers else { break }
-            try await calendars.forEach(for: request) {
-                try answer.add(request.href(.list($0.id)), request.properties(of: $0))
+            let elements = try await calendars.map(for: request) { [answer] list in
+                answer.element(request.href(.list(list.id)), request.properties(of: list))
             }
+            for element in elements { try answer.add(element: element) }
         }
         return answer.response
     }

@@ -12,10 +12,30 @@ internal import PlainText
 internal import Ring
 
 extension CalDAVRoutes {
+    /// Ends the attempt to add a task that the list has already.
+    private struct TaskExists: Error {
+        let wish: EntryID
+    }
+
     /// The answer has no ETag, because the task is served as another text (RFC 4791, 5.3.4).
     func put(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
         let body = try await request.body(upTo: Todo.bytesMax)
-        let wish = try await editableWish(named: file, of: list, request)
+        try requireScopeToEdit(list, request)
+        // Any other request is tried as a new task first, which saves a read.
+        let wish =
+            request.expectsResource ? try await editableWish(named: file, of: list, request) : nil
+        do { return try await put(body, as: file, over: wish, of: list, request) } catch let found
+            as TaskExists
+        {
+            return try await put(body, as: file, over: found.wish, of: list, request)
+        }
+    }
+
+    /// - Parameter wish: nil to add a task. That throws `TaskExists` if the file's name is taken.
+    private func put(
+        _ body: [UInt8], as file: Text, over wish: EntryID?, of list: DocumentID,
+        _ request: DAVRequest
+    ) async throws -> Response {
         let todo = try Todo(parsing: Text(bytes: Bytes(body)), in: request.zone)
         let newID = TaskList.entry(for: todo.uid, in: list)
         // So that a late repeat does not bring back what somebody has removed. The UID is in the body.
@@ -37,6 +57,11 @@ extension CalDAVRoutes {
                 try tasks.put(
                     todo, as: file, if: request.conditions, now: request.now, movedFrom: former)
             }
+        } check: { reading in
+            guard wish == nil else { return }
+            if let found = try editableWish(named: file, of: list, in: reading, request.caller) {
+                throw TaskExists(wish: found)
+            }
         }
         guard edited.key.collection == .items else { return .noContent }
         guard edited.reading.document.entries[edited.key] != nil else { throw TodoError.gone }
@@ -44,6 +69,7 @@ extension CalDAVRoutes {
     }
 
     func delete(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
+        try requireScopeToEdit(list, request)
         guard let wish = try await editableWish(named: file, of: list, request) else {
             throw TodoError.notFound
         }
@@ -64,14 +90,23 @@ extension CalDAVRoutes {
         return NewItems.FormerList(reading.document)
     }
 
-    /// Throws unless the caller may edit the list.
+    private func requireScopeToEdit(_ list: DocumentID, _ request: DAVRequest) throws {
+        try request.caller.requireScope(covering: list)
+        guard !request.caller.isReadOnly else { throw APIError.readOnly }
+    }
+
     private func editableWish(named file: Text, of list: DocumentID, _ request: DAVRequest)
         async throws -> EntryID?
     {
-        try request.caller.requireScope(covering: list)
-        guard !request.caller.isReadOnly else { throw APIError.readOnly }
         let reading = try await handler.library.whole(list, trace: request.caller.trace)
-        try Require.editor(request.caller, in: reading)
+        return try editableWish(named: file, of: list, in: reading, request.caller)
+    }
+
+    /// Throws unless the caller may edit the list.
+    private func editableWish(
+        named file: Text, of list: DocumentID, in reading: DocumentReading, _ caller: Caller
+    ) throws -> EntryID? {
+        try Require.editor(caller, in: reading)
         guard reading.document.entries[.head]?.shown[.trashed]?.truth != true else {
             throw TodoError.notFound
         }
@@ -82,7 +117,8 @@ extension CalDAVRoutes {
     private func edit(
         _ list: DocumentID, at wish: EntryID, once: KeyedRequest?, _ request: DAVRequest,
         _ commands: (TaskEditor<RequestStore>, ListEditor<RequestStore>) throws ->
-            EntryID?
+            EntryID?,
+        check: (DocumentReading) throws -> Void = { _ in }
     ) async throws -> ListHandler.Edited {
         try await handler.edit(
             once: once, list, at: EntryKey(.items, wish), reading: .whole, by: request.caller
@@ -99,6 +135,8 @@ extension CalDAVRoutes {
                     EntryKey(.items, $0)
                 } ?? .head
             }
+        } check: {
+            try check($0)
         }
     }
 }

@@ -88,20 +88,24 @@ final class Calendars: Sendable {
         return (id, calendar, role.canEdit && !caller.isReadOnly)
     }
 
-    /// The lists of the caller's agenda. Throws if one cannot be read, because clients delete a list that is left out.
-    func forEach(for request: DAVRequest, _ body: (Found) throws -> Void) async throws {
+    /// Describes the lists of the caller's agenda. Throws if one cannot be read, because clients delete a list that is left out.
+    func map<Output: Sendable>(
+        for request: DAVRequest, _ describe: @escaping @Sendable (Found) -> Output
+    ) async throws -> [Output] {
         let shelf = try await library.whole(
             .shelfDocument(request.caller.user), .shelf, trace: request.caller.trace)
-        for (key, entry) in shelf.document.entries
-        where key.collection == .items && request.caller.covers(key.id) {
-            let place = entry.shown
-            guard
-                Agenda.includes(
-                    trashed: false, archived: place[.archived]?.truth == true,
-                    template: place[.template]?.truth == true)
-            else { continue }
-            if let found = try await find(key.id, for: request) { try body(found) }
+        let lists = shelf.document.entries.filter { key, entry in
+            key.collection == .items && request.caller.covers(key.id)
+                && Agenda.includes(
+                    trashed: false, archived: entry.shown[.archived]?.truth == true,
+                    template: entry.shown[.template]?.truth == true)
         }
+        let described = try await lists.map(\.key.id).concurrentTryMap(
+            atOnce: GatewayLimits.readsAtOnceMax
+        ) { [self] list in
+            try await find(list, for: request).map { [describe($0)] } ?? []
+        }
+        return described.flatMap(\.self)
     }
 
     private func keep(_ new: Cached, _ key: Key) {

@@ -73,6 +73,9 @@ struct DAVRequest: Sendable {
 
     func href(_ path: DAVPath) -> String { subPath + path.text }
 
+    /// Whether the client names the version of a resource that it has.
+    var expectsResource: Bool { http.headers[.ifMatch] != nil }
+
     var conditions: Preconditions {
         Preconditions(ifMatch: http.headers[.ifMatch], ifNoneMatch: http.headers[.ifNoneMatch])
     }

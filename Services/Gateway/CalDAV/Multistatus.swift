@@ -30,6 +30,13 @@ struct Multistatus {
     mutating func add(_ href: String, _ properties: Properties, otherwise: String = "404 Not Found")
         throws(DAVError)
     {
+        try add(element: element(href, properties, otherwise: otherwise))
+    }
+
+    /// What `add` would write.
+    func element(_ href: String, _ properties: Properties, otherwise: String = "404 Not Found")
+        -> String
+    {
         var (found, missing) = ("", "")
         for name in wanted ?? properties.map(\.name).filter({ $0 != .caldav("calendar-data") }) {
             if let property = properties.first(where: { $0.name == name }) {
@@ -38,10 +45,14 @@ struct Multistatus {
                 missing += name.element()
             }
         }
-        body += "<d:response>\(XML.href(href))"
-        if !found.isEmpty || missing.isEmpty { add(found, status: "200 OK") }
-        if !missing.isEmpty { add(missing, status: otherwise) }
-        body += "</d:response>"
+        var element = "<d:response>\(XML.href(href))"
+        if !found.isEmpty || missing.isEmpty { element += Self.group(found, status: "200 OK") }
+        if !missing.isEmpty { element += Self.group(missing, status: otherwise) }
+        return element + "</d:response>"
+    }
+
+    mutating func add(element: String) throws(DAVError) {
+        body += element
         guard body.utf8.count <= Self.bytesMax else {
             throw DAVError(
                 .forbidden,
@@ -50,9 +61,8 @@ struct Multistatus {
         }
     }
 
-    private mutating func add(_ elements: String, status: String) {
-        body +=
-            "<d:propstat><d:prop>\(elements)</d:prop><d:status>HTTP/1.1 \(status)</d:status></d:propstat>"
+    private static func group(_ elements: String, status: String) -> String {
+        "<d:propstat><d:prop>\(elements)</d:prop><d:status>HTTP/1.1 \(status)</d:status></d:propstat>"
     }
 
     mutating func add(missing href: String) {

@@ -131,6 +131,7 @@ package final class BusDocumentStore: DocumentStore {
             let results = answers.map { answer in
                 answer.flatMap { try? WriteResult(decoding: $0) } ?? WriteResult(.unconfirmed)
             }
+            learnWeights(from: submission, results)
             then(results)
             for (status, counter) in outcomes {
                 let count = results.count { $0.status == status }
@@ -150,6 +151,16 @@ package final class BusDocumentStore: DocumentStore {
                 for (index, answer) in zip(missing, later) { answers[index] = answer }
                 finish(answers)
             }
+        }
+    }
+
+    /// A list that consists of one write weighs as much as that, so its first read need not ask.
+    private func learnWeights(from submission: Submission, _ results: [WriteResult]) {
+        for (write, result) in zip(submission.writes, results)
+        where result.status == .committed && write.delta.kind == .list && write.delta.touches(.head)
+        {
+            guard result.context == write.delta.context else { continue }
+            room.learn(write.delta.weight, of: write.document)
         }
     }
 

@@ -14,13 +14,18 @@ package struct DocumentReading: Sendable {
 }
 
 extension DocumentReading {
+    /// That of a document which does not exist.
+    package init(absent kind: DocumentKind) {
+        self.init(document: Document(kind: kind), context: Context())
+    }
+
     /// A document of another kind than `kind` is treated as if it did not exist.
     ///
     /// - Parameter known: an earlier state, if the shards were only asked for what is new since then.
     package init(
         _ result: ReadResult, _ kind: DocumentKind, after known: Document? = nil
     ) throws(APIError) {
-        self.init(document: Document(kind: kind), context: Context())
+        self.init(absent: kind)
         switch result.status {
         case .unreachable, .staleEpoch, .partly, .behind: throw .notConfirmed
         case .refused: break

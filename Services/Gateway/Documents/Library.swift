@@ -75,13 +75,26 @@ package struct Library: Sendable {
         by caller: Caller, _ change: (inout DocumentEdit) throws -> Void,
         beforeWriting: (DocumentEdit) async throws -> Void = { _ in }
     ) async throws -> DocumentReading {
-        try await entryLocks.withLocks(
-            ([key] + others).map { KeyedLock.Key(document: id, entry: $0) }
-        ) {
-            let left = kind == .list ? await storage?.room(of: caller.payer) : nil
-            let reading = try await read(id, kind, what, trace: caller.trace)
+        try await edit(
+            id, kind, locking: [key] + others, isWhole: what == .whole, by: caller,
+            read: { try await read(id, kind, what, trace: caller.trace) }, change: change,
+            beforeWriting: beforeWriting)
+    }
+
+    /// The same for a caller who knows a better way to the document's present state.
+    ///
+    /// - Parameter read: called once the entries are locked.
+    package func edit(
+        _ id: DocumentID, _ kind: DocumentKind, locking keys: [EntryKey], isWhole: Bool,
+        by caller: Caller, read: () async throws -> DocumentReading,
+        change: (inout DocumentEdit) throws -> Void,
+        beforeWriting: (DocumentEdit) async throws -> Void = { _ in }
+    ) async throws -> DocumentReading {
+        try await entryLocks.withLocks(keys.map { KeyedLock.Key(document: id, entry: $0) }) {
+            let (reading, left) =
+                kind == .list ? try await withRoom(of: caller.payer, read) : (try await read(), nil)
             var edit = DocumentEdit(id, reading, life: replica.current(), now: now())
-            edit.hasProducts = what == .whole
+            edit.hasProducts = isWhole
             edit.hasRoom =
                 left ?? .plenty == .plenty
                 && reading.weight + ListLimits.weightSpare < ListLimits.weight
@@ -96,6 +109,16 @@ package struct Library: Sendable {
                 throw error
             }
         }
+    }
+
+    /// If the account's room has to be looked up, that happens during the read.
+    private func withRoom(of payer: UserID, _ read: () async throws -> DocumentReading) async throws
+        -> (DocumentReading, StorageQuota.Room?)
+    {
+        guard let storage else { return (try await read(), nil) }
+        if storage.hasPlenty(payer) { return (try await read(), .plenty) }
+        async let left = storage.room(of: payer)
+        return (try await read(), await left)
     }
 
     /// A refused edit's dots are used again. If later ones are in use, the document is told that these

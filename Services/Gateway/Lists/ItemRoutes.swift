@@ -60,10 +60,7 @@ package struct ItemRoutes: Sendable {
             return EntryKey(.items, result.added[0].item)
         }
         guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
-        // A repeated request has read only its first entry.
-        let reading =
-            request == nil
-            ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
+        let reading = try await handler.fullReading(after: edited, by: caller)
         let today = try ItemPlan.day(item.today, now: handler.library.now())
         let typed = item.typed(in: reading.document, today)
         let kind = reading.document.listKind
@@ -118,9 +115,7 @@ package struct ItemRoutes: Sendable {
         guard ids.count > 1, changes.target != nil || changes.unit != nil || changes.text != nil
         else { return result }
         // Who gives a row an amount is answered with that of the row.
-        let reading =
-            request == nil
-            ? edited.reading : try await handler.library.whole(list, trace: caller.trace)
+        let reading = try await handler.fullReading(after: edited, by: caller)
         if let sum = ItemRow(seen: ids.compactMap(reading.document.item).map(Wish.init))?.counted {
             (result.item.quantity, result.item.unit) = (ItemJSON.Quantity(sum), sum.unit)
         }

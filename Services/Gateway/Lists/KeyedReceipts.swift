@@ -23,10 +23,25 @@ package struct KeyedReceipts: Sendable {
         self.now = now
     }
 
-    /// There are several if gateways wrote at the same time.
+    /// All receipts of the request's person, as one attempt has read them.
+    struct Book: Sendable {
+        fileprivate let document: Document
+    }
+
+    func book(of request: KeyedRequest) async throws -> Book {
+        guard let document = await documents.read(request.document, entries: nil) else {
+            throw APIError.notConfirmed
+        }
+        return Book(document: document)
+    }
+
     func receipts(of request: KeyedRequest) async throws -> [Receipt] {
-        let key = EntryKey(.items, request.id)
-        let versions = try await read(request, [key]).entries[key]?.versions ?? []
+        try receipts(of: request, in: await book(of: request))
+    }
+
+    /// There are several if gateways wrote at the same time.
+    func receipts(of request: KeyedRequest, in book: Book) throws -> [Receipt] {
+        let versions = book.document.entries[EntryKey(.items, request.id)]?.versions ?? []
         return try versions.map(\.fields).compactMap { fields in
             guard Self.expiry(fields) > now(), let bytes = fields[.receipt]?.data else {
                 return nil
@@ -37,7 +52,12 @@ package struct KeyedReceipts: Sendable {
 
     /// To be called before the operations are submitted.
     package func keep(_ receipt: Receipt, of request: KeyedRequest) async throws {
-        let document = try await read(request, nil)
+        try await keep(receipt, of: request, in: await book(of: request))
+    }
+
+    /// Receipts that were written since `book` was read stay beside this one.
+    func keep(_ receipt: Receipt, of request: KeyedRequest, in book: Book) async throws {
+        let document = book.document
         let key = EntryKey(.items, request.id)
         let others: [(expiry: UInt64, key: EntryKey)] = document.entries.filter { $0.key != key }
             .map { (expiry: Self.expiry($0.value.shown), key: $0.key) }.sorted(by: >)
@@ -58,13 +78,6 @@ package struct KeyedReceipts: Sendable {
 
     private static func expiry(_ fields: Fields) -> UInt64 {
         UInt64(clamping: fields[.expiresMilliseconds]?.integer ?? 0)
-    }
-
-    private func read(_ request: KeyedRequest, _ keys: [EntryKey]?) async throws -> Document {
-        guard let document = await documents.read(request.document, entries: keys) else {
-            throw APIError.notConfirmed
-        }
-        return document
     }
 }
 

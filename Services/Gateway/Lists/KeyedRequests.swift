@@ -5,6 +5,8 @@ package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 package import ListCRDT
+package import Logging
+internal import Observability
 package import Redis
 
 /// A request with an `Idempotency-Key`.
@@ -67,6 +69,15 @@ package struct KeyedRequests: Sendable {
         var unconfirmed: (delta: Delta, replica: ReplicaID)?
     }
 
+    /// What an attempt has found out before it edits.
+    struct Lookup: Sendable {
+        /// What Redis has of an earlier attempt.
+        let recalled: Edit?
+        let book: KeyedReceipts.Book
+        /// Set if the person may make no further keyed edits now. Repeats are answered all the same.
+        fileprivate let refusal: RateLimitError?
+    }
+
     private struct Stored: Codable {
         let fingerprint: String
         let list, entry: String
@@ -79,10 +90,27 @@ package struct KeyedRequests: Sendable {
 
     package let redis: RedisClient
     let receipts: KeyedReceipts
+    private let logger: Logger
 
-    package init(redis: RedisClient, receipts: KeyedReceipts) {
+    package init(redis: RedisClient, receipts: KeyedReceipts, logger: Logger) {
         self.redis = redis
         self.receipts = receipts
+        self.logger = logger
+    }
+
+    /// Counts the request, and asks Redis and the ring about it, all at the same time.
+    func lookUp(_ request: KeyedRequest, by caller: Caller) async throws -> Lookup {
+        async let refusal = refusal(of: caller)
+        async let book = receipts.book(of: request)
+        return try await Lookup(recalled: recall(request), book: book, refusal: refusal)
+    }
+
+    private func refusal(of caller: Caller) async -> RateLimitError? {
+        do {
+            try await RateLimiter(redis: redis).admit(
+                [(.keyedRequests, caller.rated.hex)], now: receipts.now())
+            return nil
+        } catch { return error }
     }
 
     /// Throws if the key was used for another request.
@@ -103,24 +131,30 @@ package struct KeyedRequests: Sendable {
     }
 
     /// Notes an edit before it is written. False if the key has one already.
-    func claim(_ edit: Edit, for request: KeyedRequest, by caller: Caller)
-        async throws -> Bool
-    {
-        try await RateLimiter(redis: redis).admit(
-            [(.keyedRequests, caller.rated.hex)], now: receipts.now())
+    func claim(_ edit: Edit, for request: KeyedRequest, after lookup: Lookup) async throws -> Bool {
+        if let refusal = lookup.refusal { throw refusal }
         return try await set(edit, for: request, "NX")
     }
 
     /// To be called before the operations of an edit are submitted.
-    func keepReceipt(of edit: Edit, _ delta: Delta, for request: KeyedRequest) async throws {
+    func keepReceipt(
+        of edit: Edit, _ delta: Delta, for request: KeyedRequest, in book: KeyedReceipts.Book
+    ) async throws {
         let receipt = KeyedReceipts.Receipt(
             fingerprint: request.fingerprint, edit: edit, operations: delta.context)
-        try await receipts.keep(receipt, of: request)
+        try await receipts.keep(receipt, of: request, in: book)
     }
 
-    /// Drops the operations of a committed edit, which take far more room than the rest.
-    func confirm(_ edit: Edit, for request: KeyedRequest) async throws {
-        _ = try await set(Edit(list: edit.list, key: edit.key), for: request, "XX")
+    /// Drops the operations of a committed edit, which take far more room than the rest. The answer
+    /// need not wait for that: a repeat that finds them sees that they are committed.
+    func confirm(_ edit: Edit, for request: KeyedRequest) {
+        Task(executorPreference: ServiceThread.shared) {
+            do { _ = try await set(Edit(list: edit.list, key: edit.key), for: request, "XX") } catch
+            {
+                logger.debug(
+                    "a request's operations stay in Redis", metadata: ["error": "\(error)"])
+            }
+        }
     }
 
     private func set(_ edit: Edit, for request: KeyedRequest, _ condition: RedisArgument)

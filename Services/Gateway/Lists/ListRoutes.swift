@@ -128,7 +128,11 @@ package struct ListRoutes: Sendable {
         guard list.mayBeFounded(by: caller.user) else {
             throw APIError(.listExists, "The field `id` names a list of another person.")
         }
-        let made = try await handler.edit(once: request, list, at: .head, by: caller) { edit in
+        let isDrawn = wanted.id == nil
+        async let shelf = isDrawn ? handler.shelves.shelf(for: list, of: caller) : nil
+        let made = try await handler.edit(
+            once: request, list, at: .head, reading: isDrawn ? nil : .access, by: caller
+        ) { edit in
             guard !edit.reading.exists else {
                 throw APIError(.listExists, "There is a list with this id already.")
             }
@@ -144,8 +148,12 @@ package struct ListRoutes: Sendable {
                 ])
             return .head
         }
-        try await handler.shelves.keep(
-            caller.user, made.list, username: caller.username, by: caller)
+        if let shelf = await shelf, !made.isRepeat {
+            try await handler.shelves.keep(founded: list, made.reading, on: shelf, by: caller)
+        } else {
+            try await handler.shelves.keep(
+                caller.user, made.list, username: caller.username, by: caller)
+        }
         return ListAnswer(
             made.list, made.reading, role: try Require.role(of: caller, in: made.reading),
             today: CivilDate(milliseconds: handler.library.now()))

@@ -65,9 +65,7 @@ package struct TransferRoutes: Sendable {
                 return try edit.receive(body, from: source, before.document, by: caller)
             }
         }
-        // A repeated request has read only its first entry.
-        let there =
-            request == nil ? edited.reading : try await library.whole(target, trace: caller.trace)
+        let there = try await handler.fullReading(after: edited, by: caller)
         let moved = Set(ids.map { $0.moved(from: source, to: target) })
         let items = there.document.list.items.filter {
             body.copy ? $0.id.high == edited.key.id.high : moved.contains($0.id)

@@ -13,6 +13,12 @@ extension SyncHandler {
         guard isOpen(part, to: sender.caller) else {
             return .settled(.init(id: part.id, status: .forbidden))
         }
+        // One's own shelf has no roles. Only the replicas of 0.1.0 need a look at its log.
+        if part.kind == .shelf, part.delta == nil, sender.bulk == nil,
+            sender.replica.belongs(to: sender.caller.user)
+        {
+            return .pull(part, durable: Context(), known: nil)
+        }
         // A read that this sync begins also tells whether the device lacks anything.
         let isFresh =
             sender.bulk != nil && part.delta == nil && access.known(part.id, part.kind) == nil

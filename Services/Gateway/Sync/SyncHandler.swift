@@ -230,7 +230,8 @@ package struct SyncHandler: Sendable {
     }
 
     private func isSmall(_ step: Step) -> Bool {
-        guard case .pull(let part, _, _, _) = step else { return true }
+        // There is only one shelf among them.
+        guard case .pull(let part, _, _, _) = step, part.kind != .shelf else { return true }
         return access.known(part.id, part.kind)?.weight ?? .max <= GatewayLimits.bulkReadWeightMax
     }
 

@@ -30,7 +30,9 @@ extension AccountHandler {
             try await useOnce(person.id)
             let session = try await sessions.open(
                 user: account.user, username: account.username, at: visit)
-            do { try await welcome(account, trace: trace) } catch {
+            do {
+                try await welcome(account, listed(account.user, trace: trace), trace: trace)
+            } catch {
                 await discard(session)
                 throw error
             }

@@ -50,9 +50,33 @@ package struct ShelfKeeper: Sendable {
         let job = try Self.job(user, list, username: username, by: caller)
         try await add(job)
         do { try await settle(Self.owner(user, username, caller.trace), list) } catch {
-            logger.debug("a shelf will be kept later", metadata: ["error": "\(error)"])
-            try await duties.keep(job)
+            try await postpone(job, after: error)
         }
+    }
+
+    /// Reads what `keep(founded:…)` needs of the caller's shelf. Nil if it cannot be read.
+    package func shelf(for list: DocumentID, of caller: Caller) async -> DocumentReading? {
+        try? await read(placeOf: list, caller)
+    }
+
+    /// The same as `keep` for a list that the caller has just founded under an id that nobody else
+    /// knows. So nobody has changed it, or its place on the shelf, since these readings.
+    package func keep(
+        founded list: DocumentID, _ reading: DocumentReading, on shelf: DocumentReading,
+        by caller: Caller
+    ) async throws {
+        let job = try Self.job(caller.user, list, username: caller.username, by: caller)
+        let owner = Self.owner(caller.user, caller.username, caller.trace)
+        async let queuing: Void = add(job)
+        do { try await put(Place(of: owner, in: reading), list, owner) { shelf } } catch {
+            try await postpone(job, after: error)
+        }
+        try await queuing
+    }
+
+    private func postpone(_ job: NewJob, after error: any Error) async throws {
+        logger.debug("a shelf will be kept later", metadata: ["error": "\(error)"])
+        try await duties.keep(job)
     }
 
     private static func job(_ user: UserID, _ list: DocumentID, username: String, by caller: Caller)
@@ -85,7 +109,7 @@ package struct ShelfKeeper: Sendable {
         var wanted = try await place(owner, list)
         for _ in 0..<Self.roundsMax {
             guard case .known(let place) = wanted else { return }
-            try await put(place, list, owner)
+            try await put(place, list, owner) { try await read(placeOf: list, owner) }
             let latest = try await self.place(owner, list)
             if latest == wanted { return }
             wanted = latest
@@ -96,6 +120,13 @@ package struct ShelfKeeper: Sendable {
     private struct Place: Equatable {
         var name: String
         var role: Role
+
+        /// Nil if they are no member.
+        init?(of owner: Caller, in list: DocumentReading) {
+            guard let role = list.document.role(of: owner.user) else { return nil }
+            name = list.document.list.name
+            self.role = role
+        }
     }
 
     private enum Wanted: Equatable {
@@ -108,18 +139,24 @@ package struct ShelfKeeper: Sendable {
 
     private func place(_ owner: Caller, _ list: DocumentID) async throws -> Wanted {
         let reading = try await library.read(list, .list, .access, trace: owner.trace)
-        guard reading.exists else { return .unknown }
-        return .known(
-            reading.document.role(of: owner.user).map {
-                Place(name: reading.document.list.name, role: $0)
-            })
+        return reading.exists ? .known(Place(of: owner, in: reading)) : .unknown
     }
 
-    private func put(_ place: Place?, _ list: DocumentID, _ owner: Caller) async throws {
+    private func read(placeOf list: DocumentID, _ owner: Caller) async throws -> DocumentReading {
+        try await library.read(
+            .shelfDocument(owner.user), .shelf, .entries([EntryKey(.items, list)]),
+            trace: owner.trace)
+    }
+
+    private func put(
+        _ place: Place?, _ list: DocumentID, _ owner: Caller,
+        read: () async throws -> DocumentReading
+    ) async throws {
         let key = EntryKey(.items, list)
         let shelf = DocumentID.shelfDocument(owner.user)
-        _ = try await library.edit(shelf, .shelf, at: key, reading: .entries([key]), by: owner) {
-            edit in
+        _ = try await library.edit(shelf, .shelf, locking: [key], isWhole: false, by: owner) {
+            try await read()
+        } change: { edit in
             let shown = edit.document.entries[key]?.shown
             guard let place else {
                 if shown != nil { edit.remove(key) }

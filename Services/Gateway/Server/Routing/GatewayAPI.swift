@@ -141,7 +141,8 @@ package struct GatewayAPI: Sendable {
             library: library, shelves: shelves,
             keyed: KeyedRequests(
                 redis: parts.redis,
-                receipts: KeyedReceipts(documents: documents, now: parts.sharedNow)),
+                receipts: KeyedReceipts(documents: documents, now: parts.sharedNow),
+                logger: parts.logger),
             address: parts.address)
         self.accounts = AccountKeeper(
             accounts: accounts, shelves: shelves, trash: trash, add: parts.addShelfJob,
