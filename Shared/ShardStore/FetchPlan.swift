@@ -86,6 +86,18 @@ package struct FetchPlan: Sendable {
         return result
     }
 
+    /// The few rows that a question needs whatever the document's version is. Nil for other questions.
+    static func fixedNeed(of what: ReadPayload.What) -> Need? {
+        switch what {
+        case .context, .access, .entries: need(of: what, Context())
+        case .history, .log, .missing, .operations: nil
+        }
+    }
+
+    static func weight(ofFixed question: ReadPayload) -> Int {
+        FetchPlan(question, DocumentVersion(kind: question.kind, context: Context())).weight
+    }
+
     private static func need(of what: ReadPayload.What, _ context: Context) -> Need {
         switch what {
         case .context: return .nothing

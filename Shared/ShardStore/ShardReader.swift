@@ -3,8 +3,12 @@ package import Postgres
 package import Ring
 
 /// Answers questions about the documents of a shard. What the cached versions can answer needs no
-/// query; the rest of a batch is read in one snapshot, in two round trips.
+/// query; the rest of a batch is read in one snapshot. That takes two round trips if the
+/// documents' versions decide which rows are needed, and otherwise one.
 package struct ShardReader: Sendable {
+    private typealias Step = (Statement, [PostgresParameter])
+
+    private static let commit: Step = (ShardStatements.commit, [])
     /// Most bytes of the log that answer one question. If more is missing, a device gets the whole
     /// document and another shard gets the log in parts.
     static let logBytesMax = 8 << 20
@@ -53,31 +57,48 @@ package struct ShardReader: Sendable {
     )
         async throws(ShardFailure) -> [FetchPlan.Answer?]
     {
+        let documents = Set(requests.map(\.request.document))
+        let needs = requests.compactMap { FetchPlan.fixedNeed(of: $0.request.question.what) }
+        let isFixed =
+            needs.count == requests.count
+            && requests.allSatisfy { FetchPlan.weight(ofFixed: $0.request.question) <= weightMax }
+        func plans(_ versions: [DocumentID: DocumentVersion]) -> [FetchPlan?] {
+            requests.map { request, found in
+                let plan = FetchPlan(request.question, versions[request.document], after: found)
+                return plan.weight > weightMax ? nil : plan
+            }
+        }
+        func steps(_ needs: [FetchPlan.Need]) -> [[Step]] {
+            zip(requests, needs).map { FetchRows.steps($1, $0.request.document) }
+        }
+        let bytesMax = requests.count > 1 ? Self.batchBytesMax : .max
         do {
             let (plans, counts, results, horizon) = try await pool.withConnection { connection in
-                let (versions, horizon) = try await versions(
-                    of: Set(requests.map(\.request.document)), on: connection)
-                let plans = requests.map { request, found -> FetchPlan? in
-                    let plan = FetchPlan(request.question, versions[request.document], after: found)
-                    return plan.weight > weightMax ? nil : plan
+                let opening = opening(documents)
+                if isFixed {
+                    let steps = steps(needs)
+                    let results = try await connection.pipeline(
+                        opening + steps.flatMap(\.self) + [Self.commit], resultBytesMax: bytesMax)
+                    let (versions, horizon) = try versions(in: results)
+                    let rest = Array(results.dropFirst(opening.count))
+                    return (plans(versions), steps.map(\.count), rest, horizon)
                 }
+                let (versions, horizon) = try versions(in: await connection.pipeline(opening))
+                let plans = plans(versions)
                 let weight = plans.reduce(0) { $0 + ($1?.wholeWeight ?? 0) }
-                if requests.count > 1, weight > Self.batchBytesMax {
-                    _ = try await connection.pipeline([(ShardStatements.commit, [])])
-                    throw PostgresError.tooMuch(bytesMax: Self.batchBytesMax)
+                if weight > bytesMax {
+                    _ = try await connection.pipeline([Self.commit])
+                    throw PostgresError.tooMuch(bytesMax: bytesMax)
                 }
-                let steps = zip(requests, plans).map {
-                    FetchRows.steps($1?.need ?? .nothing, $0.request.document)
-                }
+                let steps = steps(plans.map { $0?.need ?? .nothing })
                 let results = try await connection.pipeline(
-                    steps.flatMap(\.self) + [(ShardStatements.commit, [])],
-                    resultBytesMax: requests.count > 1 ? Self.batchBytesMax : .max)
+                    steps.flatMap(\.self) + [Self.commit], resultBytesMax: bytesMax)
                 return (plans, steps.map(\.count), results, horizon)
             }
             var next = 0
             return try zip(plans, counts).map { plan, count in
-                guard let plan else { return nil }
                 defer { next += count }
+                guard let plan else { return nil }
                 var rows = try FetchRows.decoded(results[next..<(next + count)], plan.need)
                 rows.horizonMilliseconds = horizon
                 return plan.answer(rows)
@@ -86,15 +107,18 @@ package struct ShardReader: Sendable {
     }
 
     /// Opens a snapshot and reads the versions of these documents, and the horizon of the log.
-    /// Throws if the tables are not those that the owner remembers.
-    private func versions(of documents: Set<DocumentID>, on connection: PostgresConnection)
-        async throws -> ([DocumentID: DocumentVersion], horizon: UInt64)
-    {
-        let results = try await connection.pipeline([
+    private func opening(_ documents: Set<DocumentID>) -> [Step] {
+        [
             (ShardStatements.beginSnapshot, []),
             (ShardStatements.owner, [.int(memory?.lastBatch ?? 0)]),
             (ShardStatements.documents, [.bytesArray(documents.sorted().map(\.bytes))]),
-        ])
+        ]
+    }
+
+    /// Decodes the results of `opening`. Throws if the tables are not those that the owner remembers.
+    private func versions(in results: [PostgresResult]) throws
+        -> ([DocumentID: DocumentVersion], horizon: UInt64)
+    {
         try memory?.owner.check(results[1])
         let versions = try results[2].rows.reduce(into: [DocumentID: DocumentVersion]()) {
             let (id, version) = try ShardRows.version($1)
