@@ -3,7 +3,9 @@ internal import Bus
 /// How much of the bulk the ring gets at once, and how long it is left alone afterwards. Pure:
 /// times are milliseconds of `BusClock`.
 package struct BulkPace: Sendable, Equatable {
-    /// For this long after an interactive edit, more are expected.
+    /// For this long after an interactive edit, bulk yields to those that follow at once.
+    private static let yieldingMilliseconds: UInt64 = 500
+    /// For this long, one more is expected, which shall not wait for a large slice.
     private static let attentionMilliseconds: UInt64 = 5_000
     /// Such a slice holds up an edit hardly longer than another edit would.
     private static let smallSliceBytes = 4 << 10
@@ -22,6 +24,10 @@ package struct BulkPace: Sendable, Equatable {
     package static let full = BulkPace(
         sliceBytes: 256 << 10, free: .milliseconds(250), restFactor: 1)
 
+    /// Between the edits of a person.
+    package static let attentive = BulkPace(
+        sliceBytes: 32 << 10, free: full.free, restFactor: full.restFactor)
+
     /// While people edit, bulk yields as much as its time allows: rests shrink from half of the time
     /// that gateways wait, and end at five sixths. Otherwise those would send all of it at once.
     ///
@@ -34,6 +40,7 @@ package struct BulkPace: Sendable, Equatable {
         let left = Double(deadline - min(deadline, now)) / Double(BulkJob.waitMilliseconds)
         let ease = min(1, 3 * left - 0.5)
         guard let lastEdit, now < lastEdit + attentionMilliseconds, ease > 0 else { return .full }
+        guard now < lastEdit + yieldingMilliseconds else { return .attentive }
         return BulkPace(
             sliceBytes: min(accounts * smallSliceBytes, full.sliceBytes), free: .zero,
             restFactor: ease * restFactorMax)
