@@ -135,7 +135,8 @@ try {
     for (const path of files(join(out, "assets"))) if (path.endsWith(".js")) squeeze(join(out, "assets", path));
     const [main, styles] = ["src/main.tsx", "src/ui/style.css"].map((entry) => built.find((output) => output.entry === entry));
     esbuild("src/ui/first.css", "--outfile=first.css");
-    esbuild("src/first.ts", "--outfile=first/first.js", "--format=iife");
+    const module = built.find(({ path }) => /\/larder-.+\.wasm$/.test(path));
+    esbuild("src/first.ts", "--outfile=first/first.js", "--format=iife", `--define:MODULE="/${module.path}"`);
     const fill = {
         "src/ui/style.css": `./${styles.path}`, "src/main.tsx": `./${main.path}`,
         "<link src/needs>": main.needs.map((path) => `<link rel="modulepreload" href="./${path}">`).join("\n"),

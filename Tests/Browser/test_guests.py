@@ -13,6 +13,7 @@ from links import Link
 from playwright.sync_api import expect
 from relay import Relay
 from share_sheet import link_in, open_sheet
+from test_first_visit import Held
 from test_people import register as fill_registration
 from waiting import equals, eventually
 
@@ -256,3 +257,59 @@ def test_a_viewing_guest_changes_nothing_and_a_wrong_link_gets_a_plain_message(
     expect(guest.page.get_by_role("button", name="New list")).to_have_count(0)
     guest.open("/settings")
     expect(guest.page.get_by_role("heading", name="Settings")).to_be_visible()
+
+
+def wait_asked(page, held):
+    eventually(lambda: held.routes, "it is asked for", 60, lambda: page.wait_for_timeout(50))
+
+
+@pytest.mark.first_visit
+def test_a_link_shows_its_list_before_the_app_has_come(open_device, person, groceries, link):
+    person.add(groceries, "<b>tea</b>", category="<i>Drinks</i>", note="green")
+    person.edit(groceries, person.item(groceries, "bread")["id"], checked=True)
+    guest = open_device(None, "/icon.svg", name="guest", viewport=PHONE)
+    page, asked = guest.page, []
+    guest.context.on("request", lambda request: asked.append(request.url))
+    module = Held(page, "**/assets/larder-*.wasm")
+    page.goto(guest.url + link.path)
+
+    preview = page.locator(".link-preview")
+    expect(preview.get_by_role("heading", level=1)).to_have_text("Groceries")
+    expect(preview.get_by_role("heading", name="<i>Drinks</i>")).to_be_visible()
+    expect(preview.get_by_role("listitem").filter(has_text="<b>tea</b>")).to_contain_text("green")
+    expect(preview.locator("s")).to_have_text("bread")
+    wait_asked(page, module)
+    assert not any(url.endswith("/sw.js") or "/files-" in url for url in asked)
+
+    module.release()
+    expect(guest.name_button("<b>tea</b>")).to_be_visible()
+    expect(preview).to_have_count(0)
+    assert sum(url.endswith("/v1/guests") for url in asked) == 1
+    page.evaluate("navigator.serviceWorker.ready.then(() => true)")
+
+
+@pytest.mark.first_visit
+def test_the_preview_stays_if_the_app_cannot_be_fetched(open_device, link):
+    guest = open_device(None, "/icon.svg", name="guest", viewport=PHONE, service_workers="block")
+    guest.expects("ERR_FAILED|Service Worker registration blocked")
+    page = guest.page
+    module = Held(page, "**/assets/larder-*.wasm")
+    page.goto(guest.url + link.path)
+    milk = page.locator(".link-preview").get_by_text("milk")
+    expect(milk).to_be_visible()
+
+    def refuse(route):
+        route.abort()
+
+    wait_asked(page, module)
+    page.route("**/assets/larder-*.wasm", refuse)
+    for route in module.routes:
+        refuse(route)
+    expect(page.get_by_role("button", name="Try again")).to_be_in_viewport()
+    expect(milk).to_be_visible()
+
+    module.routes = None
+    page.unroute("**/assets/larder-*.wasm", refuse)
+    page.get_by_role("button", name="Try again").click()
+    guest.wait_names(*GROCERIES)
+    expect(milk).to_have_count(0)

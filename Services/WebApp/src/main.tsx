@@ -3,6 +3,7 @@
 import { flushSync } from "react-dom";
 import { createRoot, hydrateRoot } from "react-dom/client";
 import { track } from "./activity";
+import { afterEarlyLink } from "./earlyLink";
 import { loadLanguage, t } from "./i18n/i18n";
 import { BrowserAccounts } from "./model/account/accounts";
 import { setGuestWord } from "./model/guestNames";
@@ -34,4 +35,4 @@ async function start(): Promise<void> {
 }
 
 track("writing", start()).catch((error: unknown) => createRoot(page).render(<Failure error={error} />))
-    .then(keepForOffline);
+    .then(afterEarlyLink).then(keepForOffline);

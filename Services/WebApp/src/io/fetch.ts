@@ -1,6 +1,7 @@
 // Fetches the module for files when it is first needed. The service worker has kept it by then.
 import { assetAddress } from "../base";
 import { WasmModule } from "../core/wasmModule";
+import { afterEarlyLink } from "../earlyLink";
 import { Files } from "./files";
 import wasmFile from "./files.wasm";
 
@@ -22,5 +23,5 @@ export async function openFiles(): Promise<Files | null> {
 
 /** Without a service worker, as on plain HTTP, only this lets people export once the network is gone. */
 export function keepFilesWithoutWorker(): void {
-    if (!navigator.serviceWorker) void code();
+    if (!navigator.serviceWorker) void afterEarlyLink().then(code);
 }

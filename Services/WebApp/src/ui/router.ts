@@ -2,6 +2,7 @@
 import { createElement, useSyncExternalStore } from "react";
 import type { AnchorHTMLAttributes, MouseEvent } from "react";
 import { addressOf, pathOf } from "../base";
+import { linkToken } from "../earlyLink";
 import { enter } from "./back";
 import { createStore } from "./kit/store";
 
@@ -30,7 +31,7 @@ function read(): Route {
     }
     if (first === "list" && second && /^[0-9a-f]{32}$/.test(second)) return { name: "list", id: second, item: searchParams.get("item") };
     if (first === "join" && second) return { name: "join", token: decode(second) };
-    if (first === "join") return { name: "link", token: location.hash.slice(1).replace(/[^\w-].*/, "") };
+    if (first === "join") return { name: "link", token: linkToken() };
     if (first === "settings" || first === "people" || first === "reset") return { name: first };
     if (first === "login" || first === "enter") return { name: first, join: searchParams.get("join") };
     return { name: "unknown" };

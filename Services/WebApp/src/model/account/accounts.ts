@@ -2,6 +2,7 @@
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
 import { track } from "../../activity";
 import { ownName } from "../../base";
+import { takeEarlyGuest } from "../../earlyLink";
 import { Registry, type Known } from "./registry";
 import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
@@ -108,7 +109,8 @@ export class BrowserAccounts implements Accounts {
 
     /** With the refresh token of an earlier guest of the list, that guest goes on. */
     private async visit(token: string, refreshToken?: string | null): Promise<ID> {
-        const session = await askAnonymously<SessionAnswer>("POST", "/v1/guests", { token, refreshToken });
+        const early = refreshToken ? null : await takeEarlyGuest(token);
+        const session = early ?? await askAnonymously<SessionAnswer>("POST", "/v1/guests", { token, refreshToken });
         const { list, listName } = session.guest!;
         await this.inTurn(async () => {
             await this.begin(session);

@@ -122,6 +122,16 @@ function errorIn(bytes: Uint8Array): { code: string; message: string } | null {
     }
 }
 
+/** When an access token expires by the server's clock; never if it does not tell. */
+function expiryOf(token: string): number {
+    try {
+        const { exp } = JSON.parse(atob(token.split(".")[1].replace(/-/g, "+").replace(/_/g, "/"))) as { exp: number };
+        return exp * 1000 || Infinity;
+    } catch {
+        return Infinity;
+    }
+}
+
 /** Sends a request of somebody who is not signed in. */
 export async function askAnonymously<Answer>(method: string, path: string, body?: object): Promise<Answer> {
     return asJson(await request(method, path, null, body));
@@ -136,6 +146,8 @@ export class Gateway {
      */
     private unsaved: Session | null = null;
     private refreshing: Promise<unknown> = Promise.resolve();
+    /** False once a new token has seemed expired: this device's clock is ahead then. */
+    private isClockPlausible = true;
 
     constructor(private readonly keeper: SessionKeeper, private readonly locks: Locks, private readonly onSignedOut: () => void) {}
 
@@ -161,10 +173,15 @@ export class Gateway {
      */
     async token(refused: string | null = null): Promise<string> {
         const { accessToken } = await this.load();
-        if (accessToken && accessToken !== refused) return accessToken;
+        if (accessToken && accessToken !== refused && !this.hasExpired(accessToken)) return accessToken;
         const refreshed = this.refresh(accessToken);
         this.refreshing = refreshed.catch(() => undefined);
         return refreshed;
+    }
+
+    /** Whether it is known to have expired, which saves a request that the server would refuse. */
+    private hasExpired(token: string): boolean {
+        return this.isClockPlausible && Date.now() >= expiryOf(token);
     }
 
     /**
@@ -185,6 +202,7 @@ export class Gateway {
     }
 
     private async keep(session: Session, replaced?: Session): Promise<void> {
+        if (session.accessToken) this.isClockPlausible = Date.now() < expiryOf(session.accessToken);
         // A full disk is reported elsewhere.
         this.unsaved = await this.keeper.save(session, this.unsaved ? undefined : replaced).then(() => null, () => session);
     }

@@ -4,6 +4,7 @@ import { assetAddress } from "../../base";
 import { fromHex } from "../../core/bytes";
 import wasmFile from "../../core/larder.wasm";
 import { loadModule, wasm } from "../../core/listModule";
+import { takeEarlyModule } from "../../earlyLink";
 import { packs } from "../../groceries/packs";
 import { MemoryDatabase, openDatabase, StorageError, type Database } from "../storage/database";
 import { Gateway, type SessionAnswer } from "./gateway";
@@ -36,7 +37,7 @@ const dayCheckMilliseconds = 30_000;
 let fetched: Promise<void> | null = null;
 
 export function fetchModule(): Promise<void> {
-    fetched ??= fetch(assetAddress(wasmFile)).then(loadModule).then(() => packs.giveTo(wasm));
+    fetched ??= takeEarlyModule().then((early) => early ?? fetch(assetAddress(wasmFile))).then(loadModule).then(() => packs.giveTo(wasm));
     return fetched.catch((error: unknown) => {
         fetched = null;
         throw error instanceof TypeError ? new ModelError("offline", String(error)) : error;
