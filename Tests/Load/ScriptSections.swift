@@ -52,6 +52,15 @@ struct IdleSection: Section {
     }
 }
 
+/// Measures what distant servers cost, and what a provider's plan has to allow.
+struct DistanceSection: Section {
+    static let name = "distance"
+
+    static func run(_ bench: Bench, _ report: inout Report) async throws {
+        try await report.add(script: name, "Distant servers", bench, [])
+    }
+}
+
 extension Report {
     private struct Line: Decodable {
         let label, unit: String
@@ -69,11 +78,15 @@ extension Report {
         }
         let orders = try JSONSerialization.data(withJSONObject: [
             "rounds": bench.rounds, "baskets": bench.baskets ?? "", "stacks": stacks.map(\.facts),
+            "release": bench.release ?? "",
         ])
+        let helpers = ["Browser", "Compatibility", "Scripts"].map {
+            Checkout.file("Tests/\($0)").path
+        }
         let path = bench.folder.appending(path: "sections/\(script).py").path
         let result = try await CommandResult.of(
             python, ["-B", path, String(decoding: orders, as: UTF8.self)],
-            environment: ["PYTHONPATH": Checkout.file("Tests/Browser").path])
+            environment: ["PYTHONPATH": helpers.joined(separator: ":")])
         for text in result.output.split(separator: "\n") {
             let line = try JSONDecoder().decode(Line.self, from: Data(text.utf8))
             let peers = line.peerValue.map { [Peer(line.peer ?? "", $0)] } ?? []
