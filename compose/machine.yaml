@@ -52,9 +52,12 @@ x-machines: &machines
   LARDER_MACHINE: ${LARDER_MACHINE}
   LARDER_MACHINES: ${LARDER_MACHINES}
 
-x-client: &client
+x-postgres-client: &postgres-client
   PGSSLMODE: verify-full
   PGSSLROOTCERT: /var/lib/larder/secrets/tls/ca.crt
+
+x-client: &client
+  <<: *postgres-client
   LARDER_SERVER: http://${MACHINE_GATEWAY_HOST}:${MACHINE_GATEWAY_PORT}
 
 x-operator: &operator
@@ -96,7 +99,7 @@ services:
   storage-replica:
     <<: *instance
     environment:
-      <<: [*client, *machines]
+      <<: [*postgres-client, *machines]
       LARDER_OWN_SERVERS: ${MACHINE_SERVER}
       LARDER_HEALTH_LISTEN: ${MACHINE_HEALTH_STORAGE_REPLICA}
 

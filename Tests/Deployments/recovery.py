@@ -170,6 +170,10 @@ def test_workers_scale_on_chosen_ports_and_are_monitored(network, checkout, prox
     settings = {f"LARDER_PORT_{name}": port for name, port in ports.items()}
     one, *_ = machines = deploy(checkout, LARDER_HEALTH_HOST="0.0.0.0", **settings)
     traffic = Traffic(register(proxy(SITE)))
+    one.set(LARDER_PORT_REDIS=6401)
+    assert "first run compose/down on all" in one.run("compose/up", status=1)
+    one.set(LARDER_PORT_REDIS=6400, LARDER_GATEWAY_PUBLISH="8090:8080")
+    assert "storage-replica" not in one.run("compose/up")
     one.set(LARDER_GATEWAY_PUBLISH="8080-8081:8080", LARDER_PORT_BRIDGE=8181)
     one.run("compose/up")
     more = "compose/up storage-replica=3 ring-router=2 sync-batcher=2 bridge=2 gateway=2"
@@ -230,6 +234,7 @@ def test_a_restore_takes_one_command_on_each_and_passwords_change(network, check
         assert all("Larder is up" in each for each in said)
     is_well(one)
     assert anna.names(groceries) == ["milk"]
+    assert "The last backup is less than 1 h old" in one.run("compose/larder doctor")
 
     for machine in machines:
         machine.run("compose/down")

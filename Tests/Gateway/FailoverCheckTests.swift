@@ -12,7 +12,10 @@ struct FailoverCheckTests {
     func judges() {
         var oneDead = FailoverReadiness(replicas: [a: 1])
         oneDead.broken = ["c:3"]
+        var bothDead = FailoverReadiness(replicas: [a: 0])
+        bothDead.broken = ["b:2", "c:3"]
         let cases: [(FailoverReadiness, Check.State, String)] = [
+            (bothDead, .warning, "at a:1. Out of order: b:2 and c:3."),
             (oneDead, .warning, "The Redis at c:3 does not follow"),
             (.init(replicas: [a: 1, b: 2]), .ok, "a:1 (1) and b:2 (2)"),
             (.init(replicas: [a: 1, b: 0]), .warning, "follows the Redis at b:2."),

@@ -191,19 +191,21 @@ await() { # SECONDS WHAT COMMAND...
 # Runs an operator's command in the container of a storage-replica, which reaches all servers, or
 # of a gateway, which has the signing key.
 larder() {
-  local container service=storage-replica terminal=() password
+  local container service=storage-replica options=() password
   if [[ "${1:-}" == users || "${1:-}" == doctor ]]; then
     service=gateway
     set -- "$@" --as-operator
   fi
   container="$(containers $service | sed -n 1p)"
   [ -n "$container" ] || die "no $service is running: compose/up starts what is missing"
-  if [ -t 0 ] && [ -t 1 ]; then terminal=(-it); fi
+  if [ -t 0 ] && [ -t 1 ]; then options=(-it); fi
+  # As a setting of the container, a new port of the gateway would restart the storage-replicas.
+  [ -z "$MACHINE" ] || options+=(-e "LARDER_SERVER=http://$MACHINE_GATEWAY_HOST:$MACHINE_GATEWAY_PORT")
   set_redis_address
   password="$(setting LARDER_REDIS_OPERATOR_PASSWORD)"
   [ -n "$password" ] || password="$(kept_password LARDER_REDIS_OPERATOR_PASSWORD)"
   LARDER_REDIS_URL="$(setting LARDER_REDIS_URL "$LARDER_REDIS_SCHEME://operator:$(url_encoded "$password")@$LARDER_REDIS_HOSTS")" \
-    "$ENGINE" exec "${terminal[@]}" -e LARDER_REDIS_URL "$container" larder "$@"
+    "$ENGINE" exec "${options[@]}" -e LARDER_REDIS_URL "$container" larder "$@"
 }
 
 # Runs a command in a container of its own, which reaches all servers and the signing key, and has a

@@ -49,6 +49,20 @@ refuse_taken_ports() { # LINES-OF-SERVICE-AND-NUMBER
   done <<<"$1"
 }
 
+# Servers whose ports changed one machine at a time would form two groups.
+refuse_changed_ports() {
+  local names settings name port wanted
+  mapfile -t names < <(containers)
+  [ ${#names[@]} -gt 0 ] || return 0
+  settings="$("$ENGINE" inspect -f '{{range .Config.Env}}{{println .}}{{end}}' "${names[@]}")"
+  wanted=" $MACHINE_PORT_POSTGRES $MACHINE_PORT_REDIS $MACHINE_PORT_SENTINEL "
+  while IFS='=' read -r name port; do
+    [[ "$name" == PGPORT || ("$name" == LARDER_REDIS_SELF && "$port" == "$MACHINE":*) ]] || continue
+    [[ "$wanted" == *" ${port##*:} "* ]] ||
+      die "a server here runs on TCP ${port##*:}, which .env no longer names. To change such a port, first run compose/down on all machines"
+  done <<<"$settings"
+}
+
 # Refuses settings that give two instances the same port.
 check_ports() {
   local instances service number port name

@@ -28,7 +28,7 @@ await_restore() {
   }
   trap give_up HUP INT TERM
   ask_machine "$MACHINE" "drop table if exists $RESTORE_TABLE; create table $RESTORE_TABLE as select '$step'::text as step" >/dev/null
-  echo "Waiting for compose/restore FOLDER on the machine that has the backup. Larder serves until then."
+  echo "Waiting for compose/restore FOLDER on the machine that has the backup. Larder serves until then; what no device syncs meanwhile is lost."
   while [ "$step" != none ]; do
     if [ "$step" = stop ]; then
       remove_programs

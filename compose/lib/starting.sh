@@ -168,6 +168,6 @@ print_address() {
     fi
   fi
   echo "Larder is up: $(setting LARDER_PUBLIC_URL "$address")"
-  echo "The first account on a new server is its administrator."
+  echo "If this server is new, its first account becomes the administrator."
   ! is_wanted caddy || "$ENGINE" exec --user caddy "$(containers caddy)" larder-caddy --authority
 }

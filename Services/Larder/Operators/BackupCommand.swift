@@ -1,5 +1,6 @@
 import Accounts
 import ArgumentParser
+import Bus
 import Foundation
 import Observability
 import Postgres
@@ -156,7 +157,8 @@ struct BackupMakeCommand: AsyncParsableCommand {
         }
         try BackupManifest(
             larder: LarderCommand.configuration.version, table: table,
-            signingKey: .init(key), dumps: dumps, folderMark: known.mark
+            signingKey: .init(key), dumps: dumps, folderMark: known.mark,
+            madeMilliseconds: wallClockMilliseconds()
         ).write(to: folder)
         return (table.shards.filter { dumps.map(\.shard).contains($0.id.name) }, silent)
     }

@@ -55,11 +55,14 @@ package struct BackupManifest: Codable, Equatable, Sendable {
     package let dumps: [Dump]
     /// For `KnownFolders`, which a restore empties. It is text, because JSON tools round such numbers.
     let folderMark: String?
+    /// So that restored servers know of this backup. Those of 0.5.0 and earlier lack it.
+    let madeMilliseconds: UInt64?
 
     package init(
         larder: String, table: PlacementTable, signingKey: File, dumps: [Dump],
-        folderMark: UInt64? = nil
+        folderMark: UInt64? = nil, madeMilliseconds: UInt64? = nil
     ) {
+        self.madeMilliseconds = madeMilliseconds
         self.folderMark = folderMark.map(String.init)
         self.larder = larder
         placement = Data(table.encoded())

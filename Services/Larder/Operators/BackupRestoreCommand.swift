@@ -61,6 +61,9 @@ struct BackupRestoreCommand: AsyncParsableCommand {
                 if let mark = manifest.folderMark.flatMap({ UInt64($0) }) {
                     try await KnownFolders(mark: mark, zones: zones).note(at: $0)
                 }
+                if let made = manifest.madeMilliseconds {
+                    try await $0.connection.execute(ShardSchema(shard.id).noteBackup(at: made))
+                }
             }.silent
             if let first = silent.first {
                 throw DeviceError.tryAgain(
@@ -69,7 +72,7 @@ struct BackupRestoreCommand: AsyncParsableCommand {
             }
         }
         let done: TerminalText =
-            "restored \(dumps.count) shards; what was changed since comes back from people's devices"
+            "restored \(dumps.count) shards; what was changed since comes back from people's devices, if one has synced it"
         try servers.report.write(
             Report(restored: dumps.map(\.shard.id.name)),
             (Self.moves(from: saved, to: table) + [done]).joined(separator: "\n"))

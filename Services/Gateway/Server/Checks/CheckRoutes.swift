@@ -59,7 +59,9 @@ struct CheckRoutes: Sendable {
             bridges: instances.filter { $0.isBridge(for: machine) }, on: machine, trace: trace)
         let servers = ServerChecks(
             instances, try await InstanceFacts.read(of: instances, redis), now: probe.now())
-        let failover = try await redis.failoverReadiness().map { [Check.failover($0)] }
+        let failover = try await redis.failoverReadiness().map {
+            [Check.failover($0, isOfMachines: machine != nil)]
+        }
         let accounts = administration.accounts
         let rollback = await accounts.rollbacks.check(accounts.directory).map { [$0] }
         let rare = (failover ?? []) + (rollback ?? [])
@@ -70,7 +72,7 @@ struct CheckRoutes: Sendable {
         let fault = Check.redisUnusable(redis.trouble ?? "\(error)", from: machine)
         // Sentinels may still answer. If they do not, the reason above says so.
         guard let readiness = try? await redis.failoverReadiness() else { return [fault] }
-        let failover = Check.failover(readiness)
+        let failover = Check.failover(readiness, isOfMachines: machine != nil)
         return failover.state == .ok ? [fault] : [fault, failover]
     }
 }

@@ -4,19 +4,22 @@ package import Redis
 extension Check {
     /// - Parameter machine: the gateway's, if it is one of several.
     package static func redisUnusable(_ reason: String, from machine: String?) -> Check {
-        guard let machine else {
-            return .fault(
-                "services", "The gateway cannot use Redis: \(reason)",
-                "See that Redis runs and that LARDER_REDIS_URL names it, and read its log.")
+        let gateway = machine.map { "The gateway on \($0)" } ?? "The gateway"
+        let ofMachines = machine.map {
+            "Redis needs two of the first three machines. Run on \($0): compose/machine check"
         }
-        return .fault(
-            "services", "The gateway on \(machine) cannot use Redis: \(reason)",
-            "Redis needs two of the first three machines. Run on \(machine): compose/machine check")
+        let advice =
+            RedisPlan.advice(about: reason) ?? ofMachines
+            ?? "See that Redis runs and that LARDER_REDIS_URL names it, and read its log."
+        return .fault("services", "\(gateway) cannot use Redis: \(reason)", advice)
     }
 
     /// Judges a Redis with sentinels, or a cluster. Lacking redundancy stops nothing yet, so it is
     /// a warning.
-    package static func failover(_ readiness: FailoverReadiness) -> Check {
+    package static func failover(_ readiness: FailoverReadiness, isOfMachines: Bool = false)
+        -> Check
+    {
+        let place = isOfMachines ? ", with compose/up on its machine" : ""
         let primaries = readiness.replicas.map { (name: "\($0)", replicas: $1) }
             .sorted { $0.name < $1.name }
         if let obstacle = readiness.obstacle {
@@ -24,18 +27,21 @@ extension Check {
             let absence = silent.isEmpty ? "" : " No sentinel answers at \(silent.listed)."
             return .warning(
                 "failover", "Redis cannot fail over: \(obstacle).\(absence)",
-                "Start the sentinels or nodes that are missing.")
+                "Start each sentinel or node that is missing\(place).")
         }
         let alone = primaries.filter { $0.replicas == 0 }.map(\.name)
         guard alone.isEmpty else {
+            let broken =
+                readiness.broken.isEmpty ? "" : " Out of order: \(readiness.broken.listed)."
             return .warning(
-                "failover", "No working replica follows the Redis at \(alone.listed).",
-                "Start one. Until then, nothing syncs while that server is down.")
+                "failover", "No working replica follows the Redis at \(alone.listed).\(broken)",
+                "Start one\(place). Until then, nothing syncs while that server is down.")
         }
         guard readiness.broken.isEmpty else {
             return .warning(
                 "failover", "The Redis at \(readiness.broken.listed) does not follow the primary.",
-                "Start it. If it is gone for good, send each sentinel: SENTINEL RESET *")
+                "Start it\(place). If it is gone for good, restart the bundled sentinels, or send your own: SENTINEL RESET *"
+            )
         }
         guard readiness.silent.isEmpty else {
             return .warning(
