@@ -50,10 +50,12 @@ class DelayingProxy:
         await asyncio.gather(*others, return_exceptions=True)
 
     async def _serve(self, requests: asyncio.StreamReader, client: asyncio.StreamWriter) -> None:
-        # The client learns of a server that is not there, and of the proxy's end, as its connection ends.
+        # The client's connection ends if the server is not there, or if the proxy ends.
         with suppress(ConnectionError, asyncio.CancelledError):
             await asyncio.sleep(2 * self.seconds)  # TCP's handshake
-            answers, server = await asyncio.open_connection(self._target.hostname, self._target.port)
+            answers, server = await asyncio.open_connection(
+                self._target.hostname, self._target.port
+            )
             asked: list[float] = []
             await asyncio.gather(
                 self._copy(requests, server, asked, is_answer=False),

@@ -1,4 +1,4 @@
-"""A deployment whose Redis and Postgres are a provider's: far away, and with the limits of a plan."""
+"""A deployment whose Redis and Postgres are a provider's: far away, and with limits."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -22,20 +22,20 @@ export function handOverLink(link: EarlyLink): void {
 }
 
 /** The guest of this link, if the page has made one. Only the first call gets it. */
-export async function takeEarlyGuest(token: string): Promise<SessionAnswer | null> {
+export function takeEarlyGuest(token: string): Promise<SessionAnswer | null> {
     const link = shared.larderEarlyLink;
-    if (link?.token !== token) return null;
+    if (link?.token !== token) return Promise.resolve(null);
     const { session } = link;
     link.session = null;
-    return session;
+    return Promise.resolve(session);
 }
 
 /** The module, if the page has begun to fetch it and has not failed. Only the first call gets it. */
-export async function takeEarlyModule(): Promise<Response | null> {
+export function takeEarlyModule(): Promise<Response | null> {
     const link = shared.larderEarlyLink;
     const module = link?.module ?? null;
     if (link) link.module = null;
-    return module;
+    return Promise.resolve(module);
 }
 
 /** Downloads that the list does not need wait for this, so that they leave it a slow connection. */

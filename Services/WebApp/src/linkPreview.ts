@@ -61,9 +61,10 @@ export function previewLink(token: string): void {
 
 /** Null after any failure. The app meets the same one, and has the words for it. */
 async function ask<Answer>(path: string, init: RequestInit): Promise<Answer | null> {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), timeoutMilliseconds);
     try {
-        const signal = AbortSignal.timeout(timeoutMilliseconds);
-        const response = await fetch(addressOf(path), { ...init, signal, cache: "no-store", redirect: "error" });
+        const response = await fetch(addressOf(path), { ...init, signal: controller.signal, cache: "no-store", redirect: "error" });
         const reader = response.body!.getReader();
         const parts: Uint8Array[] = [];
         let bytes = 0;

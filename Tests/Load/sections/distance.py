@@ -30,7 +30,10 @@ SAMPLES = 3 * len(ROUNDS)
 IDLE_SECONDS = 120 if len(ROUNDS) > 1 else 30
 EDIT_SECONDS = 4
 RELEASE = Build(Path(ORDERS.release).resolve().parents[1]) if ORDERS.release else None
-TASK = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VTODO\r\nUID:{0}\r\nSUMMARY:{0}\r\nEND:VTODO\r\nEND:VCALENDAR\r\n"
+TASK = (
+    "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VTODO\r\n"
+    "UID:{0}\r\nSUMMARY:{0}\r\nEND:VTODO\r\nEND:VCALENDAR\r\n"
+)
 
 
 class Household:
@@ -39,7 +42,9 @@ class Household:
     def __init__(self, servers, gateway):
         self.servers, self.gateway = servers, gateway
         self.person = Person.register(servers.url, "bench")
-        self.lists = [self.person.create_list(f"List {letter}") for letter in "abcdefghijklmnopqrst"]
+        self.lists = [
+            self.person.create_list(f"List {letter}") for letter in "abcdefghijklmnopqrst"
+        ]
         self.names = iter(names(10_000))
         self.password = base64.b64encode(f"any:{self.new_token()}".encode()).decode()
         self.devices = itertools.count()
@@ -172,14 +177,15 @@ def round_trips(build):
 STANDBY = """
 folder="$(postgres_folder)-$1" bin="$(postgres_bin)"
 mkdir -m 700 "$folder" && chown --reference "$(postgres_folder)" "$folder"
-(cd / && "${AS_POSTGRES[@]}" "$bin/pg_basebackup" -c fast -R -D "$folder" -d "$2?application_name=$1")
-(cd / && start "$1" "${AS_POSTGRES[@]}" "$bin/postgres" -D "$folder" -c listen_addresses=127.0.0.1 \
-  -c port="$(port "$1")" -c unix_socket_directories='' -c max_connections=200)
+(cd / && "${AS_POSTGRES[@]}" "$bin/pg_basebackup" -c fast -R -D "$folder" \
+  -d "$2?application_name=$1")
+(cd / && start "$1" "${AS_POSTGRES[@]}" "$bin/postgres" -D "$folder" -c port="$(port "$1")" \
+  -c listen_addresses=127.0.0.1 -c unix_socket_directories='' -c max_connections=200)
 """
 
 
 def quorum_commit():
-    """Milliseconds of a commit on two of three servers. Client and standbys are far from the primary."""
+    """Milliseconds of a commit on two of three servers, with a distant client and standbys."""
     with deployed(TODAY) as servers, DelayingProxy(postgres(servers)) as proxy:
         rule = "host replication all 127.0.0.1/32 scram-sha-256"
         servers.shell('echo "$1" >>"$(postgres_folder)/pg_hba.conf"', rule)
@@ -196,12 +202,14 @@ def quorum_commit():
             script.write_text("insert into item default values;")
             said = output(run("pgbench", "-nM", "prepared", "-t", "50", "-f", script, proxy.url))
         finally:
-            servers.shell('for name in one two; do stop $name INT; rm -rf "$(postgres_folder)-$name"; done')
+            servers.shell(
+                'for name in one two; do stop $name INT; rm -rf "$(postgres_folder)-$name"; done'
+            )
     return float(re.search(r"latency average = ([\d.]+) ms", said)[1])
 
 
 def idle(build):
-    """Connections, Redis commands with and without those inside scripts, and Postgres statements."""
+    """Connections, Redis commands without and with those in scripts, and Postgres statements."""
     with hosted(build) as far:
         Person.register(far.servers.url, "bench").create_list("Groceries")
         sql(far.servers, "alter system set log_statement = 'all'")
@@ -262,14 +270,19 @@ def import_beside_edits():
             _, send = send_import(servers, "beside")
             sent = threading.Event()
             with ThreadPoolExecutor() as pool:
-                editing = pool.submit(edits_until, editor, lambda _, sent=sent: sent.wait(EDIT_SECONDS))
+                editing = pool.submit(
+                    edits_until, editor, lambda _, sent=sent: sent.wait(EDIT_SECONDS)
+                )
                 try:
                     beside.append(send())
                 finally:
                     sent.set()
             busy_edits += editing.result()[1:]
     report("sending an import beside one edit every 4 s", beside, "s", "alone", alone, most=1.3)
-    calm, busy = ([statistics.quantiles(each, n=20, method="inclusive")[-1]] for each in (calm_edits, busy_edits))
+    calm, busy = (
+        [statistics.quantiles(each, n=20, method="inclusive")[-1]]
+        for each in (calm_edits, busy_edits)
+    )
     report(f"p95 of those {len(busy_edits)} edits", busy, "ms", "alone", calm, most=3)
 
 
@@ -278,7 +291,12 @@ def free_plan():
     with hosted(TODAY, FREE_PLAN, EACH_WAY_SECONDS, **settings) as far:
         story = ROOT / "Tests/Scripts/main-job"
         far.servers.shell('PATH="$BIN:$PATH" "$@"', story, far.servers.url)
-        report("Redis connections with three storage-replicas", [far.connections()], "connections", most=24)
+        report(
+            "Redis connections with three storage-replicas",
+            [far.connections()],
+            "connections",
+            most=24,
+        )
         if not ORDERS.baskets:
             return
         _, send = send_import(far.servers, "importer")

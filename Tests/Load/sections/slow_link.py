@@ -27,7 +27,9 @@ def seconds_of_a_visit(browser, url, link):
         page.goto(proxy.url + link.path, wait_until="commit")
         page.wait_for_function("() => document.body?.innerText.includes('thing 0')")
         shown = time.perf_counter() - began
-        page.wait_for_function("() => document.querySelector('.list [role=checkbox], .list [type=checkbox]')")
+        page.wait_for_function(
+            "() => document.querySelector('.list [role=checkbox], .list [type=checkbox]')"
+        )
         page.get_by_role("checkbox").first.click()
         page.get_by_label("Your name").wait_for()
         return shown, time.perf_counter() - began
