@@ -313,3 +313,14 @@ def test_the_preview_stays_if_the_app_cannot_be_fetched(open_device, link):
     page.get_by_role("button", name="Try again").click()
     guest.wait_names(*GROCERIES)
     expect(milk).to_have_count(0)
+
+
+@pytest.mark.first_visit
+@pytest.mark.parametrize("script", ["main", "openAccount", "rare"])
+def test_a_link_opens_by_itself_after_a_script_was_lost(open_device, link, script):
+    guest = open_device(None, "/icon.svg", name="guest", viewport=PHONE, service_workers="block")
+    guest.expects("ERR_FAILED|Service Worker registration blocked|Failed to fetch")
+    guest.page.route(f"**/assets/{script}-*.js", lambda route: route.abort(), times=1)
+    guest.page.goto(guest.url + link.path)
+    expect(guest.name_button("milk")).to_be_visible(timeout=60_000)
+    expect(guest.page.locator(".link-preview")).to_have_count(0)

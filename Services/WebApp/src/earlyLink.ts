@@ -10,6 +10,7 @@ export interface EarlyLink {
     module?: Promise<Response | null> | null;
     /** Resolves when the app shows the list, or why it cannot. */
     taken: Promise<void>;
+    onScriptFailure(): void;
 }
 
 const shared = globalThis as { larderEarlyLink?: EarlyLink };
@@ -36,6 +37,11 @@ export function takeEarlyModule(): Promise<Response | null> {
     const module = link?.module ?? null;
     if (link) link.module = null;
     return Promise.resolve(module);
+}
+
+/** To be called when one of the app's scripts has not come. */
+export function noteScriptFailure(): void {
+    shared.larderEarlyLink?.onScriptFailure();
 }
 
 /** Downloads that the list does not need wait for this, so that they leave it a slow connection. */

@@ -4,7 +4,7 @@
 import { addressOf, pathOf, prefix, throughProxy } from "./base";
 import { linkToken } from "./earlyLink";
 import { fileAddress, markLanguage, preferredLanguage } from "./i18n/languages";
-import { previewLink } from "./linkPreview";
+import { isPreviewUnfinished, previewLink } from "./linkPreview";
 import { remembered } from "./remember";
 
 const path = pathOf(location);
@@ -24,7 +24,7 @@ markLanguage(lang);
 document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href: fileAddress(lang, "messages") }));
 
 const isFirstVisit = remembered("words") === null;
-if (isFirstVisit && path === "/join" && linkToken()) previewLink(linkToken());
+if (path === "/join" && linkToken() && (isFirstVisit || isPreviewUnfinished())) previewLink(linkToken());
 if (path && isFirstVisit && !/^\/(enter|reset|join)$/.test(path)) {
     const isInvited = /^\/join\/|[?&]join=/.test(path + location.search);
     const page = document.getElementById("app")!;

@@ -3,6 +3,7 @@
 import { addressOf } from "./base";
 import { handOverLink, type EarlyLink } from "./earlyLink";
 import type { SessionAnswer } from "./model/account/gateway";
+import { remember, remembered } from "./remember";
 
 /** The path of larder.wasm, which the build fills in. */
 declare const MODULE: string;
@@ -24,8 +25,17 @@ interface List {
 /** About 200 items. A longer list would hold up the app by more than two seconds on a slow connection. */
 const bytesMax = 128_000;
 const timeoutMilliseconds = 20_000;
+const retryMilliseconds = 2_000;
+const loadsMax = 5;
+
+/** How often this tab has loaded a link without getting to its list. */
+const loads = (): number => Number(remembered("linkLoads", "sessionStorage"));
+
+/** Whether the tab is reloaded in the middle of a first visit. */
+export const isPreviewUnfinished = (): boolean => loads() > 0;
 
 export function previewLink(token: string): void {
+    remember("linkLoads", String(loads() + 1), "sessionStorage");
     const app = document.getElementById("app")!;
     const address = location.href;
     const preview = element("main", "link-preview");
@@ -40,13 +50,19 @@ export function previewLink(token: string): void {
         const observer = new MutationObserver(() => {
             if (hasScreen()) resolve();
             if (!isOver()) return;
+            remember("linkLoads", "0", "sessionStorage");
             preview.remove();
             observer.disconnect();
         });
         observer.observe(app, { childList: true, subtree: true });
     });
-    const link: EarlyLink = { token, session, taken };
+    let reloading: Promise<void> | undefined;
+    const onScriptFailure = (): void => {
+        if (loads() > 0 && loads() < loadsMax) reloading ??= reloadWhenReachable(isOver);
+    };
+    const link: EarlyLink = { token, session, taken, onScriptFailure };
     handOverLink(link);
+    document.querySelector("script[type=module]")!.addEventListener("error", onScriptFailure);
 
     void session.then(async (guest) => {
         const headers = { Authorization: `Bearer ${guest?.accessToken}` };
@@ -57,6 +73,14 @@ export function previewLink(token: string): void {
         preview.append(element("span", "spinner"), element("h1", "", list.name), ...groups(list.rows));
         app.after(preview);
     });
+}
+
+/** Browsers do not fetch a module again that has failed, so only a new page can go on. */
+async function reloadWhenReachable(isOver: () => boolean): Promise<void> {
+    const isReachable = (): Promise<boolean> => fetch(addressOf("/"), { method: "HEAD", cache: "no-store" }).then(({ ok }) => ok, () => false);
+    do await new Promise((resolve) => setTimeout(resolve, retryMilliseconds));
+    while (!await isReachable());
+    if (!isOver()) location.reload();
 }
 
 /** Null after any failure. The app meets the same one, and has the words for it. */

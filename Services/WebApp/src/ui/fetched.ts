@@ -1,6 +1,7 @@
 // Components whose script is fetched when they are needed.
 import { createElement, useEffect } from "react";
 import type { ComponentType } from "react";
+import { noteScriptFailure } from "../earlyLink";
 import { ModelError } from "../model/types";
 import { createStore, useStore } from "./kit/store";
 import { run } from "./run";
@@ -18,6 +19,7 @@ export function fetched<Parts>(load: () => Promise<Parts>): Fetched<Parts> {
     const parts = createStore<Parts | null>(null);
     const fetch = async () => {
         parts.set(await load().catch((error: unknown) => {
+            noteScriptFailure();
             throw new ModelError("offline", String(error));
         }));
     };

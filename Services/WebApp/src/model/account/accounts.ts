@@ -2,7 +2,7 @@
 // replica comes with `openAccount.ts`, which is fetched meanwhile.
 import { track } from "../../activity";
 import { ownName } from "../../base";
-import { takeEarlyGuest } from "../../earlyLink";
+import { noteScriptFailure, takeEarlyGuest } from "../../earlyLink";
 import { Registry, type Known } from "./registry";
 import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
@@ -13,6 +13,7 @@ import { ModelError, type Account, type Accounts, type ID, type Model } from "..
 
 /** Fetches the replica. The first log-in in this browser finds it here already. */
 const replica = () => import("./openAccount").catch((error: unknown) => {
+    noteScriptFailure();
     throw new ModelError("offline", String(error));
 });
 
