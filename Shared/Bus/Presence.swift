@@ -56,11 +56,15 @@ package final class Presence: Service {
 
     package func run() async {
         await cancelWhenGracefulShutdown { [self] in
-            var limit: String?
+            var wasAtLimit = false
             repeat {
-                let reached = await beat()
-                if let reached, limit == nil { logger.warning("\(reached)") }
-                limit = reached
+                let limit = await beat()
+                if let limit, !wasAtLimit {
+                    logger.warning(
+                        "Redis has reached a limit. \(limit.advice)",
+                        metadata: ["reason": "\(limit.reason)"])
+                }
+                wasAtLimit = limit != nil
             } while (try? await ServiceThread.shared.sleep(untilNext: Self.interval)) != nil
         }
         do {
@@ -74,18 +78,18 @@ package final class Presence: Service {
     }
 
     /// Returns which limit of Redis is reached and what to do about it, or nil if none is.
-    private func beat() async -> String? {
+    private func beat() async -> (reason: String, advice: String)? {
         let refusal = redis.refusedConnections
         facts.note { $0.refusedConnections = refusal }
         do {
             try await announce()
             readiness.set("redis", missing: refusal)
-            return refusal.map { "\($0). \(RedisPlan.connectionsAdvice)" }
+            return refusal.map { ($0, RedisPlan.connectionsAdvice) }
         } catch {
             readiness.set("redis", missing: "\(error)")
             logger.debug("Presence not announced", metadata: ["error": "\(error)"])
             if error.code == "OOM" { onFull() }
-            return RedisPlan.advice(about: "\(error)").map { "\(error). \($0)" }
+            return RedisPlan.advice(about: "\(error)").map { ("\(error)", $0) }
         }
     }
 

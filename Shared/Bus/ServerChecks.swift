@@ -61,7 +61,9 @@ package struct ServerChecks: Sendable {
         ]
         return limits.compactMap { name, percent, advice in
             percent.map {
-                .warning(name, "Redis uses \($0) % of the \(name) that it allows.", advice)
+                .warning(
+                    name, "Within the last 20 s, Redis used \($0) % of the \(name) that it allows.",
+                    advice)
             }
         }
     }

@@ -6,7 +6,7 @@ import pytest
 from api import Person, ask
 from existing import logged, saved
 from hosted import FREE_PLAN, hosted
-from programs import TODAY, output
+from programs import TODAY, output, run
 from redis import OutOfMemoryError
 from waiting import eventually
 
@@ -54,8 +54,9 @@ def test_refused_connections_are_told_by_readiness_the_log_and_the_doctor(free):
         for client in free.redis.client_list():
             if client["name"].startswith("ring-router-") and ":" in client["name"]:
                 free.redis.client_kill_filter(_id=client["id"])
-        eventually(lambda: readiness(servers, "ring-router")[0] == 503, "it is not ready", 60)
-        assert "Redis refuses 2 of its 3 connections" in readiness(servers, "ring-router")[1]
+        reason = "Redis refuses 2 of its 3 connections"
+        eventually(lambda: reason in readiness(servers, "ring-router")[1], "readiness tells", 60)
+        assert readiness(servers, "ring-router")[0] == 503
         logged(servers, "ring-router", "Raise maxclients")
         doctor_says(servers, "connections", "ring-router-", "Raise maxclients")
         assert ask(servers.url, "GET", "/v1/health")[0] == 503
@@ -76,9 +77,15 @@ def test_a_full_redis_is_told_and_old_changes_make_room(free):
     servers = free.servers
     anna = Person.register(servers.url, "anna")
     groceries = anna.create_list("Groceries")
+    device = {"LARDER_DATA": str(servers.folder / "anna"), "LARDER_PASSWORD": anna.password}
+    output(
+        run(TODAY.bin / "larder", "login", anna.username, "--server", servers.url, variables=device)
+    )
 
     fill(free.redis, lambda client, text: client.rpush("another program's", text))
     doctor_says(servers, "services", "OOM", "LARDER_REDIS_MEGABYTES")
+    variables = servers.operator_variables() | device
+    assert "OOM" in run(TODAY.bin / "larder", "doctor", variables=variables).stdout
     for name in SERVICES:
         logged(servers, name, "Raise maxmemory")
         assert readiness(servers, name)[0] == 503

@@ -34,7 +34,12 @@ struct DoctorCommand: AsyncParsableCommand {
                     "For 90 days, devices return what the servers have lost when they sync.")
             }
         }
-        let checks = try await administration.checks()
+        var checks = try await administration.checks()
+        // Without Redis or the shards, the gateway can admit nobody but the operator.
+        let wasAdmitted = checks.contains { $0.name == "address" }
+        if !wasAdmitted, hasSigningKey, !options.asOperator {
+            checks = try await asOperator().checks()
+        }
         let isHealthy = !checks.contains { $0.state == "fault" }
         try options.device.write(
             Report(healthy: isHealthy, checks: checks),
@@ -48,14 +53,20 @@ struct DoctorCommand: AsyncParsableCommand {
         return [Terminal.yellow(line), TerminalText("".padding(21) + advice)]
     }
 
+    private var hasSigningKey: Bool {
+        FileManager.default.isReadableFile(atPath: options.key.signingKey)
+    }
+
     private func administration() async throws -> Administration {
         do { return try await options.administration() } catch {
-            guard FileManager.default.isReadableFile(atPath: options.key.signingKey) else {
-                throw error
-            }
-            var options = options
-            options.asOperator = true
-            return try await options.administration()
+            guard hasSigningKey else { throw error }
+            return try await asOperator()
         }
+    }
+
+    private func asOperator() async throws -> Administration {
+        var options = options
+        options.asOperator = true
+        return try await options.administration()
     }
 }

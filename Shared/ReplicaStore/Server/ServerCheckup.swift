@@ -34,7 +34,7 @@ extension Administration {
             let advice =
                 error.code == "unreachable"
                 ? "Start the gateway, or name its address. Its log says why it has ended."
-                : "The gateway runs, but could make no check. Its log says why, and so does: larder ring status"
+                : "The gateway runs, but could make no check. Its log says why, and so does, on the server: larder doctor --as-operator"
             return [CheckAnswer("services", "fault", error.description, advice)]
         }
         guard ofTheWay else { return report.checks }
