@@ -29,7 +29,7 @@ package struct CommonOptions: ParsableArguments, Sendable {
         help:
             "Whether each job worker opens a second connection, by whose name Bull's client for Python lists it.",
         valueName: "true|false")
-    package var pythonWorkerNames = false
+    package var pythonWorkerNames = true
 
     @Option(
         variable: "LARDER_HEALTH_LISTEN",

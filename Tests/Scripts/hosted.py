@@ -12,6 +12,12 @@ from programs import Build
 
 # Redis Cloud's free plan. One more connection is the test's own.
 FREE_PLAN = {"maxclients": 31, "maxmemory": 30_000_000}
+# The manual's settings for it, but with as many storage-replicas as Compose starts.
+FREE_PLAN_SETTINGS = {
+    "LARDER_STORAGE_REPLICAS": "3",
+    "LARDER_REDIS_MEGABYTES": "30",
+    "LARDER_PYTHON_WORKER_NAMES": "false",
+}
 
 
 @dataclass

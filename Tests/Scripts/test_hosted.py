@@ -5,7 +5,7 @@ import json
 import pytest
 from api import Person, ask
 from existing import logged, saved
-from hosted import FREE_PLAN, hosted
+from hosted import FREE_PLAN, FREE_PLAN_SETTINGS, hosted
 from programs import TODAY, output, run
 from redis import OutOfMemoryError
 from waiting import eventually
@@ -15,9 +15,8 @@ SERVICES = ["gateway", "ring-router", "storage-replica-1", "sync-batcher", "brid
 
 @pytest.fixture(scope="module")
 def free():
-    """As many storage-replicas as Compose starts, 20 ms from both servers."""
-    settings = {"LARDER_STORAGE_REPLICAS": "3", "LARDER_REDIS_MEGABYTES": "30"}
-    with hosted(TODAY, FREE_PLAN, 0.02, **settings) as far:
+    """20 ms from both servers."""
+    with hosted(TODAY, FREE_PLAN, 0.02, **FREE_PLAN_SETTINGS) as far:
         yield far
 
 

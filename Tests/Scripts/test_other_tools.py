@@ -26,7 +26,7 @@ asyncio.run(main(*json.loads(sys.argv[1])))
 
 @pytest.fixture(scope="module")
 def servers():
-    with deployed(TODAY, LARDER_PYTHON_WORKER_NAMES="true") as servers:
+    with deployed(TODAY) as servers:
         servers.up()
         servers.wait_serving()
         yield servers

@@ -17,7 +17,7 @@ from delay import DelayingProxy
 from deployment import deployed
 from existing import postgres, sql
 from harness import FOLDER, ORDERS, ROUNDS, milliseconds, names, report
-from hosted import FREE_PLAN, hosted
+from hosted import FREE_PLAN, FREE_PLAN_SETTINGS, hosted
 from programs import TODAY, Build, output, run
 from slow_link import visits
 from stack import ROOT
@@ -287,12 +287,11 @@ def import_beside_edits():
 
 
 def free_plan():
-    settings = {"LARDER_STORAGE_REPLICAS": "3", "LARDER_REDIS_MEGABYTES": "30"}
-    with hosted(TODAY, FREE_PLAN, EACH_WAY_SECONDS, **settings) as far:
+    with hosted(TODAY, FREE_PLAN, EACH_WAY_SECONDS, **FREE_PLAN_SETTINGS) as far:
         story = ROOT / "Tests/Scripts/main-job"
         far.servers.shell('PATH="$BIN:$PATH" "$@"', story, far.servers.url)
         report(
-            "Redis connections with three storage-replicas",
+            "Redis connections with a free plan's settings",
             [far.connections()],
             "connections",
             most=24,
