@@ -57,6 +57,7 @@ class Household:
             "LARDER_SERVER": self.gateway.url,
             "LARDER_DATA": str(FOLDER / f"{self.person.username}-{device}"),
             "LARDER_PASSWORD": self.person.password,
+            "LARDER_SYNC_WAIT_SECONDS": "30",
         }
         self.gateway.answer_seconds.clear()
         output(run(self.servers.build.bin / "larder", *arguments, variables=variables))
