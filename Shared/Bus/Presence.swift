@@ -18,8 +18,10 @@ package final class Presence: Service {
     }
 
     private static let interval = Duration.milliseconds(Instances.silenceMillisecondsMax / 3)
-    /// Every so many heartbeats also set the clock, or also extend the keys that live for a minute.
-    private static let (beatsPerClock, beatsPerExtension) = (3, 15)
+    /// Every so many heartbeats also set the clock.
+    private static let beatsPerClock = 3
+    /// Every so many also extend the keys that live for a minute.
+    private static let beatsPerExtension = 15
     private static let lifetime = RedisArgument.int(Int64(Instances.silenceMillisecondsMax))
 
     private let redis: RedisClient

@@ -56,9 +56,12 @@ export function previewLink(token: string): void {
         });
         observer.observe(app, { childList: true, subtree: true });
     });
-    let reloading: Promise<void> | undefined;
+    let isReloading = false;
     const onScriptFailure = (): void => {
-        if (loads() > 0 && loads() < loadsMax) reloading ??= reloadWhenReachable(isOver);
+        const mayReload = loads() > 0 && loads() < loadsMax;
+        if (isReloading || !mayReload) return;
+        isReloading = true;
+        void reloadWhenReachable(isOver);
     };
     const link: EarlyLink = { token, session, taken, onScriptFailure };
     handOverLink(link);
@@ -77,10 +80,13 @@ export function previewLink(token: string): void {
 
 /** Browsers do not fetch a module again that has failed, so only a new page can go on. */
 async function reloadWhenReachable(isOver: () => boolean): Promise<void> {
-    const isReachable = (): Promise<boolean> => fetch(addressOf("/"), { method: "HEAD", cache: "no-store" }).then(({ ok }) => ok, () => false);
     do await new Promise((resolve) => setTimeout(resolve, retryMilliseconds));
     while (!await isReachable());
     if (!isOver()) location.reload();
+}
+
+function isReachable(): Promise<boolean> {
+    return fetch(addressOf("/"), { method: "HEAD", cache: "no-store" }).then(({ ok }) => ok, () => false);
 }
 
 /** Null after any failure. The app meets the same one, and has the words for it. */
