@@ -15,12 +15,9 @@ from campaign import Round
 from checkout import ROOT, podman
 from faults import Fault
 from network import address, inside
-from three_machines import SITE, deploy, guide, is_well, join
+from three_machines import RELEASE, SITE, deploy, guide, is_well, join
 from traffic import Traffic, register
 from waiting import equals, eventually
-
-# Its images must have this tag; see README.md.
-RELEASE = "2d788332"
 
 
 @pytest.fixture

@@ -8,6 +8,8 @@ from network import OUTSIDE, address
 from waiting import eventually
 
 SITE = (ROOT / "compose/proxy/Caddyfile-machines").read_text()
+# Its images must have this tag; see README.md.
+RELEASE = "2d788332"
 
 
 def guide(beginning):
