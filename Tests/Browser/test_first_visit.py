@@ -97,7 +97,8 @@ def test_the_log_in_form_works_after_120_kilobytes_and_the_rest_comes_while_some
     device: Device = visit()
     page, html = device.page, (WEB_ROOT / "index.html").read_text()
     texts = "/assets/" + next(WEB_ROOT.glob("assets/en-messages-*.json")).name
-    needed = {path for path in re.findall(r"/assets/[\w.-]+", html) if not path.endswith(".json")} | {texts}
+    # It also names the texts of every language, and the module that a link for anyone fetches early.
+    needed = {path for path in re.findall(r"/assets/[\w.-]+", html) if not path.endswith((".json", ".wasm"))} | {texts}
     rest = Held(page, re.compile(rf"/assets/(?!{'|'.join(path.rpartition('/')[2] for path in needed)})"))
     page.goto(device.url, wait_until="commit")
     password = page.get_by_label("Password", exact=True)

@@ -76,8 +76,9 @@ def arrive(open_device: OpenDevice, person: Person, path: str) -> Device:
 
 
 def session_of(device: Device) -> str:
+    """The family of the refresh token. A refresh keeps it, and a new log-in has another."""
     database = f"{SUBPATH}#larder-{device.person.user}"
-    return profile.rows(device.page, database, "device")[0]["refreshToken"]
+    return profile.rows(device.page, database, "device")[0]["refreshToken"].partition(".")[0]
 
 
 @pytest.mark.parametrize("address", REFUSALS, indirect=True)
