@@ -4,7 +4,7 @@ internal import Bus
 /// times are milliseconds of `BusClock`.
 package struct BulkPace: Sendable, Equatable {
     /// For this long after an interactive edit, bulk yields to those that follow at once.
-    private static let yieldingMilliseconds: UInt64 = 500
+    private static let yieldingMilliseconds: UInt64 = 200
     /// For this long, one more is expected, which shall not wait for a large slice.
     private static let attentionMilliseconds: UInt64 = 5_000
     /// Such a slice holds up an edit hardly longer than another edit would.
@@ -26,7 +26,7 @@ package struct BulkPace: Sendable, Equatable {
 
     /// Between the edits of a person.
     package static let attentive = BulkPace(
-        sliceBytes: 32 << 10, free: full.free, restFactor: full.restFactor)
+        sliceBytes: 64 << 10, free: full.free, restFactor: full.restFactor)
 
     /// While people edit, bulk yields as much as its time allows: rests shrink from half of the time
     /// that gateways wait, and end at five sixths. Otherwise those would send all of it at once.

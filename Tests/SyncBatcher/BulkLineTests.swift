@@ -111,19 +111,19 @@ struct BulkLineTests {
         }
         #expect(
             pace(lastEdit: nil, waited: 0) == .full && pace(lastEdit: 4_000, waited: 0) == .full)
-        #expect(pace(lastEdit: 9_400, waited: 0) == .attentive)
+        #expect(pace(lastEdit: 9_700, waited: 0) == .attentive)
         #expect(BulkPace.attentive.rest(after: .milliseconds(100)) == .zero)
         let rests = [0, 6_000, 8_000].map {
-            pace(lastEdit: 9_600, waited: $0).rest(after: .milliseconds(10))
+            pace(lastEdit: 9_900, waited: $0).rest(after: .milliseconds(10))
         }
         #expect(rests.map { ($0 / .milliseconds(1)).rounded() } == [50, 50, 25])
         let slices = [1, 5, 1_000].map {
-            pace(lastEdit: 9_600, waited: 9_900, accounts: $0).sliceBytes
+            pace(lastEdit: 9_900, waited: 9_900, accounts: $0).sliceBytes
         }
         #expect(slices == [4 << 10, 20 << 10, 256 << 10])
-        #expect(pace(lastEdit: 9_600, waited: 10_100) == .full)
+        #expect(pace(lastEdit: 9_900, waited: 10_100) == .full)
         #expect(BulkPace.full.rest(after: .milliseconds(100)) == .zero)
         #expect(BulkPace.full.rest(after: .milliseconds(300)) == .milliseconds(50))
-        #expect(pace(lastEdit: 9_600, waited: 0).rest(after: .seconds(1)) == .milliseconds(100))
+        #expect(pace(lastEdit: 9_900, waited: 0).rest(after: .seconds(1)) == .milliseconds(100))
     }
 }
