@@ -57,7 +57,10 @@ struct DistanceSection: Section {
     static let name = "distance"
 
     static func run(_ bench: Bench, _ report: inout Report) async throws {
-        try await report.add(script: name, "Distant servers", bench, [])
+        for script in ["round_trips", "slow_link", "idle_commands", "imports"] {
+            bench.progress(script)
+            try await report.add(script: script, "Distant servers", bench, [])
+        }
     }
 }
 

@@ -12,9 +12,11 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from api import Person, ask
+from programs import Build
 
 ORDERS = json.loads(sys.argv[1], object_hook=lambda fields: SimpleNamespace(**fields))
 ROUNDS = range(ORDERS.rounds)
+RELEASE = Build(Path(ORDERS.release).resolve().parents[1]) if ORDERS.release else None
 _temporary = tempfile.TemporaryDirectory()
 FOLDER = Path(_temporary.name)
 

@@ -5,8 +5,10 @@ import time
 from api import Person
 from delay import DelayingProxy
 from deployment import deployed
+from harness import RELEASE, ROUNDS, report
 from links import Link
 from playwright.sync_api import sync_playwright
+from programs import TODAY
 
 CHROMIUM = "/usr/bin/chromium-headless-shell"
 ITEMS = 30
@@ -47,3 +49,15 @@ def visits(build, count):
         options = ["--no-sandbox", "--no-proxy-server"]
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=options)
         return [seconds_of_a_visit(browser, servers.url, link) for _ in range(count)]
+
+
+def main():
+    ours = list(zip(*visits(TODAY, len(ROUNDS)), strict=True))
+    theirs = list(zip(*visits(RELEASE, len(ROUNDS)), strict=True)) if RELEASE else None
+    for index, (until, goal) in enumerate([("the items show", 0.25), ("a tick works", 0.75)]):
+        peer = ("the release", theirs[index], goal) if theirs else ()
+        report(f"a guest's link at 300 ms and 400 kbit/s, until {until}", ours[index], "s", *peer)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,35 +1,26 @@
-"""What requests cost when Redis and Postgres are far away, and what an idle Larder asks of them."""
+"""What requests cost when Redis and Postgres are far away."""
 
 import base64
 import itertools
 import re
 import socket
 import statistics
-import subprocess
-import threading
 import time
 import uuid
-from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 from api import Person, ask
 from delay import DelayingProxy
 from deployment import deployed
 from existing import postgres, sql
-from harness import FOLDER, ORDERS, ROUNDS, milliseconds, names, report
-from hosted import FREE_PLAN, FREE_PLAN_SETTINGS, hosted
-from programs import TODAY, Build, output, run
-from slow_link import visits
-from stack import ROOT
+from harness import FOLDER, RELEASE, ROUNDS, milliseconds, names, report
+from hosted import hosted
+from programs import TODAY, output, run
 from waiting import eventually
 
 EACH_WAY_SECONDS = 0.02
 # Roles are remembered for two seconds.
 PAUSE_SECONDS = 2.2
 SAMPLES = 3 * len(ROUNDS)
-IDLE_SECONDS = 120 if len(ROUNDS) > 1 else 30
-EDIT_SECONDS = 4
-RELEASE = Build(Path(ORDERS.release).resolve().parents[1]) if ORDERS.release else None
 TASK = (
     "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nBEGIN:VTODO\r\n"
     "UID:{0}\r\nSUMMARY:{0}\r\nEND:VTODO\r\nEND:VCALENDAR\r\n"
@@ -209,106 +200,7 @@ def quorum_commit():
     return float(re.search(r"latency average = ([\d.]+) ms", said)[1])
 
 
-def idle(build):
-    """Connections, Redis commands without and with those in scripts, and Postgres statements."""
-    with hosted(build) as far:
-        Person.register(far.servers.url, "bench").create_list("Groceries")
-        sql(far.servers, "alter system set log_statement = 'all'")
-        sql(far.servers, "select pg_reload_conf()")
-        time.sleep(max(IDLE_SECONDS / 2, 70))
-        connections = far.connections()
-        log = far.servers.home / "logs/postgres.log"
-        logged = log.stat().st_size
-        port = str(far.servers.port("hosted"))
-        monitor = "timeout", str(IDLE_SECONDS), "redis-cli", "-p", port, "monitor"
-        commands = subprocess.run(monitor, capture_output=True).stdout.splitlines()[1:]
-        statements = re.findall(rb"LOG: +(?:execute|statement)", log.read_bytes()[logged:])
-    sent = [command for command in commands if b" lua] " not in command]
-    counts = len(sent), len(commands), len(statements)
-    return connections, *(count * 3_600 / IDLE_SECONDS for count in counts)
-
-
-def send_import(servers, name):
-    """Saves the baskets on a new account's device. The returned function sends them."""
-    person = Person.register(servers.url, name)
-    variables = {
-        "LARDER_SERVER": servers.url,
-        "LARDER_DATA": str(FOLDER / person.username),
-        "LARDER_PASSWORD": person.password,
-    }
-
-    def larder(*arguments):
-        command = servers.build.bin / "larder", *arguments
-        return output(subprocess.run(command, env=variables, capture_output=True, text=True))
-
-    larder("login", person.username)
-    larder("import", ORDERS.baskets, "--offline")
-    return person, lambda: milliseconds(larder, "sync", "--patience", "30") / 1e3
-
-
-def edits_until(person, is_over):
-    groceries, times = person.create_list("Groceries"), []
-    for name in names(1_000):
-        times.append(milliseconds(person.add, groceries, name))
-        if is_over(len(times)):
-            break
-    return times
-
-
-def import_beside_edits():
-    def after_a_pause(count):
-        time.sleep(EDIT_SECONDS)
-        return count == 8
-
-    alone, beside, calm_edits, busy_edits = [], [], [], []
-    for _ in ROUNDS:
-        with deployed(TODAY) as servers:
-            servers.up()
-            servers.wait_serving()
-            editor = Person.register(servers.url, "editor")
-            calm_edits += edits_until(editor, after_a_pause)[1:]
-            alone.append(send_import(servers, "alone")[1]())
-            _, send = send_import(servers, "beside")
-            sent = threading.Event()
-            with ThreadPoolExecutor() as pool:
-                editing = pool.submit(
-                    edits_until, editor, lambda _, sent=sent: sent.wait(EDIT_SECONDS)
-                )
-                try:
-                    beside.append(send())
-                finally:
-                    sent.set()
-            busy_edits += editing.result()[1:]
-    report("sending an import beside one edit every 4 s", beside, "s", "alone", alone, most=1.3)
-    calm, busy = (
-        [statistics.quantiles(each, n=20, method="inclusive")[-1]]
-        for each in (calm_edits, busy_edits)
-    )
-    report(f"p95 of those {len(busy_edits)} edits", busy, "ms", "alone", calm, most=3)
-
-
-def free_plan():
-    with hosted(TODAY, FREE_PLAN, EACH_WAY_SECONDS, **FREE_PLAN_SETTINGS) as far:
-        story = ROOT / "Tests/Scripts/main-job"
-        far.servers.shell('PATH="$BIN:$PATH" "$@"', story, far.servers.url)
-        report(
-            "Redis connections with a free plan's settings",
-            [far.connections()],
-            "connections",
-            most=24,
-        )
-        if not ORDERS.baskets:
-            return
-        _, send = send_import(far.servers, "importer")
-        report("sending the import to a free plan", [send()], "s")
-        far.servers.wait_replicated()
-        peak = far.redis.info("memory")["used_memory_peak"] / 1e6
-        report("Redis' peak memory meanwhile", [peak], "MB", most=30)
-        refusals = far.redis.info("errorstats").get("errorstat_OOM", {"count": 0})["count"]
-        report("commands that it refused for lack of memory", [refusals], "commands", most=0)
-
-
-def report_round_trips():
+def main():
     ours, push = round_trips(TODAY)
     theirs = round_trips(RELEASE)[0] if RELEASE else None
     for index, (label, _, goal) in enumerate(REQUESTS):
@@ -317,37 +209,6 @@ def report_round_trips():
             report("the same in the release", [round(theirs[index], 1)], "trips")
     peer = "PostgreSQL's quorum commit", [quorum_commit()]
     report("a push with both servers 20 ms away", [push], "ms", *peer)
-
-
-def report_idle():
-    connections, *ours = idle(TODAY)
-    report("Redis connections under scripts/up", [connections], "connections", most=24)
-    theirs = idle(RELEASE)[1:] if RELEASE else None
-    rows = [
-        ("Redis commands of an idle hour", 0.5),
-        ("the same with the commands inside scripts", None),
-        ("Postgres statements of an idle hour", 0.5),
-    ]
-    for index, (label, goal) in enumerate(rows):
-        peer = ("the release", [theirs[index]], goal) if theirs else ()
-        report(label, [ours[index]], "an hour", *peer)
-
-
-def report_slow_link():
-    ours = list(zip(*visits(TODAY, len(ROUNDS)), strict=True))
-    theirs = list(zip(*visits(RELEASE, len(ROUNDS)), strict=True)) if RELEASE else None
-    for index, (until, goal) in enumerate([("the items show", 0.25), ("a tick works", 0.75)]):
-        peer = ("the release", theirs[index], goal) if theirs else ()
-        report(f"a guest's link at 300 ms and 400 kbit/s, until {until}", ours[index], "s", *peer)
-
-
-def main():
-    report_round_trips()
-    report_slow_link()
-    report_idle()
-    free_plan()
-    if ORDERS.baskets:
-        import_beside_edits()
 
 
 if __name__ == "__main__":
