@@ -12,7 +12,8 @@ struct ReleaseSection: Section {
         }
         var (ours, theirs) = ([[String: Double]](), [[String: Double]]())
         var rates: [Figure] = []
-        try await Stack.loaded { stack, fleet in
+        // Both run as `larderd`, whose processes share their code in the processor's caches.
+        try await Stack.loaded(.measured(release: Programs.path(""))) { stack, fleet in
             try await Stack.loaded(.measured(release: release)) { oldStack, oldFleet in
                 for round in 1...2 * bench.rounds - 1 {
                     bench.progress("64 connections, round \(round)")
