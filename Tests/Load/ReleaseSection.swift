@@ -37,15 +37,17 @@ struct ReleaseSection: Section {
         }
     }
 
+    /// A VM's speed changes within seconds. So rounds are many and short, and each side begins half of them.
     private static func rate(_ connections: Int, _ fleet: Fleet, beside old: Fleet, _ bench: Bench)
         async throws -> Figure
     {
+        bench.progress("the rate over \(connections) connections")
+        let fleets = [fleet, old]
         var rates: [[Double]] = [[], []]
-        for round in 1...bench.rounds {
-            bench.progress("the rate over \(connections) connections, round \(round)")
-            for (index, fleet) in [fleet, old].enumerated() {
-                let run = try await fleet.push(
-                    connections: connections, measured: bench.duration(seconds: 5))
+        for round in 1...8 * bench.rounds {
+            for index in round.isMultiple(of: 2) ? [1, 0] : [0, 1] {
+                let run = try await fleets[index].push(
+                    connections: connections, warmUp: .milliseconds(300), measured: .seconds(1))
                 try run.requireNoFailures()
                 rates[index].append(run.pushesPerSecond)
             }
