@@ -17,6 +17,8 @@ from programs import Build
 ORDERS = json.loads(sys.argv[1], object_hook=lambda fields: SimpleNamespace(**fields))
 ROUNDS = range(ORDERS.rounds)
 RELEASE = Build(Path(ORDERS.release).resolve().parents[1]) if ORDERS.release else None
+# The delay of a distant server.
+EACH_WAY_SECONDS = 0.02
 _temporary = tempfile.TemporaryDirectory()
 FOLDER = Path(_temporary.name)
 

@@ -9,12 +9,11 @@ from contextlib import contextmanager
 
 from api import Person
 from deployment import deployed
-from harness import FOLDER, ORDERS, ROUNDS, milliseconds, names, report
+from harness import EACH_WAY_SECONDS, FOLDER, ORDERS, ROUNDS, milliseconds, names, report
 from hosted import FREE_PLAN, FREE_PLAN_SETTINGS, hosted
 from programs import TODAY, output
 from stack import ROOT
 
-EACH_WAY_SECONDS = 0.02
 EDIT_SECONDS = 4
 
 

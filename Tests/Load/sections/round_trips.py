@@ -12,12 +12,11 @@ from api import Person, ask
 from delay import DelayingProxy
 from deployment import deployed
 from existing import postgres, sql
-from harness import FOLDER, RELEASE, ROUNDS, milliseconds, names, report
+from harness import EACH_WAY_SECONDS, FOLDER, RELEASE, ROUNDS, milliseconds, names, report
 from hosted import hosted
 from programs import TODAY, output, run
 from waiting import eventually
 
-EACH_WAY_SECONDS = 0.02
 # Roles are remembered for two seconds.
 PAUSE_SECONDS = 2.2
 SAMPLES = 3 * len(ROUNDS)
