@@ -139,22 +139,9 @@ struct AppRecipe {
         let original = value("original_text", of: ingredient).text?.trimmed ?? ""
         if food.isEmpty, !original.isEmpty { return original }
         let unit = ingredient["unit"]["name"].text ?? ""
-        let quantity = number(ingredient["quantity"]).map(Self.fraction) ?? ""
+        let quantity = number(ingredient["quantity"]).map(AmountSpelling.fraction) ?? ""
         if food.isEmpty, unit.isEmpty, quantity == "1" { return note }
         let name = [food, note].filter { !$0.isEmpty }.joined(note.hasPrefix("(") ? " " : ", ")
         return [quantity, quantity.isEmpty && !name.isEmpty ? "" : unit, name].phrase
-    }
-
-    /// Mealie stores a third as 0.333, and “1.125” could be read as a thousand.
-    private static func fraction(_ number: Text) -> Text {
-        guard let (whole, decimals) = number.cut(at: "."), decimals.count > 2 else { return number }
-        let signs: [(start: Text, sign: Text)] = [
-            ("33", "⅓"), ("66", "⅔"), ("125", "⅛"), ("375", "⅜"), ("625", "⅝"), ("875", "⅞"),
-            ("16", "⅙"),
-        ]
-        guard let sign = signs.first(where: { decimals.hasPrefix($0.start) })?.sign else {
-            return whole + "." + decimals.dropLast(decimals.count - 2)
-        }
-        return (whole == "0" ? "" : whole) + sign
     }
 }

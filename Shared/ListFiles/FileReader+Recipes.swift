@@ -10,7 +10,10 @@ extension FileReader {
         var list = FileList(name: recipe.name?.string)
         list.settings = recipe.settings
         list.picture = picture
-        for draft in recipe.ingredients { list.wishes.append(try wish(draft, row: nil)) }
+        for draft in recipe.ingredients {
+            list.wishes.append(try wish(draft, row: nil))
+            if Recipe.hasUnreadAmount(draft) { notice(.ingredientInDoubt, Text(draft.name)) }
+        }
         _ = try wish(ItemDraft(name: list.name ?? "", note: list.settings.note), row: nil)
         lists.append(list)
     }
@@ -23,10 +26,12 @@ extension FileReader {
             return false
         }
         guard isSure || options.kind?.has(.sections) != true else { return false }
-        let read = RecipeText(text) { _ in false }
+        let read = RecipeText(text)
         guard isSure ? !read.recipe.ingredients.isEmpty : read.isWholeRecipe else { return false }
         for line in read.leftOut { notice(.partLeftOut, line) }
         for line in read.doubts { notice(.ingredientInDoubt, line) }
+        if let name = read.guessedName { notice(.nameGuessed, name) }
+        if let line = read.unclearServings { notice(.servingsInDoubt, line) }
         if let step = read.guessedStep { notice(.methodGuessed, step) }
         try self.read(read.recipe)
         return true

@@ -123,7 +123,9 @@ package struct FileReader: Sendable {
         // A calendar may fold a line within a character.
         let raw = Text(bytes: bytes)
         let whole = raw.hasPrefix("BEGIN:VCALENDAR") ? raw.replacing("\r\n ", with: "") : raw
-        let (decoded, assumed) = try FileEncoding.text(whole.bytes, options.encoding)
+        // Some sites pad their pages with zeros.
+        let clean = whole.contains("application/ld+json") ? whole.replacing("\0", with: "") : whole
+        let (decoded, assumed) = try FileEncoding.text(clean.bytes, options.encoding)
         // Chats put what they write between fences.
         var fenced = decoded.trimmed.after("```")?.before("```")
         _ = fenced?.popLine()

@@ -59,6 +59,8 @@ package enum FileNotice: String, Sendable {
     case markGuessed = "mark_guessed"
     case itemInDoubt = "item_in_doubt"
     case ingredientInDoubt = "ingredient_in_doubt"
+    case nameGuessed = "name_guessed"
+    case servingsInDoubt = "servings_in_doubt"
     case methodGuessed = "method_guessed"
     case recipeLeftOut = "recipe_left_out"
 }

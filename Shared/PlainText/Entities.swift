@@ -2,7 +2,8 @@ extension Text {
     private static let entities: [(Text, Unicode.Scalar)] = [
         ("amp", "&"), ("lt", "<"), ("gt", ">"), ("quot", "\""), ("apos", "'"),
         ("nbsp", " "), ("frac12", "½"), ("frac14", "¼"), ("frac34", "¾"), ("deg", "°"),
-        ("rsquo", "’"), ("szlig", "ß"), ("ndash", "–"),
+        ("rsquo", "’"), ("szlig", "ß"), ("ndash", "–"), ("frac13", "⅓"), ("frac23", "⅔"),
+        ("frac18", "⅛"),
     ]
     /// “&eacute;” is “e” with a combining accent.
     private static let accents: [(Text, Unicode.Scalar)] = [

@@ -19,7 +19,7 @@ struct RecipeTests {
     }
 
     private func recipe(_ text: String, id: UInt64 = 1) -> Recipe {
-        var recipe = RecipeText(Text(text)) { _ in false }.recipe
+        var recipe = RecipeText(Text(text)).recipe
         recipe.id = Identifier(high: 9, low: id)
         return recipe
     }
@@ -81,10 +81,69 @@ struct RecipeTests {
     @Test("An amount that is not understood is bought for each recipe")
     func unread() {
         var list = phone()
-        shop(for: recipe("Serves 4\n1 lb 2 oz beef"), servings: 4, on: &list)
-        shop(for: recipe("Serves 4\n1 lb 2 oz beef", id: 2), servings: 6, on: &list)
-        #expect(list.rows.map(\.name) == ["1 lb 2 oz beef"])
+        shop(for: recipe("Serves 4\n3/2 lb beef"), servings: 4, on: &list)
+        shop(for: recipe("Serves 4\n3/2 lb beef", id: 2), servings: 6, on: &list)
+        #expect(list.rows.map(\.name) == ["3/2 lb beef"])
         #expect(list.rows.map { $0.counted?.target } == [3])
+    }
+
+    @Test(
+        "An amount in two units, or with three digits after a mark, is one amount",
+        arguments: [
+            ("1 kg 500 flour", "3 kg"), ("1 kg 250 g flour", "2.5 kg"), ("1.000 g flour", "2 kg"),
+            ("1 000 g flour", "2 kg"), ("1.125 kg flour", "2.25 kg"), ("1 lb 2 oz flour", "36 oz"),
+        ])
+    func compound(line: String, doubled: String) {
+        let bread = recipe("Serves 4\n" + line)
+        let said = { (draft: ItemDraft) in [draft.said.amount?.words ?? "", draft.said.name].phrase
+        }
+        #expect(bread.ingredients(for: 4).map(said) == [Text(line)])
+        #expect(bread.ingredients(for: 8).map(said) == [Text(doubled + " flour")])
+        #expect(
+            PastedItems(bread, servings: 8, for: .shopping).drafts.map(said) == [
+                Text(doubled + " flour")
+            ])
+    }
+
+    @Test(
+        "A sum of two amounts is bought whole",
+        arguments: [
+            ("150 g + 300 g sugar", "450 g sugar"), ("½ cup plus 1 tbsp sugar", "9 tbsp sugar"),
+        ])
+    func sum(line: String, bought: String) {
+        var list = phone()
+        shop(for: recipe("Serves 4\n" + line), servings: 4, on: &list)
+        #expect(list.shown == [bought])
+    }
+
+    @Test("Unknown words that are pasted into a recipe are ingredients")
+    func unknownWords() {
+        var kept = phone(1, "recipe")
+        kept.run(.add(NewItems(text: "xylitol\nasafoetida\namchoor")))
+        #expect(kept.rows.map(\.name) == ["xylitol", "asafoetida", "amchoor"])
+    }
+
+    @Test("An amount for each person stays when cooking, and is bought for all")
+    func perPerson() {
+        let dinner = recipe("Serves 4\n100 g rice per person\n1 egg (per serving)")
+        #expect(dinner.ingredients(for: 6).map(\.target) == [100, 1])
+        var list = phone()
+        shop(for: dinner, servings: 4, on: &list)
+        shop(for: recipe("Serves 2\n50 g rice, per person", id: 2), servings: 3, on: &list)
+        #expect(list.shown == ["550 g rice", "4 egg"])
+    }
+
+    @Test("A lowered row keeps its amount until the last recipe is taken off", arguments: [1, 2])
+    func lowered(first: UInt64) {
+        var list = phone()
+        for each: UInt64 in [1, 2] {
+            shop(for: recipe("Serves 4\n300 g flour", id: each), servings: 4, on: &list)
+        }
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(Amount(200, "g")))))
+        takeOff(Identifier(high: 9, low: first), on: &list)
+        #expect(list.shown == ["200 g flour"])
+        takeOff(Identifier(high: 9, low: 3 - first), on: &list)
+        #expect(list.shown.isEmpty)
     }
 
     @Test("What is in the trolley stays there when a recipe is taken off", arguments: [1, 2])

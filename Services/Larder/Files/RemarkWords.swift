@@ -64,6 +64,8 @@ extension Remark<FileNotice> {
         case .itemInDoubt:
             "\(place): \(quoted) is read as one item. Check it for a heading, a remark or an amount.\(more)"
         case .ingredientInDoubt: "Check whether \(quoted) is an ingredient, and its amount.\(more)"
+        case .nameGuessed: "The recipe's name is taken to be \(quoted)."
+        case .servingsInDoubt: "Check the servings. The text says \(quoted)."
         case .methodGuessed: "The method is taken to begin at \(quoted)."
         case .recipeLeftOut: "The recipe \(quoted) is damaged or too long, and is left out.\(more)"
         }

@@ -80,7 +80,7 @@ package struct LineReader: Sendable {
     }
 
     private func recipe(in text: Text, isSure: Bool) -> Recipe? {
-        let read = RecipeText(text) { name in Catalogue.first { $0.find(whole: name) } != nil }
+        let read = RecipeText(text)
         return isSure || read.looksLikeRecipe ? read.recipe : nil
     }
 }

@@ -5,12 +5,21 @@ package final class WordList: Sendable {
     private static let wordsFiles = Language.builtIn.map { $0.words }
     private static let importsFiles = Language.builtIn.map { $0.imports }
 
+    private static let misspelledBytesMin = 9
+
     private let key: Text
     let builtIn: WordTable
     private let tables: @Sendable (TypingWords) -> WordTables
 
     @inline(never) init(_ key: Text) {
         (self.key, builtIn, tables) = (key, WordTable(Self.values(of: key)), { $0.words })
+    }
+
+    /// For words that are looked up without their accents.
+    @inline(never) init(folding key: Text) {
+        self.key = key
+        builtIn = WordTable(Self.values(of: key), addsPlainSpellings: true)
+        tables = { $0.words }
     }
 
     @inline(never) package init(imports key: Text) {
@@ -27,6 +36,21 @@ package final class WordList: Sendable {
     }
 
     @inline(never) package func has(_ word: Text) -> Bool { rank(word) != nil }
+
+    /// Also if a long word has one letter more, less or different, as “Ingrediants” has.
+    @inline(never) func hasSimilar(to word: Text) -> Bool {
+        if has(word) { return true }
+        guard word.count >= Self.misspelledBytesMin else { return false }
+        return words.contains { Self.differsByOneLetter(Folding.folded($0), word) }
+    }
+
+    private static func differsByOneLetter(_ one: Text, _ other: Text) -> Bool {
+        guard abs(one.count - other.count) <= 1 else { return false }
+        let sameAtStart = zip(one.bytes, other.bytes).prefix { $0 == $1 }.count { _ in true }
+        let sameAtEnd = zip(one.bytes.reversed(), other.bytes.reversed()).prefix { $0 == $1 }.count
+        { _ in true }
+        return sameAtStart + sameAtEnd >= max(one.count, other.count) - 1
+    }
 
     /// Earlier words have a lower rank.
     @inline(never) package func rank(_ word: Text) -> Int? {

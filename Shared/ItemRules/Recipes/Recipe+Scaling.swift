@@ -7,25 +7,60 @@ extension Recipe {
     private static let besideFruitParts = WordList("recipes.besideFruitParts")
     private static let conjunctions = WordList("recipes.conjunctions")
     private static let half = WordList("recipes.half")
+    private static let perPerson = WordList(folding: "recipes.perPerson")
     static let one = WordList("recipes.one")
 
     /// The lines to cook from, rounded up to what can be measured.
     package func ingredients(for wanted: Int64?) -> [ItemDraft] {
-        ingredients.map { scaled($0, for: wanted, isToBuy: false) }
+        let isScaled = wanted != nil && wanted != settings.servings ?? 1
+        return ingredients.map { line in
+            let staysAsWritten = !isScaled || Self.withoutPerPerson(line) != nil
+            if staysAsWritten { return scaled(line, for: nil, isToBuy: false) }
+            return scaled(CompoundAmount.resolved(in: line), for: wanted, isToBuy: false)
+        }
     }
 
     /// The lines to buy: “1 lemon” for “juice of 1 lemon”, and without “chopped”. Things that are
     /// counted keep their fractions, since their row rounds up the sum of all recipes.
     func purchases(for wanted: Int64?) -> [ItemDraft] {
-        ingredients.map { line in
+        ingredients.map { written in
+            let line = CompoundAmount.resolved(in: written)
             var draft = line
             let (name, amount) = (Self.fruit(in: line)?.fruit ?? line).said
             draft.say(Sameness.bare(Self.restated(in: line)?.name ?? name), amount)
             if Self.measure(Text(line.note ?? "")) != nil { draft.note = nil }
             if amount == nil, TypedNumber(name) != nil { return counted(draft, for: wanted) }
-
-            return scaled(draft, for: wanted, isToBuy: true)
+            guard let amount, let bare = Self.withoutPerPerson(line) else {
+                return scaled(draft, for: wanted, isToBuy: true)
+            }
+            let people = wanted ?? settings.servings ?? 1
+            draft.say(Sameness.bare(bare), amount.scaled(by: people, over: 1, isToBuy: true))
+            return scaled(draft, for: nil, isToBuy: true)
         }
+    }
+
+    /// Whether scaling finds an amount in the line.
+    static func hasAmount(_ line: ItemDraft) -> Bool {
+        CompoundAmount.resolved(in: line).said.amount != nil || fruit(in: line) != nil
+    }
+
+    /// “rice” for “rice per person”, and nil for a name that does not say so.
+    private static func withoutPerPerson(_ line: ItemDraft) -> Text? {
+        Language.typing(in: Language.named(line.language.words) ?? .typist) {
+            withoutPerPerson(line.said.name.words)
+        }
+    }
+
+    private static func withoutPerPerson(_ words: [Text]) -> Text? {
+        for start in words.indices {
+            for end in (start + 1)...min(start + 2, words.count) {
+                let phrase = Folding.words(Array(words[start..<end]).phrase).phrase
+                guard perPerson.has(phrase) else { continue }
+                let rest = (Array(words[..<start]) + words[end...]).phrase
+                return (rest.before(",") ?? rest).nonEmpty
+            }
+        }
+        return nil
     }
 
     /// A line whose amount is not understood is bought so many times, so that recipes still add up.

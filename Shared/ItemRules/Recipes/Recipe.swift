@@ -47,30 +47,13 @@ package struct Recipe: Sendable {
         method = parts.joined(hasOtherText ? "\n\n" : "\n").lines
     }
 
-    /// Reads a line. The same amount in other units, as in “1 cup (240 ml) milk”, becomes its note.
-    package static func ingredient(_ line: Text) -> ItemDraft {
-        var draft = ItemDraft(line: line)
-        let name = draft.said.name
-        guard let word = name.words.first, let front = line.cut(at: " " + word)?.head else {
-            return draft
-        }
-        let bracketed = front.cut(at: "(")?.tail.cut(at: ")")?.head
-        let slashed = front.cut(atLast: "/").flatMap { $0.head.last?.digit == nil ? $0.tail : nil }
-        if let other = bracketed ?? slashed?.trimmed, !name.contains(other),
-            measure(other) != nil, measure(other) != draft.said.amount
-        {
-            draft.note = other.string
-        }
-        return draft
-    }
-
     /// Nil unless the text is a number with a unit.
     static func measure(_ text: Text) -> Amount? {
         Amount(field: text).flatMap { ItemUnit.named($0.unit) == nil ? nil : $0 }
     }
 
-    private static let water = WordList("recipes.water")
-    private static let fromTheTap = WordList("recipes.tapWater")
+    private static let water = WordList(folding: "recipes.water")
+    private static let fromTheTap = WordList(folding: "recipes.tapWater")
 
     static func isTapWater(_ draft: ItemDraft) -> Bool {
         let words = Folding.words(draft.said.name.split(",")[0].split("(")[0]).filter {

@@ -22,7 +22,7 @@ package struct MarkedLine: Sendable {
     private static let open: [Text] = ["[ ]", "[]", "☐", "▢", "□", "⬜", "◻"]
     private static let ticked: [Text] = ["[x]", "[X]", "[✓]", "☑", "☒", "✓", "✔", "✅"]
     static let titles = WordList("recipes.ingredients")
-    private static let parts = WordList("recipes.partHeadings")
+    static let parts = WordList("recipes.partHeadings")
 
     package init(_ line: Text) {
         text = line.trimmed

@@ -12,7 +12,7 @@ struct TypedNumber {
         ("½", 1, 2), ("⅓", 1, 3), ("⅔", 2, 3), ("¼", 1, 4), ("¾", 3, 4), ("⅛", 1, 8), ("⅜", 3, 8),
         ("⅝", 5, 8), ("⅞", 7, 8), ("⅙", 1, 6), ("⅚", 5, 6), ("⅕", 1, 5),
     ]
-    private static let until = WordList("amounts.rangeTo")
+    static let until = WordList("amounts.rangeTo")
     private static let and = WordList("amounts.andFraction")
     private static let andAHalf = WordList("amounts.andAHalf")
     private static let counts = WordList("amounts.oneToTwelve")

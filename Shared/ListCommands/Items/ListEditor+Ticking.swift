@@ -64,20 +64,34 @@ extension ListEditor {
         remove(listed.filter { $0.draft.checked }, from: list)
     }
 
-    /// What was taken for a recipe is still in the trolley, so it counts for the rest of its row.
     func remove(_ shown: [ShownRow], from list: DocumentID) {
         let leaving = wishes(shown.flatMap { $0.items }, in: list)
-        let taken = leaving.filter { $0.draft.recipeKey != nil && $0.draft.acquired > 0 }
-        let beside = taken.isEmpty ? [] : wishes(for: taken.map { $0.draft.thing }, in: list)
+        let ofRecipes = leaving.filter { $0.draft.recipeKey != nil }
+        let beside =
+            ofRecipes.isEmpty ? [] : wishes(for: ofRecipes.map { $0.draft.thing }, in: list)
         remove(leaving, from: list)
         for old in ItemRow.all(beside, today: author.today, kind: kind(of: list))
-        where old.state == .open && taken.contains(where: { old.ids.contains($0.id) }) {
-            guard let had = old.counted, let rest = row(old.ids, in: list), let has = rest.counted,
-                Text(had.unit ?? "") == Text(has.unit ?? "")
-            else { continue }
-            let missing = min(had.acquired, has.target) - has.acquired
-            if missing > 0 { perform(.take(missing), on: [ShownRow(rest)], in: list) }
+        where old.state == .open && ofRecipes.contains(where: { old.ids.contains($0.id) }) {
+            keepLoweredAmount(of: old, in: list)
+            keepAcquired(of: old, in: list)
         }
+    }
+
+    /// Lowering a row can take all of one recipe's share. If only that recipe is left, it gets the amount that was chosen.
+    private func keepLoweredAmount(of old: ItemRow, in list: DocumentID) {
+        guard let rest = row(old.ids, in: list), rest.amounts.isEmpty, old.amounts.count == 1,
+            rest.wishes.contains(where: { $0.draft.recipeKey != nil && $0.draft.target == 0 })
+        else { return }
+        perform(.change(amount: .typed(old.amounts[0])), on: [ShownRow(rest)], in: list)
+    }
+
+    /// What was taken for a recipe is still in the trolley, so it counts for the rest of its row.
+    private func keepAcquired(of old: ItemRow, in list: DocumentID) {
+        guard let had = old.counted, let rest = row(old.ids, in: list), let has = rest.counted,
+            Text(had.unit ?? "") == Text(has.unit ?? "")
+        else { return }
+        let missing = min(had.acquired, has.target) - has.acquired
+        if missing > 0 { perform(.take(missing), on: [ShownRow(rest)], in: list) }
     }
 
     /// The list remembers the ticked ones as products.

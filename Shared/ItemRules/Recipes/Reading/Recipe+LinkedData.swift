@@ -18,10 +18,27 @@ extension Recipe {
             setMethod(
                 introduction: servings == nil ? yields : [],
                 steps: Self.lines(node["recipeInstructions"]), remarks: Self.texts(node["url"]))
-            ingredients = Self.lines(node["recipeIngredient"]).map(Self.ingredient)
+            ingredients = Self.ingredients(Self.lines(node["recipeIngredient"]))
             if !ingredients.isEmpty { return }
         }
         return nil
+    }
+
+    /// Some pages have the headings of groups among them.
+    private static func ingredients(_ lines: [Text]) -> [ItemDraft] {
+        var drafts: [ItemDraft] = []
+        var section: String?
+        for index in lines.indices {
+            let line = RecipeLine(lines[index])
+            if line.headingLevel != nil, !line.isMeasured, index + 1 < lines.count {
+                section = line.text.string
+                continue
+            }
+            var draft = ingredient(line.isMarked && !line.isNumbered ? line.text : lines[index])
+            draft.category = section
+            drafts.append(draft)
+        }
+        return drafts
     }
 
     private static func node(in value: JSON) -> JSON? {

@@ -1,0 +1,77 @@
+internal import PlainText
+
+/// Amounts that are in doubt on a list, but clear in a recipe: “1 kg 500”, “1 lb 2 oz”, “1.000 g” and “1.125 kg”.
+/// The recipe keeps them as written. They are read when it is scaled or shopped for.
+enum CompoundAmount {
+    private static let teaspoonsInCup: Int64 = 48
+
+    /// The line with one number and one unit, or the line itself if it has no such amount.
+    static func resolved(in line: ItemDraft) -> ItemDraft {
+        let (name, amount) = line.said
+        let words = [amount?.words ?? "", name].phrase
+        return Language.typing(in: Language.named(line.language.words) ?? .typist) {
+            guard let plain = withTwoUnits(words) ?? withSum(words) ?? withThreeDigits(words),
+                let typed = TypedItem(plain), typed.isStorable
+            else { return line }
+            var draft = line
+            draft.say(typed.name, typed.amount)
+            return draft
+        }
+    }
+
+    /// “1 lb 2 oz beef” and “1 kg 500 de farine”
+    private static func withTwoUnits(_ text: Text) -> Text? {
+        guard let first = TypedNumber(text), first.isCount,
+            let (coarse, afterUnit) = ItemUnit.first(in: first.rest.trimmed),
+            let second = TypedNumber(afterUnit.trimmed), second.low == second.high
+        else { return nil }
+        let named = ItemUnit.first(in: second.rest.trimmed)
+        let isThousandths = ["kg", "l"].contains(coarse.one) && second.low >= 100 * Amount.parts
+        let implied = isThousandths ? coarse.finer.map { ItemUnit(stored: $0) } : nil
+        guard let fine = named?.unit ?? implied, fine.dimension == coarse.dimension,
+            fine.size < coarse.size, coarse.size % fine.size == 0, fine.factor == 1
+        else { return nil }
+        let sum = first.low.times(coarse.size / fine.size).plus(second.low)
+        let amount = Amount(low: sum, high: sum, unit: fine.many)
+        return amount.words + (named?.rest ?? second.rest)
+    }
+
+    /// “150 g + 300 g sugar” and “½ cup plus 1 tbsp sugar”
+    private static func withSum(_ text: Text) -> Text? {
+        guard let first = TypedNumber(text), first.low == first.high,
+            let (coarse, afterUnit) = ItemUnit.first(in: first.rest.trimmed),
+            let (sign, rest) = afterUnit.trimmed.cut(at: " "), sign == "+" || sign == "plus",
+            let second = TypedNumber(rest), second.low == second.high,
+            let (fine, name) = ItemUnit.first(in: second.rest.trimmed), coarse.factor == 1,
+            fine.factor == 1
+        else { return nil }
+        let isCupAndSpoon = coarse.dimension == "cup" && fine.dimension == "tsp"
+        let size = isCupAndSpoon ? teaspoonsInCup : coarse.size
+        guard isCupAndSpoon || coarse.dimension == fine.dimension, size % fine.size == 0 else {
+            return nil
+        }
+        let sum = first.low.times(size / fine.size).plus(second.low)
+        return Amount(low: sum, high: sum, unit: fine.many).words + name
+    }
+
+    /// Before grams and millilitres, three digits are thousands. Before kilograms and litres, they are decimals.
+    private static func withThreeDigits(_ text: Text) -> Text? {
+        var rest = text
+        let leading = rest.pop { $0.digit != nil }
+        guard (1...2).contains(leading.count), var after = rest.after(any: [".", ",", " "]) else {
+            return nil
+        }
+        let trailing = after.pop { $0.digit != nil }
+        guard trailing.count == 3, let (unit, name) = ItemUnit.first(in: after.trimmed) else {
+            return nil
+        }
+        // “2 400 g cans” are two cans.
+        if rest.first == " ", leading != "1" && trailing != "000" { return nil }
+        if ItemUnit.first(in: name.trimmed)?.unit.kind == .package { return nil }
+        switch unit.one {
+        case "g", "kg": return leading + trailing + " g" + name
+        case "ml", "l": return leading + trailing + " ml" + name
+        default: return nil
+        }
+    }
+}

@@ -1,0 +1,183 @@
+internal import PlainText
+
+/// A line of a recipe's text, without its Markdown.
+final class RecipeLine {
+    private static let methodWords = WordList(folding: "recipes.method")
+    private static let remarkWords = WordList(folding: "recipes.remarks")
+    private static let needs = WordList(folding: "recipes.needs")
+    static let partNames = WordList(folding: "recipes.partNames")
+    private static let buttons = WordList(folding: "recipes.buttons")
+    private static let credits = WordList(folding: "recipes.credits")
+    static let timeWords = WordList(folding: "recipes.times")
+    /// A line with more words, and no amount, is a sentence.
+    private static let nameWordsMax = 9
+
+    /// With its number or bullet, and the addresses of its links.
+    let whole: Text
+    let text: Text
+    /// Folded, and without numbers.
+    let words: [Text]
+    let isMarked: Bool
+    let isNumbered: Bool
+    let endsInColon: Bool
+    let isInItalics: Bool
+    let isBold: Bool
+    let ingredient: ItemDraft
+    let isMeasured: Bool
+    /// The number of its “#” signs, or `Int.max` for a heading without any.
+    var headingLevel: Int?
+    var startsParagraph = false
+    var indentation = 0
+
+    init(_ source: Text) {
+        let bare = Self.withoutStruckWords(source.trimmed.before("\\") ?? source.trimmed)
+        let written = bare.hasPrefix("#") ? Self.withoutEmojiCodes(bare) : bare
+        let line = MarkedLine(written)
+        let inline = InlineMarkdown(line.text)
+        let heading = line.isHeading ? inline.text.before(":") : nil
+        text = heading?.trimmed ?? inline.text
+        words = Folding.words(text)
+        isMarked = line.mark != .none && !line.isHeading
+        isNumbered = MarkedLine.isNumbered(written)
+        endsInColon = written.hasSuffix(":") || inline.text.hasSuffix(":")
+        isBold = (isMarked ? line.text : written) == "**" + inline.text + "**"
+        isInItalics = ["*" + inline.text + "*", "_" + inline.text + "_"].contains(written)
+        if case .heading(let level) = line.mark {
+            headingLevel = written.hasPrefix("#") ? level : .max
+        }
+        let links = inline.asides.filter { Recipe.isLink($0) && !inline.text.contains($0) }
+        let marker = isMarked ? written.dropLast(line.text.count) : ""
+        whole = line.isHeading ? text + ":" : ([marker + inline.text] + links).phrase
+        ingredient = Recipe.ingredient(text.before(",") ?? text.before(";") ?? text)
+        isMeasured = ingredient.said.amount != nil
+    }
+
+    /// “# Soup :stew:”
+    private static func withoutEmojiCodes(_ heading: Text) -> Text {
+        heading.words.map { word in
+            let parts = word.split(":")
+            return parts.count > 2 && word.hasSuffix(":") ? parts[0] : word
+        }.phrase
+    }
+
+    /// “400 g ~~200 g~~ beef”
+    private static func withoutStruckWords(_ line: Text) -> Text {
+        guard let (head, rest) = line.cut(at: " ~~"), let tail = rest.cut(at: "~~")?.tail,
+            head.words.count > 1
+        else { return line }
+        return head + tail
+    }
+
+    static func isAmount(_ text: Text) -> Bool {
+        let endsInBrackets = text.hasSuffix(")") && !text.contains(" - ")
+        let first = endsInBrackets ? text.cut(at: "(")?.head ?? text : text
+        return Amount(field: first).map { $0.unit.isEmpty || Amount.isUnit($0.unit) } == true
+    }
+
+    var isInCapitals: Bool {
+        text != text.caseless && !text.contains { "a"..."z" ~= $0 }
+    }
+
+    /// Also if its unit is unknown, as in “1/2 part garlic”.
+    var hasNumber: Bool { isMeasured || TypedNumber(text) != nil }
+
+    var mainText: Text { Self.withoutBrackets(text) }
+
+    static func withoutBrackets(_ text: Text) -> Text {
+        let parts = text.split("(")
+        return ([parts[0]] + parts.dropFirst().map { $0.cut(at: ")")?.tail ?? "" }).phrase.squeezed
+    }
+
+    var wordCount: Int { text.contains("(") ? Folding.words(mainText).count : words.count }
+
+    var isSentence: Bool {
+        let endsSentence = text.hasSuffix(".") && !text.hasSuffix("b.")
+        guard !isMeasured else { return endsSentence && wordCount > Self.nameWordsMax }
+        return wordCount > Self.nameWordsMax || endsSentence && wordCount > 1
+    }
+
+    /// Of a copied page.
+    var isButton: Bool {
+        text.after(any: ["1x 2x", "1x2x"]) != nil || !isMarked && Self.buttons.has(words.phrase)
+    }
+
+    /// A time, a link, a credit, a file's path, or a remark in brackets.
+    var isAside: Bool {
+        guard !isMeasured else { return false }
+        let isTime =
+            words.prefix(2).contains(where: Self.timeWords.has)
+            && Recipe.firstNumber(in: text) != nil
+        let isAddress = text.contains("://") || text.hasPrefix("/")
+        let isRemark = !isMarked && mainText.isEmpty
+        let hasTags = isInItalics && text.contains(",")
+        return isTime || isAddress || isRemark || hasTags || begins(with: Self.credits)
+    }
+
+    /// Whether its first one, two or three words are in the list.
+    func begins(with list: WordList) -> Bool {
+        !words.isEmpty && (1...3).contains { list.has(Array(words.prefix($0)).phrase) }
+    }
+
+    // MARK: Headings
+
+    private var mayBeHeading: Bool {
+        headingLevel != nil || words.count <= 3 && !isMeasured && (!isMarked || words.count == 1)
+    }
+
+    /// “Ingredients”, “Sauce ingredients”, “Zutaten für 4 Personen”, “You need”
+    var beginsIngredients: Bool {
+        if mayBeHeading, Self.needs.has(words.phrase) { return true }
+        let beginsWithTitle = MarkedLine.titles.hasSimilar(to: words.first ?? "")
+        let mayBeTitle = mayBeHeading || !isMarked && beginsWithTitle
+        guard mayBeTitle, words.count <= 8, words.count == 1 || !text.hasSuffix(".") else {
+            return false
+        }
+        if beginsWithTitle { return text.cut(at: ": ")?.tail.contains(",") != true }
+        return words.contains(where: MarkedLine.titles.has) && !beginsWithVerb && !endsWithVerb
+    }
+
+    var beginsMethod: Bool {
+        let isWhole = mayBeHeading && Self.methodWords.hasSimilar(to: words.phrase)
+        let isStepNumber = words.count == 1 && text.words.count == 2 && !text.contains(":")
+        if isWhole, Recipe.firstNumber(in: text) == nil || isStepNumber { return true }
+        guard !isAside, begins(with: Self.methodWords) else { return false }
+        return headingLevel != nil ? !beginsWithVerb : startsParagraph && isPlainHeading
+    }
+
+    private var isPlainHeading: Bool {
+        !isMarked && words.count <= 5 && !isSentence && !beginsWithVerb && !text.contains(":")
+            && Recipe.firstNumber(in: text) == nil
+    }
+
+    var beginsRemarks: Bool {
+        if whole.contains("://") { return false }
+        if headingLevel == nil {
+            return mayBeHeading && !isMarked && Self.remarkWords.has(words.phrase)
+        }
+        // “Cook's notes”
+        let endsWithRemarkWord = words.count == 2 && Self.remarkWords.has(words[1])
+        return begins(with: Self.remarkWords) || endsWithRemarkWord
+    }
+
+    /// “Topping”, “For the sauce and the pasta”
+    var namesPart: Bool {
+        guard !hasNumber, !isSentence, !text.contains(": "), !text.contains(",") else {
+            return false
+        }
+        return Self.partNames.has(Folding.words(mainText).phrase)
+            || !isMarked && MarkedLine.parts.dropping(from: words.phrase) != nil
+    }
+
+    /// Whether a key of a file's front matter says something that a recipe keeps.
+    static func isKept(key: Text) -> Bool {
+        if RecipeSource.nameLabels.has(key) { return true }
+        let line = RecipeLine(key + ":")
+        return line.beginsIngredients || line.beginsMethod && line.words.count == 1
+            || line.beginsRemarks
+            || line.words.contains { servingWords.has($0) || timeWords.has($0) }
+    }
+}
+
+extension MarkedLine {
+    var isHeading: Bool { if case .heading = mark { true } else { false } }
+}

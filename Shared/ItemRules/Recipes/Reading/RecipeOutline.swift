@@ -1,0 +1,181 @@
+internal import PlainText
+
+/// Says of each line of a recipe what it is, and in which part it stands.
+struct RecipeOutline {
+    /// By the headings alone.
+    enum Part {
+        /// There is no heading for the ingredients, and none for the method below.
+        case unknown
+        /// Above the heading of the ingredients.
+        case introduction
+        case ingredients
+        /// Under a lesser heading within the ingredients.
+        case group
+        /// Under an unknown heading of the same rank as that of the ingredients or the method.
+        case beside
+        case aboveMethod
+        case method
+        case remarks
+    }
+
+    enum Role {
+        case name, servings
+        case ingredientsHeading, methodHeading, remarksHeading, otherHeading
+        case ingredient, text
+    }
+
+    struct Entry {
+        let line: RecipeLine
+        var role: Role
+        var part: Part
+        /// As `IngredientFinder.margins`, for ingredients and text.
+        var margin = 0
+        /// Whether no step stands between the ingredients and this line.
+        var followsIngredients = false
+    }
+
+    private(set) var entries: [Entry] = []
+    let hasIngredientsHeading: Bool
+    let hasMethodHeading: Bool
+
+    private var part: Part
+    /// Of the heading with which the part began.
+    private var level = Int.max
+    private var isMethodAhead: Bool
+
+    init(_ lines: [RecipeLine], nameIndex: Int?) {
+        let others = lines.indices.filter { $0 != nameIndex }.map { lines[$0] }
+        hasIngredientsHeading = others.contains { $0.beginsIngredients }
+        hasMethodHeading = others.contains { $0.beginsMethod }
+        isMethodAhead = hasMethodHeading
+        part = hasIngredientsHeading ? .introduction : hasMethodHeading ? .aboveMethod : .unknown
+        for index in lines.indices {
+            let following = Array(lines.dropFirst(index + 1).prefix(4))
+            let role = index == nameIndex ? .name : role(of: lines[index], above: following)
+            enter(lines[index], as: role)
+        }
+        findIngredients()
+    }
+
+    private func role(of line: RecipeLine, above following: [RecipeLine]) -> Role {
+        let amountsFollow = following.contains { $0.hasNumber && !$0.isSentence }
+        if line.beginsIngredients, part != .method || amountsFollow || line.words.count == 1 {
+            return .ingredientsHeading
+        }
+        if line.servings != nil { return .servings }
+        if line.beginsMethod { return .methodHeading }
+        if line.beginsRemarks { return .remarksHeading }
+        guard line.headingLevel == nil else {
+            let isIngredient = line.isMeasured && line.isBold && !line.ingredient.unit.isBlank
+            return isIngredient ? .text : .otherHeading
+        }
+        return headsGroup(line, above: following.first) ? .otherHeading : .text
+    }
+
+    /// A heading that has no Markdown for it.
+    private func headsGroup(_ line: RecipeLine, above next: RecipeLine?) -> Bool {
+        guard let next, next.headingLevel == nil, !line.hasNumber || line.isYieldAlone,
+            !line.isAside, part != .method, part != .remarks
+        else {
+            return false
+        }
+        let isShort = line.wordCount <= 4 && !line.beginsWithVerb && !line.text.contains(": ")
+        let hasChildren = next.indentation > line.indentation && !next.isSentence
+        if line.isMarked {
+            let isEmphasised = line.isBold && !next.isBold
+            let headsAmounts = hasChildren && next.hasNumber && !line.isGrocery
+            return isShort && (line.endsInColon || isEmphasised || headsAmounts)
+        }
+        if line.namesPart, next.hasNumber || next.isMarked || line.startsParagraph { return true }
+        // “Whipping cream”, above “2 cups whipping cream”
+        let isAboveAmounts = line.startsParagraph && !next.startsParagraph && next.isMeasured
+        if isShort, isAboveAmounts, next.words.phrase.hasSuffix(line.words.phrase) { return true }
+        let standsOut = line.isInCapitals && !next.isInCapitals || line.isInItalics
+        let isAboveBullets = next.isMarked && !next.isNumbered
+        return isShort && !line.isSentence && (isAboveBullets || standsOut && next.hasNumber)
+    }
+
+    private mutating func enter(_ line: RecipeLine, as role: Role) {
+        let lineLevel = line.headingLevel ?? .max
+        let isOfSameRank = lineLevel <= level && lineLevel != .max && level != .max
+        switch role {
+        case .ingredientsHeading: begin(.ingredients, at: lineLevel)
+        case .methodHeading:
+            begin(.method, at: lineLevel)
+            isMethodAhead = false
+        case .remarksHeading:
+            if part != .introduction { begin(.remarks, at: lineLevel) }
+        case .otherHeading:
+            let isWithinIngredients = part == .ingredients || part == .group
+            let endsPart = isOfSameRank || part == .remarks && level == .max
+            if endsPart, isMethodAhead {
+                part = .aboveMethod
+            } else if endsPart {
+                part = hasIngredientsHeading || hasMethodHeading ? .beside : .unknown
+            } else if isWithinIngredients {
+                part = .group
+            }
+        default: break
+        }
+        let isStep = part == .method || role == .text && (line.isSentence || line.beginsWithVerb)
+        let followsIngredients =
+            role == .ingredientsHeading || entries.last?.followsIngredients == true && !isStep
+        entries.append(
+            Entry(line: line, role: role, part: part, followsIngredients: followsIngredients))
+    }
+
+    private mutating func begin(_ new: Part, at newLevel: Int) {
+        part = new
+        level = newLevel
+    }
+
+    private mutating func findIngredients() {
+        let places = entries.indices.filter { entries[$0].role == .text }
+        var candidates: [IngredientFinder.Candidate] = []
+        for place in places {
+            let entry = entries[place]
+            let isAmongIngredients = entry.part == .beside && entry.followsIngredients
+            let part = isAmongIngredients ? .aboveMethod : entry.part
+            var clues = [.anyLine] + entry.line.clues + [part.clue].compactMap { $0 }
+            if isPastIngredients(at: place) { clues.append(.pastIngredients) }
+            candidates.append(
+                IngredientFinder.Candidate(
+                    points: clues.reduce(0) { $0 + $1.points }, boundary: boundary(above: place)))
+        }
+        for (place, margin) in zip(places, IngredientFinder.margins(of: candidates)) {
+            entries[place].margin = margin
+            if margin > 0 { entries[place].role = .ingredient }
+        }
+    }
+
+    /// An unknown heading right after the ingredients may have more of them.
+    private func isPastIngredients(at place: Int) -> Bool {
+        guard hasIngredientsHeading else { return false }
+        let entry = entries[place]
+        return entry.part == .method || entry.part == .beside && !entry.followsIngredients
+    }
+
+    private func boundary(above place: Int) -> IngredientFinder.Boundary {
+        guard place > 0, entries[place - 1].role == .text else { return .heading }
+        let line = entries[place].line
+        let before = entries[place - 1].line
+        let hasOtherMark = line.isMarked != before.isMarked || line.isNumbered != before.isNumbered
+        if hasOtherMark { return line.startsParagraph ? .otherMarkAndGap : .otherMark }
+        return line.startsParagraph ? .gap : .none
+    }
+}
+
+extension RecipeOutline.Part {
+    fileprivate var clue: IngredientClue? {
+        switch self {
+        case .unknown: nil
+        case .introduction: .inIntroduction
+        case .ingredients: .underIngredients
+        case .group: .inGroup
+        case .beside: .besideIngredients
+        case .aboveMethod: .aboveMethod
+        case .method: .underMethod
+        case .remarks: .inRemarks
+        }
+    }
+}

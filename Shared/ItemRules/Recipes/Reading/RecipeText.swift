@@ -1,0 +1,214 @@
+package import PlainText
+
+/// Reads a recipe as people write or copy it. What is no ingredient goes to the method, so no line is lost.
+package struct RecipeText {
+    private typealias Entry = RecipeOutline.Entry
+
+    /// A line whose margin is smaller may belong to the other part.
+    private static let certainMargin = 20
+
+    package private(set) var recipe = Recipe(name: nil)
+    /// Whether it has servings, the headings of a recipe, or what only cooks measure.
+    package private(set) var looksLikeRecipe = false
+    /// Whether it is more than a list of things with a remark.
+    package private(set) var isWholeRecipe = false
+    /// The name, if another line could be it as well.
+    package private(set) var guessedName: Text?
+    /// A line that may say the servings, but not clearly.
+    package private(set) var unclearServings: Text?
+    /// The first step, if no heading says that the method begins there.
+    package private(set) var guessedStep: Text?
+    /// Lines that may belong to the other part.
+    package private(set) var doubts: [Text] = []
+    package let leftOut: [Text]
+
+    private let outline: RecipeOutline
+    private var entries: [Entry] { outline.entries }
+    private var section: String?
+    private var introduction: [Text] = []
+    private var steps: [Text] = []
+    private var remarks: [Text] = []
+
+    package init(_ text: Text) {
+        let source = RecipeSource(text)
+        let name = RecipeName(in: source.lines, isNamed: source.name != nil)
+        outline = RecipeOutline(source.lines, nameIndex: name?.index)
+        leftOut = source.leftOut
+        recipe.name = source.name
+        introduction = source.description.map { [$0] } ?? []
+        let servingsIndex = findServings()
+        for index in entries.indices { read(index, hasServings: index == servingsIndex) }
+        if name?.isGuessed == true { guessedName = recipe.name }
+        recipe.setMethod(introduction: introduction, steps: steps, remarks: remarks)
+        judge()
+    }
+
+    // MARK: Servings
+
+    /// Returns the place of the line that has them.
+    private mutating func findServings() -> Int? {
+        let firstIngredient = entries.firstIndex { $0.role == .ingredient } ?? 0
+        let outsideSteps = entries.indices.filter { index in
+            let entry = entries[index]
+            let isInstruction = entry.line.isNumbered || entry.line.beginsWithVerb
+            let isStep = entry.part == .method || index > firstIngredient && isInstruction
+            return entry.role != .ingredient && !isStep
+        }
+        let above = outsideSteps.filter { $0 < firstIngredient }
+        let short = above.filter { entries[$0].line.wordCount <= 6 }
+        if let index = takeServings(from: Array(entries.indices), { $0.servings })
+            ?? takeServings(from: outsideSteps, { $0.servingsWithin })
+            ?? takeServings(from: above, { $0.countInBold })
+        {
+            if entries[index].line.isSentence { unclearServings = entries[index].line.text }
+            return index
+        }
+        let texts = entries.indices.filter { entries[$0].role == .text }
+        let index =
+            takeServings(from: short) { $0.yield }
+            ?? takeServings(from: texts) { $0.servingsInSentence }
+        let hint =
+            index ?? outsideSteps.first { entries[$0].line.mentionsServings }
+            ?? above.first { entries[$0].line.beginsWithCount }
+            ?? texts.first {
+                entries[$0].line.mentionsServings && entries[$0].line.servingsWithin != nil
+            }
+        unclearServings = hint.map { entries[$0].line.text }
+        return index
+    }
+
+    private mutating func takeServings(from places: [Int], _ count: (RecipeLine) -> Int64?) -> Int?
+    {
+        for place in places {
+            let line = entries[place].line
+            guard let servings = count(line), servings > 1 || servings == 1 && line.isForOnePerson
+            else { continue }
+            recipe.servings = servings
+            return place
+        }
+        return nil
+    }
+
+    // MARK: Lines
+
+    private mutating func read(_ index: Int, hasServings: Bool) {
+        let entry = entries[index]
+        let line = entry.line
+        let headsIngredients = index + 1 < entries.count && entries[index + 1].role == .ingredient
+        switch entry.role {
+        case .name:
+            // “Pancakes (serves 2)”
+            let head =
+                hasServings && line.text.hasSuffix(")") ? line.text.cut(atLast: "(")?.head : nil
+            recipe.name = recipe.name ?? head?.trimmed.nonEmpty ?? line.text
+        case .servings:
+            if !hasServings || line.words.count > 2 { keep(entry) }
+        case .ingredientsHeading:
+            let isForOnePart = line.words.count > 1 && !hasServings && !recipe.ingredients.isEmpty
+            section = isForOnePart ? line.text.string : nil
+        case .methodHeading:
+            section = nil
+            if !steps.isEmpty || line.words.count > 3 { keep(entry) }
+        case .otherHeading
+        where headsIngredients && line.wordCount <= 6 && !line.beginsWithVerb && !line.isMeasured:
+            section = (line.text.before(":") ?? line.text).string
+        case .otherHeading, .remarksHeading: keep(entry)
+        case .ingredient: add(entry)
+        case .text:
+            if entry.margin > -Self.certainMargin || line.mayBeIngredient {
+                doubts.append(line.text)
+            }
+            keep(entry)
+        }
+    }
+
+    private mutating func add(_ entry: Entry) {
+        let line = entry.line
+        var draft = line.ingredient
+        draft.category = section
+        recipe.ingredients.append(draft)
+        if entry.margin < Self.certainMargin || line.mayBeRemark { doubts.append(line.text) }
+        let unit = draft.storedUnit
+        let isPrepared = line.isMeasured && Sameness.bare(draft.said.name) != draft.said.name
+        if unit.isKitchenMeasure || isPrepared || unit.one == "ml" && Recipe.isTapWater(draft) {
+            looksLikeRecipe = true
+        }
+    }
+
+    private mutating func keep(_ entry: Entry) {
+        let line = entry.line
+        if isStep(entry) {
+            if steps.isEmpty, !outline.hasMethodHeading { guessedStep = line.text }
+            addStep(line)
+        } else if recipe.ingredients.isEmpty, steps.isEmpty {
+            introduction.append(line.whole)
+        } else {
+            remarks.append(line.whole)
+        }
+    }
+
+    private func isStep(_ entry: Entry) -> Bool {
+        let line = entry.line
+        switch entry.part {
+        case .method: return true
+        case .introduction, .remarks: return false
+        default:
+            if !steps.isEmpty || line.isNumbered { return true }
+            guard !outline.hasMethodHeading, !line.isAside, entry.role != .servings else {
+                return false
+            }
+            return !recipe.ingredients.isEmpty || line.beginsWithVerb && line.endsInColon
+        }
+    }
+
+    private mutating func addStep(_ line: RecipeLine) {
+        let continuesSentence =
+            !line.startsParagraph && !line.isMarked && line.headingLevel == nil && !line.isAside
+            && line.text.first == line.text.caseless.first
+            && steps.last?.count ?? 0 > 50 && steps.last?.hasSuffix(".") == false
+        if continuesSentence {
+            steps[steps.count - 1] += " " + line.whole
+        } else {
+            steps.append(line.whole)
+        }
+    }
+
+    // MARK: Whether it is a recipe
+
+    private mutating func judge() {
+        let isAnnounced =
+            outline.hasIngredientsHeading || outline.hasMethodHeading || recipe.servings != nil
+        let isCooked = looksLikeRecipe || hasSignsOfCooking
+        let hasSteps = !steps.isEmpty
+        if recipe.ingredients.isEmpty {
+            isWholeRecipe = false
+        } else if outline.hasIngredientsHeading {
+            isWholeRecipe = hasSteps || isCooked || recipe.name != nil
+        } else if recipe.ingredients.contains(where: { $0.said.amount != nil }) {
+            isWholeRecipe = hasSteps && (isAnnounced || isCooked)
+        } else {
+            isWholeRecipe = hasSteps && isClearWithoutAmounts
+        }
+        looksLikeRecipe = looksLikeRecipe || isAnnounced
+    }
+
+    private var textLines: [RecipeLine] { entries.filter { $0.role == .text }.map { $0.line } }
+    private var instructionCount: Int { textLines.count { $0.beginsWithVerb || $0.endsWithVerb } }
+    private var mentionsCooking: Bool {
+        textLines.contains { $0.words.contains(where: RecipeLine.isOfCooking) }
+    }
+
+    private var hasSignsOfCooking: Bool {
+        let weighed = recipe.ingredients.count { ["mg", "ml"].contains($0.storedUnit.dimension) }
+        let isMostlyWeighed = 2 * weighed >= recipe.ingredients.count
+        if isMostlyWeighed, weighed > (mentionsCooking ? 1 : 2) { return true }
+        return steps.count(where: MarkedLine.isNumbered) > 2 || instructionCount > 1
+    }
+
+    private var isClearWithoutAmounts: Bool {
+        if outline.hasMethodHeading, recipe.servings != nil { return true }
+        let prepared = recipe.ingredients.count { Sameness.bare($0.said.name) != $0.said.name }
+        return instructionCount > 0
+            && (prepared > 1 || mentionsCooking && recipe.ingredients.count > 2)
+    }
+}
