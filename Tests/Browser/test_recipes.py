@@ -143,3 +143,58 @@ def test_a_method_that_another_has_changed_meanwhile_is_shown_before_it_is_repla
     device.choose("History")
     dialog.locator("summary").nth(1).click()
     expect(dialog.get_by_text("Simmer. Season.")).to_be_visible()
+
+
+def test_a_method_that_lost_against_an_offline_edit_is_offered(device, person):
+    soup = keep(person, "Leek soup", SOUP)
+    page = device.open_list(soup + "?edit").page
+    device.wait_installed()
+    device.go_offline()
+    press(device, "Servings, method and photo")
+    page.get_by_role("dialog").get_by_role("textbox", name="Method").fill("Simmer. Blend.")
+    press(device, "Save")
+    press(device, "Done")
+    expect(page.get_by_role("checkbox", name="1. Simmer. Blend.")).to_be_visible()
+    person.call("PATCH", f"/lists/{soup}", {"note": "Simmer. Season."})
+    device.go_online()
+    expect(page.get_by_role("checkbox", name="1. Simmer. Season.")).to_be_visible()
+    page.reload()
+    expect(page.locator(".other-method")).to_contain_text("Simmer. Blend.")
+    press(device, "Use this version")
+    equals(lambda: person.read(soup)["note"], "Simmer. Blend.", "the chosen method stands")
+    expect(page.locator(".other-method")).to_have_count(0)
+
+
+def test_a_misread_recipe_is_corrected_before_it_is_imported(device, person):
+    dialog = open_import(device)
+    text = "# Fudge\n## Ingredients\n- 200 g sugar\n- 1 whisk\n## Method\nBoil it.\n2 tbsp cocoa"
+    dialog.locator("textarea").fill(text)
+    dialog.get_by_text("Correct the servings or ingredients").click()
+    dialog.get_by_label("Servings that it is written for").fill("6")
+    dialog.get_by_role("checkbox", name="1 whisk").uncheck()
+    dialog.get_by_role("checkbox", name="2 tbsp cocoa").check()
+    button(dialog).click()
+    equals(lambda: list(person.lists()), ["Fudge"], "it is imported")
+    fudge = person.lists()["Fudge"]
+    equals(lambda: rows(person, fudge, "text"), [("200 g sugar",), ("2 tbsp cocoa",)], "lines move")
+    stored = person.read(fudge)
+    assert (stored["servings"], stored["note"]) == (6, "1 whisk\nBoil it.")
+
+
+def test_an_archived_recipe_is_found_and_shopped_for_on_a_new_list(device, person):
+    keep(person, "Lemon cake", CAKE)
+    soup = keep(person, "Leek soup", SOUP)
+    page = device.open(f"/list/{soup}").page
+    device.choose("Archive")
+    device.wait_saved()
+    device.open("/?show=recipes")
+    cards = page.locator(".recipe-card")
+    expect(cards).to_contain_text(["Lemon cake"])
+    page.get_by_label("Search recipes").fill("leek")
+    expect(cards).to_contain_text(["Archive"])
+    cards.get_by_role("checkbox").check()
+    page.get_by_label("Search recipes").fill("")
+    press(device, "Add to a shopping list (1)")
+    page.get_by_label("Name of the list").fill("Saturday")
+    press(device, "Add")
+    equals(lambda: "Saturday" in person.lists(), True, "the list has the chosen name")

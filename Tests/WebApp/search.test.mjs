@@ -21,6 +21,12 @@ test("lists and items are found by all words, the open ones first and archived l
     assert.deepEqual(shown(find("  ")), []);
 });
 
+test("a recipe is found by its method", () => {
+    const methods = { soup: "Blend until smooth.", cake: "Bake until golden." };
+    const { found } = search([list("soup", "Soup"), list("cake", "Cake")], () => [], "golden", 9, (id) => methods[id]);
+    assert.deepEqual(found.map(({ list }) => list.id), ["cake"]);
+});
+
 test("a letter searches 100 lists of 200 items within two frames", () => {
     const lists = Array.from({ length: 100 }, (_, index) => list(`${index}`, `List ${index}`));
     const items = lists.map(({ id }) => Array.from({ length: 200 }, (_, index) =>

@@ -93,6 +93,8 @@ export type Notice = Remark<
     | "mark_guessed" // row, value, count: a tick, the number of a line, or Markdown
     | "item_in_doubt" // row, value, count: it may be a heading, a remark, or several items
     | "ingredient_in_doubt" // value, count
+    | "name_guessed" // value
+    | "servings_in_doubt" // value: the line that may have them
     | "method_guessed" // value: its first line
     | "recipe_left_out" // value; one notice for each recipe
 >;

@@ -313,7 +313,9 @@ export class Library {
             }
         }
         members.sort((left, right) => left.name.localeCompare(right.name));
+        const noteClash = shown?.views.get(headText)?.clashes.find(({ field }) => field === "note");
         return {
+            otherNote: noteClash && String(noteClash.other.value ?? ""),
             id, name: this.name(id), role: this.role(id), trashed: truth(shown?.views.get(headText), fields.trashed),
             trouble: troubleOf(shown), items: this.items(id), wishes: this.wishes(id), members, invitations, links, shops,
             shop: this.shop(id, shops), trip: shown?.row.trip ?? [], present: this.present.get(id) ?? [], ...this.settings(id),

@@ -239,6 +239,8 @@ export interface ListContent extends Required<ListSettings> {
     trip: readonly Tick[];
     /** Names of other people who have the list open now. */
     present: readonly string[];
+    /** A text that was written concurrently with `note` and lost, until the note is set again. */
+    otherNote?: string;
 }
 
 export interface ListDraft extends ListSettings {

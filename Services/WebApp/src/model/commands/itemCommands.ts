@@ -1,6 +1,7 @@
 // Turns what people do to the rows on their screen into list commands. Each acts on the wishes that a row
 // had when it was called, and on none that arrive later.
 import type { CommandResult, RowCommand } from "../../core/commands";
+import { rowsOfDrafts } from "../../core/draftRows";
 import { fields } from "../../core/forms";
 import { learnThings, shownName } from "../../core/things";
 import type { ReplicaWriter } from "../storage/replicaWriter";
@@ -109,7 +110,9 @@ async function add(
 
     // A recipe also has its items, which the command does not need.
     const settings = recipe && { servings: recipe.servings, note: recipe.note };
-    const params = { count: drafts.length, name: drafts[0] ? shownName(drafts[0]) : "" };
+    // As in their preview, the ingredients of recipes are counted by the rows that they make.
+    const count = drafts.some((draft) => draft.recipe) ? rowsOfDrafts(drafts).length : drafts.length;
+    const params = { count, name: drafts[0] ? shownName(drafts[0]) : "" };
     let ids: ID[] = [];
     const keepIds = ({ added }: CommandResult): unknown => ids = added.map(({ id }) => id);
     await steps.perform({ kind: "add", list, params }, { call: "add", list, drafts, recipe: settings, isGuest }, keepIds, photos);

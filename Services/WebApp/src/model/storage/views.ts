@@ -1,4 +1,4 @@
-// What an entry shows, and on which fields concurrent versions of an item disagree.
+// What an entry shows, and on which fields concurrent versions of an item, or of a list's head, disagree.
 import { toHex } from "../../core/bytes";
 import { collections, fields, type Dot, type Fields, type ShownEntry, type Value } from "../../core/forms";
 import type { Clash, ClashSide, EntryView } from "./rows";
@@ -31,7 +31,8 @@ type IsOurs = (field: number, by: string) => boolean;
  */
 export function viewOf({ collection, shown: entry }: ShownEntry, before: EntryView | null, isOurs: IsOurs): EntryView | null {
     if (!entry) return null;
-    const found = collection === collections.items && entry.versions.length > 1 ? clashes(entry.fields, entry.versions, before?.clashes ?? [], isOurs) : [];
+    const mayClash = (collection === collections.items || collection === collections.head) && entry.versions.length > 1;
+    const found = mayClash ? clashes(entry.fields, entry.versions, before?.clashes ?? [], isOurs) : [];
     const open = before?.clashes.filter(({ field }) => !found.some((clash) => clash.field === field) && isOpen(field, before.fields, entry.fields));
     return { fields: entry.fields, updated: milliseconds(latest(entry.fields)), updatedBy: entry.by, clashes: [...open ?? [], ...found] };
 }

@@ -70,7 +70,8 @@ export function Dashboard({ model, section, create: isCreating, find }: Dashboar
     const cards = here.length > 0
         ? <ul className="cards">{here.map((list) => <ListCard key={list.id} model={model} list={list} />)}</ul>
         : <EmptySection section={section} />;
-    const recipes = here.length > 0 ? <Recipes model={model} recipes={here} text={text} /> : <EmptySection section={section} />;
+    const searched = isSearching ? lists.filter(({ kind, trashed }) => kind === "recipe" && !trashed) : here;
+    const recipes = searched.length > 0 ? <Recipes model={model} recipes={searched} text={text} /> : <EmptySection section={section} />;
     return (
         <div className="screen dashboard">
             <header className="screen-head">

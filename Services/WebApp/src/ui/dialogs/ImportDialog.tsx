@@ -18,6 +18,7 @@ import { useStore } from "../kit/store";
 import { closeOverlay } from "../overlay";
 import { navigate } from "../router";
 import { withPhotos } from "../recipes/pictures";
+import { useCorrections } from "../recipes/useCorrections";
 import { run } from "../run";
 import { ImportChoices } from "./ImportChoices";
 import { ImportColumns } from "./ImportColumns";
@@ -41,9 +42,11 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
     const saving = useStore(model.largeWrites.running);
     const reading = outcome?.reading;
     const found = useMemo(() => outcome?.reading ? listDrafts(outcome.reading.lists, nameOf(outcome.source), t("import.unnamed")) : [], [outcome]);
-    const single = found.length === 1 ? found[0] : null;
+    const isExport = reading?.lists[0]?.isExport === true;
+    const corrections = useCorrections(found.length === 1 && found[0].kind === "recipe" && !isExport ? found[0] : undefined);
+    const single = found.length === 1 ? corrections.recipe ?? found[0] : null;
     // The file is read again with the proposal, since recipes and tasks are read differently.
-    const proposes = single !== null && outcome?.source === source && !source.options.kind && !single.kind && !reading?.lists[0].isExport;
+    const proposes = single !== null && outcome?.source === source && !source.options.kind && !single.kind && !isExport;
     useEffect(() => {
         if (proposes) choose({ kind: into ? model.peek(into)?.kind ?? "none" : rules.proposedKind(single.name, single.items) });
     }, [proposes]);
@@ -52,7 +55,6 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
     const text = typeof source.content === "string" ? source.content : "";
     const choices = useStore(model.lists).filter((other) => !other.trashed && (other.role === "owner" || other.role === "editor"));
 
-    const isExport = reading?.lists[0]?.isExport === true;
     const isCollection = found.length > 1 && !isExport && found.every(({ kind }) => kind === "recipe");
     const kept = new Set(model.lists.get().flatMap((other) => other.kind === "recipe" && !other.trashed ? other.name : []));
     const fresh = isCollection && !into ? found.filter((each) => !kept.has(each.name)) : found;
@@ -94,7 +96,8 @@ export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
                     {fresh.length < found.length && (
                         <Checkbox label={t("import.skipsKept", { count: found.length - fresh.length })} checked={skipsKept} onChange={setSkipsKept} />
                     )}
-                    <ImportPreview lists={wanted} />
+                    <ImportPreview lists={single ? [single] : wanted} />
+                    {corrections.fields}
                     <Select label={t("import.where")} value={into} onChange={setInto} options={[
                         { value: "", label: single ? t("import.new") : t("import.newSeveral", { count: wanted.length }) },
                         ...choices.map((other) => ({ value: other.id, label: other.name })),

@@ -19,7 +19,8 @@ export function ImportPreview({ lists }: { lists: readonly ListDraft[] }) {
     return (
         <section className="import-preview">
             <h3 aria-live="polite">{plural("items", lists.reduce((sum, list) => sum + list.items.length, 0))}</h3>
-            {lists.length === 1 ? items(lists[0], 6) : (
+            {lists.length === 1 && lists[0].servings && <p>{t("recipe.serves", { count: lists[0].servings })}</p>}
+            {lists.length === 1 ? items(lists[0], lists[0].kind === "recipe" ? step : 6) : (
                 <Some all={lists} first={5} show={(list) => <>
                     <h4><bdi>{list.name}</bdi> <small>{[plural("items", list.items.length), placeOf(list)].filter(Boolean).join(" · ")}</small></h4>
                     {items(list, 3)}

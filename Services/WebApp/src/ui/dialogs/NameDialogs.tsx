@@ -11,7 +11,7 @@ import { Checkbox, Field, Segmented, Select } from "../kit/Field";
 import { useStore } from "../kit/store";
 import { toast } from "../kit/Toasts";
 import { sectionOf } from "../dashboard/Dashboard";
-import { closeOverlay } from "../overlay";
+import { closeOverlay, showOverlay } from "../overlay";
 import { navigate } from "../router";
 import { done, run } from "../run";
 import { useSharing } from "./useSharing";
@@ -129,8 +129,11 @@ export function UseTemplateDialog({ model, list }: { model: Model; list: ID }) {
     const [way, setWay] = useState<"new" | "existing">("new");
     const sharing = useSharing(model, { source: list });
     const [into, setInto] = useState(others[0]?.id ?? "");
+    // Releases up to 0.5.0 made templates of recipes. Their lines are not what is bought.
+    const isRecipe = model.lists.get().some(({ id, kind }) => id === list && kind === "recipe");
+    const choose = (chosen: typeof way): void => isRecipe ? showOverlay({ kind: "recipes", lists: [list] }) : setWay(chosen);
     const choice = others.length > 0 && (
-        <Segmented label={t("lists.useTemplate")} value={way} onChange={setWay}
+        <Segmented label={t("lists.useTemplate")} value={way} onChange={choose}
             options={(["new", "existing"] as const).map((value) => ({ value, label: t(`template.${value}`) }))} />
     );
     const isNew = way === "new";

@@ -5,7 +5,7 @@ import { nextClockChange, timeNow, today } from "../../core/dates";
 import { traitsOf } from "../../core/kinds";
 import { randomHex } from "../../core/random";
 import { rules } from "../../core/rules";
-import type { Reader, Recipe } from "../../core/rules";
+import type { Pasted, Reader, Recipe } from "../../core/rules";
 import { t } from "../../i18n/i18n";
 import type { ID, ItemDraft, Model } from "../../model/types";
 import { useSharing } from "../dialogs/useSharing";
@@ -14,6 +14,7 @@ import { showOverlay } from "../overlay";
 import { Note } from "../list/rows/Note";
 import { PasteDialog } from "../list/adding/PasteDialog";
 import { ServingsField } from "../recipes/ServingsField";
+import { useCorrections } from "../recipes/useCorrections";
 import { run } from "../run";
 import { textFor } from "./words";
 
@@ -21,6 +22,12 @@ const isMonthFirst = /12.*31/.test(new Date(2000, 11, 31).toLocaleDateString());
 
 export const readerOf = ({ kind, servings, members }: Reader): Reader =>
     ({ kind, servings, members, now: timeNow(), ...nextClockChange(), isMonthFirst });
+
+/** A recipe that says its servings is scaled to those of the list. */
+function pastedInto(list: Reader, recipe: Recipe): Pasted {
+    const wanted = recipe.servings ? list.servings ?? undefined : undefined;
+    return { drafts: rules.scaled(recipe, wanted), unbought: [], recipe };
+}
 
 interface PastedTextProps {
     model: Model;
@@ -38,7 +45,9 @@ export function PastedText({ model, list, text, onAdd, onClose, children }: Past
     const [name, setName] = useState<string>();
     const [wanted, setWanted] = useState<number | null>();
     const [keeps, setKeeps] = useState(false);
-    const read = useMemo(() => rules.lines(text, today(), readerOf(list), isRecipe), [text, list.kind, list.servings, isRecipe]);
+    const first = useMemo(() => rules.lines(text, today(), readerOf(list), isRecipe), [text, list.kind, list.servings, isRecipe]);
+    const corrections = useCorrections(first.recipe);
+    const read = corrections.recipe && corrections.recipe !== first.recipe ? pastedInto(list, corrections.recipe) : first;
     const recipe = takesRecipes && read.recipe && { ...read.recipe, name: (name ?? read.recipe.name).trim() || t("kind.recipe") };
     const [id] = useState(() => randomHex(16));
     const { drafts, unbought } = recipe ? rules.ingredients({ ...recipe, id }, wanted ?? undefined) : read;
@@ -61,15 +70,20 @@ export function PastedText({ model, list, text, onAdd, onClose, children }: Past
     // Text that has only headings is one item.
     const shown = drafts.length + unbought.length > 0 ? drafts : [{ name: text.replace(/\s+/gu, " ") }];
     return (
-        <PasteDialog drafts={shown} unbought={unbought} addsUp={Boolean(recipe)} hint={textFor(list, "list.pasteText")} onAdd={add} onClose={onClose}
-            after={read.recipe?.note && <><h3>{t("recipe.method")}</h3><Note text={read.recipe.note} /></>}>
+        <PasteDialog drafts={shown} unbought={unbought} addsUp={Boolean(recipe)} hint={textFor(list, "list.pasteText")}
+            onAdd={add} onClose={onClose} after={<>
+                {corrections.fields}
+                {read.recipe?.note && <><h3>{t("recipe.method")}</h3><Note text={read.recipe.note} /></>}
+            </>}>
             {children}
             {takesRecipes && <Checkbox label={t("recipe.is")} checked={Boolean(recipe)} onChange={setRecipe} />}
             {recipe && <>
                 <div className="field-pair">
-                    <Field label={t("list.field.name")} placeholder={recipe.name} maxLength={500} value={name ?? read.recipe!.name} onChange={({ target }) => setName(target.value)} />
+                    <Field label={t("list.field.name")} placeholder={recipe.name} maxLength={500}
+                        value={name ?? read.recipe!.name} onChange={({ target }) => setName(target.value)} />
                     {recipe.servings && (
-                        <ServingsField label={t("recipe.servings")} value={wanted === undefined ? recipe.servings : wanted} onChange={setWanted} />
+                        <ServingsField label={t("recipe.servings")} value={wanted === undefined ? recipe.servings : wanted}
+                            onChange={setWanted} />
                     )}
                 </div>
                 {!model.account.guestOf && <Checkbox label={t("recipe.keep")} checked={keeps} onChange={setKeeps} />}

@@ -16,6 +16,7 @@ import { navigate } from "../router";
 import { Undo } from "../shell/Undo";
 import { chooseServings, chosenServings, keepTicks, sectionsOf, ticksOf } from "./cooking";
 import { paragraphsOf } from "./method";
+import { OtherMethod } from "./OtherMethod";
 import { ServingsField } from "./ServingsField";
 
 const HistoryDialog = onDemand("HistoryDialog");
@@ -78,7 +79,9 @@ export function CookPage({ model, content, readOnly, banner }: ListBoardProps): 
                         <div key={title}>
                             <h2>{title ? <Category name={title} /> : t("recipe.ingredients")}</h2>
                             {lines.map((each) => line(each.key, <>
-                                {each.amount && <strong><bdi>{each.amount}</bdi> </strong>}{each.name}{each.note && <small> <Note text={each.note} /></small>}
+                                {each.amount && <strong><bdi>{each.amount}</bdi> </strong>}
+                                {each.name}
+                                {each.note && <small> <Note text={each.note} /></small>}
                             </>))}
                         </div>
                     ))}
@@ -87,9 +90,12 @@ export function CookPage({ model, content, readOnly, banner }: ListBoardProps): 
                     )}
                 </section>
                 <section className="cook-method" aria-label={t("recipe.steps")}>
+                    {!readOnly && !model.account.guestOf && <OtherMethod model={model} content={content} />}
                     {paragraphs.some(({ number }) => number) && <h2>{t("recipe.steps")}</h2>}
                     {paragraphs.map(({ kind, text, number = 0 }, place) => {
-                        if (kind === "step") return line(`step ${number}`, <><strong>{formatNumber(number)}. </strong><Note text={text} /></>);
+                        if (kind === "step") {
+                            return line(`step ${number}`, <><strong>{formatNumber(number)}. </strong><Note text={text} /></>);
+                        }
                         if (kind === "heading") return <h3 key={place} dir="auto">{text}</h3>;
                         return <p key={place}>{kind === "source" && `${t("recipe.source")} `}<Note text={text} /></p>;
                     })}

@@ -33,7 +33,8 @@ export function Recipes({ model, recipes, text }: RecipesProps): ReactElement {
         if (words.length > 0) announce(t("search.found", { count: found.length }));
     }, [found.length]);
 
-    const chosen = picked.filter((list) => recipes.some(({ id }) => id === list));
+    const chosen = picked.filter((list) => model.lists.get().some(({ id, trashed }) => id === list && !trashed));
+    const pick = (list: ID, isChosen: boolean): void => setPicked(isChosen ? [...chosen, list] : chosen.filter((id) => id !== list));
     // Whoever comes back from a recipe finds the results again.
     const keepSearch = (): void => {
         if (text) history.replaceState(history.state, "", addressOf(`/?show=recipes&find=${encodeURIComponent(text)}`));
@@ -45,10 +46,13 @@ export function Recipes({ model, recipes, text }: RecipesProps): ReactElement {
                 <li key={recipe.id} className="card recipe-card">
                     {recipe.photo ? <Photo photos={model} id={recipe.photo} /> : <span className="photo"><Icon name="pot" size={32} /></span>}
                     <h2><Link className="list-card-link" to={`/list/${recipe.id}`} dir="auto" onClick={keepSearch}>{recipe.name}</Link></h2>
-                    <p className="facts-line"><Facts list={{ ...recipe, updatedMilliseconds: null }} /></p>
+                    <p className="facts-line">
+                        {recipe.archived && <span>{t("dashboard.archive")}</span>}
+                        <Facts list={{ ...recipe, updatedMilliseconds: null }} />
+                    </p>
                     <label className="recipe-choice">
-                        <input type="checkbox" className="checkbox" aria-label={t("list.selectItem", { name: recipe.name })} checked={chosen.includes(recipe.id)}
-                            onChange={({ target }) => setPicked(target.checked ? [...chosen, recipe.id] : chosen.filter((id) => id !== recipe.id))} />
+                        <input type="checkbox" className="checkbox" aria-label={t("list.selectItem", { name: recipe.name })}
+                            checked={chosen.includes(recipe.id)} onChange={({ target }) => pick(recipe.id, target.checked)} />
                     </label>
                 </li>
             ))}

@@ -7,7 +7,7 @@ import { t } from "../../i18n/i18n";
 import type { ID, ItemDraft, Model } from "../../model/types";
 import { takesItems } from "../dialogs/TransferDialog";
 import { useSharing } from "../dialogs/useSharing";
-import { Select } from "../kit";
+import { Field, Select } from "../kit";
 import { PasteDialog } from "../list/adding/PasteDialog";
 import { usePreference } from "../list/usePreference";
 import { cut } from "../list/words";
@@ -31,9 +31,12 @@ export function ShopDialog({ model, lists, onDone }: { model: Model; lists: read
         const isListed = model.peek(target)?.wishes.some(({ recipeId, checked }) => recipeId === recipes[index].id && !checked);
         return isListed ? t("recipe.listedAlready") : undefined;
     };
+    const [newName, setNewName] = useState("");
+    const createList = async (): Promise<ID | undefined> =>
+        sharing.shareOne(await run(model.createList(newName.trim() || t("create.example"), false, "shopping")));
     const add = async (chosen: readonly ItemDraft[]): Promise<void> => {
         closeOverlay();
-        const to = target === "new" ? await sharing.shareOne(await run(model.createList(t("create.example"), false, "shopping"))) : target;
+        const to = target === "new" ? await createList() : target;
         if (!to || !await done(model.addItems(to, chosen))) return;
         onDone?.();
         navigate(`/list/${to}`);
@@ -42,7 +45,11 @@ export function ShopDialog({ model, lists, onDone }: { model: Model; lists: read
         <PasteDialog addsUp drafts={parts.flatMap(({ drafts }) => drafts)} unbought={parts.flatMap(({ unbought }) => unbought)}
             onAdd={(chosen) => void add(chosen)} onClose={closeOverlay}>
             <Select label={t("template.into")} value={target} options={options} onChange={setTarget} />
-            {target === "new" && sharing.fields}
+            {target === "new" && <>
+                <Field label={t("create.name")} placeholder={t("create.example")} value={newName} maxLength={500} autoComplete="off"
+                    onChange={(event) => setNewName(event.target.value)} />
+                {sharing.fields}
+            </>}
             {recipes.map(({ id, name, servings }, index) => {
                 const label = t(servings ? "recipe.servings" : "recipe.batches");
                 return (

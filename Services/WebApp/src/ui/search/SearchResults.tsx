@@ -22,7 +22,10 @@ interface SearchResultsProps {
 export function SearchResults({ model, text, onEnd }: SearchResultsProps) {
     const lists = useStore(model.lists);
     const sought = useDeferredValue(text);
-    const { found, count, left } = useMemo(() => search(lists, (list) => model.peek(list)?.items ?? [], sought, shownMax), [model, lists, sought]);
+    const { found, count, left } = useMemo(
+        () => search(lists, (list) => model.peek(list)?.items ?? [], sought, shownMax, (list) => model.peek(list)?.note ?? ""),
+        [model, lists, sought],
+    );
     useEffect(() => announce(t("search.found", { count })), [count]);
     // Whoever comes back from a list finds the results again.
     const keep = () => history.replaceState(null, "", addressOf(`/?find=${encodeURIComponent(text)}`));

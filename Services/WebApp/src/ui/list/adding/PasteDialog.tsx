@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { createPortal } from "react-dom";
-import { today } from "../../../core/dates";
+import { rowsOfDrafts } from "../../../core/draftRows";
 import { rules } from "../../../core/rules";
 import { plural, t } from "../../../i18n/i18n";
 import type { ItemDraft, Said } from "../../../model/types";
@@ -35,10 +35,7 @@ interface Line {
 }
 
 function addedUp(drafts: readonly ItemDraft[]): Line[] {
-    const wishes = drafts.map((draft, place) => ({ ...draft, id: (place + 1).toString(16).padStart(32, "0") }));
-    return rules.rows(wishes, today(), "shopping").map((row) => (
-        { draft: row, amounts: row.amounts, places: row.wishes.map((id) => parseInt(id, 16) - 1) }
-    ));
+    return rowsOfDrafts(drafts).map(({ row, places }) => ({ draft: row, amounts: row.amounts, places }));
 }
 
 export function PasteDialog(props: PasteDialogProps) {

@@ -87,8 +87,11 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
     const plan = (change: Plan) => setTyped((now) => ({ ...now, plan: { ...now.plan, ...change } }));
     const recipes = [...new Map(item.wishes.filter(({ wish }) => wish.recipe).map((each) => [recipeKey(each.wish), each]))];
     const recipeName = ({ wish, by }: Item["wishes"][number]): string => {
-        const hasNamesake = recipes.filter(([, other]) => other.wish.recipe === wish.recipe).length > 1;
-        return cut(wish.recipe!) + (hasNamesake && by ? ` (${by})` : "");
+        const namesakes = recipes.map(([, other]) => other).filter((other) => other.wish.recipe === wish.recipe);
+        if (namesakes.length === 1) return cut(wish.recipe!);
+        const hasOwnAuthor = by && namesakes.filter((other) => other.by === by).length === 1;
+        const place = namesakes.findIndex((other) => other.wish === wish) + 1;
+        return `${cut(wish.recipe!)} (${hasOwnAuthor ? by : formatNumber(place)})`;
     };
     const removeRecipe = (key?: string) => {
         give({});
