@@ -172,7 +172,7 @@ services:
     volumes: ["redis:/var/lib/larder/redis", *secrets]
     deploy: {mode: replicated, replicas: "${LARDER_RUN_REDIS:-1}"}
 
-  # A Redis that fails over (guide/redis.md). compose/up turns on the profile that LARDER_REDIS_MODE names.
+  # A Redis that fails over (Shared/Manual/host/redis.md). compose/up turns on the profile that LARDER_REDIS_MODE names.
   redis-1:
     <<: *member
     environment: {<<: [*redis-environment, *member-environment], LARDER_REDIS_SELF: "redis-1:6379"}

@@ -1,4 +1,4 @@
-# Added to compose.yaml on each of several machines (guide/machines.md). lib/machines.sh and
+# Added to compose.yaml on each of several machines (Shared/Manual/host/machines.md). lib/machines.sh and
 # lib/instances.sh set the variables. Containers use the host's network, so that a server has the same
 # address for everybody. What is not encrypted listens on loopback, except for the gateway.
 x-tls: &tls /var/lib/larder/secrets/tls

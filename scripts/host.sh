@@ -1,5 +1,5 @@
 # Refuses a host on which the scripts cannot work, before anything is installed or compiled.
-# compose/guide/platforms.md lists the checks. To be sourced by lib.sh.
+# Shared/Manual/host/platforms.md lists the checks. To be sourced by lib.sh.
 # shellcheck shell=bash
 
 IN_CONTAINERS="To run Larder without building it here, use compose/up."

@@ -3,7 +3,7 @@
 # shellcheck shell=bash
 set -euo pipefail
 
-[ "$(uname)" = Linux ] || { echo "error: this script needs Linux; elsewhere, see compose/README.md" >&2; exit 1; }
+[ "$(uname)" = Linux ] || { echo "error: this script needs Linux; elsewhere, see Shared/Manual/host/installing.md" >&2; exit 1; }
 
 ROOT="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)"
 BIN="$ROOT/.build/release"
@@ -217,7 +217,7 @@ postgres_bin() { # [DATA-FOLDER]
   local version server
   if [ -e "${1:-}/PG_VERSION" ]; then
     version="$(cat "$1/PG_VERSION")" server="/usr/lib/postgresql/$version/bin/postgres"
-    [ -x "$server" ] || die "the data in $1 is of Postgres $version, which is not installed: see compose/guide/upgrading.md"
+    [ -x "$server" ] || die "the data in $1 is of Postgres $version, which is not installed: see Shared/Manual/host/upgrading.md"
   else
     server="$(printf '%s\n' /usr/lib/postgresql/*/bin/postgres | sort -V | tail -n 1)"
     [ -x "$server" ] || die "there is no Postgres in /usr/lib/postgresql: apt-get install postgresql"

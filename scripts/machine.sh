@@ -1,5 +1,5 @@
 # What a machine needs for compiling, in MB, and the checks that say so before a build begins.
-# compose/guide/platforms.md has the measurements. To be sourced, not run.
+# Shared/Manual/host/platforms.md has the measurements. To be sourced, not run.
 # compose/build-image sources it too, so it may use only what GNU, BSD and BusyBox tools share.
 # shellcheck shell=bash
 
@@ -42,14 +42,14 @@ memory() {
 
 need_memory() { # PRESENT
   [ "$1" -ge $BUILD_MEMORY ] || die "compiling needs $BUILD_MEMORY MB of memory, and there are $1 MB.
-Add memory, also to the virtual machine of Docker or Podman, or build elsewhere: compose/guide/platforms.md"
+Add memory, also to the virtual machine of Docker or Podman, or build elsewhere: Shared/Manual/host/platforms.md"
 }
 
 need_disk() { # FOLDER NEEDED
   local free
   free="$(df -Pk "$1" | awk 'NR == 2 { print int($4 / 1024) }')"
   [ "$free" -ge "$2" ] || die "compiling needs $2 MB on the disk of $1, and $free MB are free.
-Make room, or build elsewhere: compose/guide/platforms.md"
+Make room, or build elsewhere: Shared/Manual/host/platforms.md"
 }
 
 need_room() { # FOLDER

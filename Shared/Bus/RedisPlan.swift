@@ -1,7 +1,7 @@
 /// The limits that a provider's plan sets, and what to do when one is reached.
 package enum RedisPlan {
     package static let connectionsAdvice =
-        "Raise maxclients or choose a larger plan, or run fewer instances: compose/guide/existing-servers.md"
+        "Raise maxclients or choose a larger plan, or run fewer instances: Shared/Manual/host/existing-servers.md"
     package static let memoryAdvice =
         "Raise maxmemory or choose a larger plan, or name its size in LARDER_REDIS_MEGABYTES."
 

@@ -104,7 +104,7 @@ class Collection:
 class Vdir:
     """A computer that is set up with the two files of the guide."""
 
-    GUIDE = Path(__file__).resolve().parents[2] / "Services/Gateway/CalDAV/clients.md"
+    GUIDE = Path(__file__).resolve().parents[2] / "Shared/Manual/use/task-apps.md"
 
     def __init__(self, home: Path, address: str, token: str):
         self.home = home

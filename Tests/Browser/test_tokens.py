@@ -34,7 +34,7 @@ def test_a_token_from_the_settings_adds_apples_by_the_line_in_the_manual_until_i
     )
 
     (line,) = re.findall(
-        r"^curl .*2 kg apples.*$", (ROOT / "Services/Gateway/HTTP/tokens.md").read_text(), re.M
+        r"^curl .*2 kg apples.*$", (ROOT / "Shared/Manual/reference/tokens.md").read_text(), re.M
     )
 
     def curl(list_id: str) -> dict:

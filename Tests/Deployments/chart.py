@@ -13,7 +13,7 @@ from checkout import IMAGES, ROOT, documented, podman
 from traffic import Traffic, register
 from waiting import eventually
 
-PAGE = "helm/README.md"
+PAGE = "kubernetes.md"
 NETWORK = "larder-test-chart"
 API_SERVER = """kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1
     --advertise-address 10.0.0.254 --cert-dir . --token-auth-file tokens

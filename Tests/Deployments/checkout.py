@@ -21,8 +21,8 @@ def podman(*arguments, **options):
 
 
 def documented(page, beginning):
-    """The first command or block on a page of compose/ that begins so."""
-    text = (ROOT / "compose" / page).read_text()
+    """The first command or block on a page about hosting that begins so."""
+    text = (ROOT / "Shared/Manual/host" / page).read_text()
     return re.search(rf"`\n?({re.escape(beginning)}[^`]*)`", text)[1].strip()
 
 

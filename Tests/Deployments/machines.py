@@ -1,4 +1,4 @@
-"""Follows compose/guide/machines.md, with a network namespace for each machine."""
+"""Follows Shared/Manual/host/machines.md, with a network namespace for each machine."""
 
 import time
 

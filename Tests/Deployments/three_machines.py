@@ -1,4 +1,4 @@
-"""Sets three machines up as compose/guide/machines.md says."""
+"""Sets three machines up as Shared/Manual/host/machines.md says."""
 
 import shutil
 import time
@@ -13,7 +13,7 @@ RELEASE = "2d788332"
 
 
 def guide(beginning):
-    return documented("guide/machines.md", f"compose/{beginning}")
+    return documented("machines.md", f"compose/{beginning}")
 
 
 def join(machine, source, status=0):

@@ -24,7 +24,8 @@ extension Integration {
             let text = { (name: String) in
                 try String(contentsOf: Self.folder.appending(path: name), encoding: .utf8)
             }
-            let (tests, readme) = (try text("alerts-test.yaml"), try text("README.md"))
+            let tests = try text("alerts-test.yaml")
+            let readme = try text("../../Shared/Manual/host/monitoring.md")
             let alerts = try text("alerts.yaml").matches(of: /- alert: (\w+)/).map { $0.1 }
             #expect(!alerts.isEmpty)
             for alert in alerts {

@@ -28,7 +28,7 @@ struct LintTests {
 
     @Test(
         "The tests by which a page shows that its points are met exist",
-        arguments: [("Services/Gateway/ASVS.md", 50), ("Shared/JobQueue/README.md", 20)])
+        arguments: [("Shared/Manual/reference/security.md", 50), ("Shared/JobQueue/README.md", 20)])
     func shownPoints(path: String, least: Int) throws {
         let page = try String(contentsOf: Self.root.appending(path: path), encoding: .utf8)
         let tests = try Self.files(in: "Tests") { $0.hasSuffix(".swift") || $0.hasSuffix(".py") }

@@ -132,7 +132,7 @@ def test_a_mistaken_setting_is_named_before_anything_is_started(folder, machine,
 
 def test_no_documented_setting_counts_as_a_mistake(folder, machine):
     example = (COMPOSE / ".env.example").read_text().replace("#LARDER_", "LARDER_")
-    table = (COMPOSE / "guide" / "configuration.md").read_text().split("\n## ")[1]
+    table = (COMPOSE.parent / "Shared/Manual/host/configuration.md").read_text().split("\n## ")[1]
     unset = "".join(f"{name}=\n" for name in re.findall(r"`(LARDER_\w+)`", table))
     write(folder, unset + example + (COMPOSE / "home.env").read_text())
     assert execute(folder, "./up", **machine()).stderr.startswith("error: podman or")

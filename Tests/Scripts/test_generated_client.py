@@ -9,7 +9,7 @@ from api import PASSWORD
 from deployment import deployed
 from programs import TODAY, run
 
-# As Services/Gateway/HTTP/README.md has it.
+# As Shared/Manual/reference/http.md has it.
 CONFIGURATION = (
     "content_type_overrides: {application/vnd.larder.sync: application/octet-stream,"
     " image/jpeg: application/octet-stream}"

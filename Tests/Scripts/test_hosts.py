@@ -53,7 +53,7 @@ def test_no_error_shows_a_part_of_a_password(password, tmp_path):
 
 
 def test_a_restore_with_plain_compose_builds_the_image_first():
-    page = (COMPOSE / "guide/plain-compose.md").read_text()
+    page = (COMPOSE.parent / "Shared/Manual/host/plain-compose.md").read_text()
     [steps] = [block for block in page.split("```") if "backup restore" in block]
     built = SERVICES[re.match(r"\s*docker compose build (\S+)", steps)[1]]
     assert "build" in built and built["image"] == SERVICES["larder"]["image"]

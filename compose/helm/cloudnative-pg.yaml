@@ -1,8 +1,8 @@
 # A Postgres for each zone, whose Secrets are those that values.yaml expects. Larder replicates, so
-# each has one instance, and they keep to different nodes. This needs three nodes; README.md says
+# each has one instance, and they keep to different nodes. This needs three nodes; Shared/Manual/host/kubernetes.md says
 # what to change for fewer.
 #
-# Set CLUSTERS_ROLLOUT_DELAY in the operator's configuration, as README.md shows. Otherwise an
+# Set CLUSTERS_ROLLOUT_DELAY in the operator's configuration, as that page shows. Otherwise an
 # upgrade of the operator restarts all three together, and Larder needs two.
 #
 # smartShutdownTimeout is 0 because Larder keeps its connections open. By default, a stopping

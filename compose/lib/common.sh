@@ -60,7 +60,7 @@ has_data() { has_volume "${PROJECT}_redis" || has_volume "${PROJECT}_$(service_o
 
 refuse_lost_env() {
   [ -n "$(setting LARDER_POSTGRES_PASSWORD)" ] || ! has_data ||
-    die "there is data, but .env lacks its passwords: bring back the .env with which it was made, or see \"A lost .env\" in compose/guide/troubleshooting.md"
+    die "there is data, but .env lacks its passwords: bring back the .env with which it was made, or see \"A lost .env\" in Shared/Manual/host/troubleshooting.md"
 }
 
 # Prints which Redis runs here: single, sentinel, cluster, or nothing.

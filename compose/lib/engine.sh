@@ -37,7 +37,7 @@ ENGINE="${CONTAINER_ENGINE:-$(choose_engine)}"
 need_engine() {
   local said
   is_installed "$ENGINE" || die "${CONTAINER_ENGINE:-podman or docker} is needed; it is not on the PATH.
-Install Docker with Compose (https://docs.docker.com/engine/install/), or see compose/guide/platforms.md"
+Install Docker with Compose (https://docs.docker.com/engine/install/), or see Shared/Manual/host/platforms.md"
   said="$("$ENGINE" ps 2>&1 | warn_if_slow "$ENGINE")" || die "$ENGINE does not answer: $said
 Start it, and see that this user may use it. CONTAINER_ENGINE chooses between docker and podman."
 }

@@ -63,7 +63,7 @@ sentinel_hosts() {
   echo "${MACHINE_SENTINELS// /,}/larder?ca=$TLS_FOLDER/ca.crt&sentinel_password=$(url_encoded "$(setting LARDER_REDIS_SENTINEL_PASSWORD)")"
 }
 
-refuse_on_machines() { [ -z "$MACHINE" ] || die "this is one of several machines: see \"$1\" in compose/guide/machines.md"; } # HEADING
+refuse_on_machines() { [ -z "$MACHINE" ] || die "this is one of several machines: see \"$1\" in Shared/Manual/host/machines.md"; } # HEADING
 
 # Ends the script unless all machines are in order and have founded the ring; with 75 if it is up to others.
 await_machines() {

@@ -24,7 +24,7 @@ tests:
           - exp_labels: {severity: critical, role: gateway}
             exp_annotations:
               summary: No gateway runs
-              runbook_url: compose/monitoring/README.md#larderprogrammissing
+              runbook_url: Shared/Manual/host/monitoring.md#larderprogrammissing
 
   # Of a hundred requests ten fail, and most syncs that are slow take about two seconds.
   - interval: 1m
@@ -47,7 +47,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: 10% of all requests to the gateways fail
-              runbook_url: compose/monitoring/README.md#larderrequestsfail
+              runbook_url: Shared/Manual/host/monitoring.md#larderrequestsfail
       - {alertname: LarderSyncSlow, eval_time: 10m, exp_alerts: []}
       - alertname: LarderSyncSlow
         eval_time: 12m
@@ -55,7 +55,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: One sync in a hundred takes 2.35s or longer
-              runbook_url: compose/monitoring/README.md#lardersyncslow
+              runbook_url: Shared/Manual/host/monitoring.md#lardersyncslow
 
   # One request in a hundred fails, and all are fast.
   - interval: 1m
@@ -86,7 +86,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Shards that nobody serves: 2"
-              runbook_url: compose/monitoring/README.md#lardershardwithoutowner
+              runbook_url: Shared/Manual/host/monitoring.md#lardershardwithoutowner
       - {alertname: LarderShardWithoutOwner, eval_time: 5m, exp_alerts: []}
 
   - interval: 1m
@@ -112,7 +112,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "A shard is damaged: larder ring status names it, and larder shards rebuild repairs it"
-              runbook_url: compose/monitoring/README.md#lardersharddamaged
+              runbook_url: Shared/Manual/host/monitoring.md#lardersharddamaged
       - {alertname: LarderShardDamaged, eval_time: 3m, exp_alerts: []}
       - {alertname: LarderCommitsFail, eval_time: 1m, exp_alerts: []}
       - alertname: LarderCommitsFail
@@ -121,7 +121,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Storage-replicas whose commits Postgres refuses: 1"
-              runbook_url: compose/monitoring/README.md#lardercommitsfail
+              runbook_url: Shared/Manual/host/monitoring.md#lardercommitsfail
       - {alertname: LarderCommitsFail, eval_time: 7m, exp_alerts: []}
       - {alertname: LarderRedisUnusable, eval_time: 1m, exp_alerts: []}
       - alertname: LarderRedisUnusable
@@ -130,7 +130,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Programs that cannot write to Redis: 2"
-              runbook_url: compose/monitoring/README.md#larderredisunusable
+              runbook_url: Shared/Manual/host/monitoring.md#larderredisunusable
       - {alertname: LarderRedisUnusable, eval_time: 4m, exp_alerts: []}
       - {alertname: LarderPostgresOutOfReach, eval_time: 1m, exp_alerts: []}
       - alertname: LarderPostgresOutOfReach
@@ -139,7 +139,7 @@ tests:
           - exp_labels: {severity: warning, part: postgres z1}
             exp_annotations:
               summary: "Storage-replicas that do not reach postgres z1: 1"
-              runbook_url: compose/monitoring/README.md#larderpostgresoutofreach
+              runbook_url: Shared/Manual/host/monitoring.md#larderpostgresoutofreach
       - {alertname: LarderPostgresOutOfReach, eval_time: 4m, exp_alerts: []}
 
   - interval: 1m
@@ -156,7 +156,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: Redis is 95% full
-              runbook_url: compose/monitoring/README.md#larderredisnearlyfull
+              runbook_url: Shared/Manual/host/monitoring.md#larderredisnearlyfull
 
   # A Redis without a limit is never full.
   - interval: 1m
@@ -182,7 +182,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: Some lists have lacked a copy for a quarter of an hour
-              runbook_url: compose/monitoring/README.md#lardercopiesbehind
+              runbook_url: Shared/Manual/host/monitoring.md#lardercopiesbehind
 
   # Shards that are behind count as well.
   - interval: 1m
@@ -198,7 +198,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: Some lists have lacked a copy for a quarter of an hour
-              runbook_url: compose/monitoring/README.md#lardercopiesbehind
+              runbook_url: Shared/Manual/host/monitoring.md#lardercopiesbehind
 
   # It is enough if one router knows of a recent survey.
   - interval: 1m
@@ -215,7 +215,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: Nobody has compared the copies of lists for 6m 5s
-              runbook_url: compose/monitoring/README.md#lardercopiesnotcompared
+              runbook_url: Shared/Manual/host/monitoring.md#lardercopiesnotcompared
 
   - interval: 1m
     input_series:
@@ -233,7 +233,7 @@ tests:
           - exp_labels: {severity: warning, queue: sync}
             exp_annotations:
               summary: "Jobs that wait in the queue sync: 120"
-              runbook_url: compose/monitoring/README.md#larderjobswaiting
+              runbook_url: Shared/Manual/host/monitoring.md#larderjobswaiting
 
   - interval: 1m
     input_series:
@@ -249,7 +249,7 @@ tests:
           - exp_labels: {severity: warning, queue: membership}
             exp_annotations:
               summary: Jobs of the queue membership fail
-              runbook_url: compose/monitoring/README.md#larderjobsfailing
+              runbook_url: Shared/Manual/host/monitoring.md#larderjobsfailing
       - {alertname: LarderJobsFailing, eval_time: 15m, exp_alerts: []}
 
   # A program of Larder starts three times, another once, and something else all the time.
@@ -273,7 +273,7 @@ tests:
           - exp_labels: {severity: warning, job: bridge, instance: "b:9090"}
             exp_annotations:
               summary: bridge at b:9090 starts again and again
-              runbook_url: compose/monitoring/README.md#larderprogramrestarting
+              runbook_url: Shared/Manual/host/monitoring.md#larderprogramrestarting
 
   # One of three machines loses its bridge.
   - interval: 1m
@@ -290,4 +290,4 @@ tests:
           - exp_labels: {severity: critical, job: bridge, instance: "10.0.0.2:9195", machine: 10.0.0.2}
             exp_annotations:
               summary: bridge on 10.0.0.2 does not answer
-              runbook_url: compose/monitoring/README.md#larderinstancedown
+              runbook_url: Shared/Manual/host/monitoring.md#larderinstancedown

@@ -1,4 +1,4 @@
-# Alerts for Larder. README.md beside this file has a paragraph for each: what you see, what it
+# Alerts for Larder. Shared/Manual/host/monitoring.md has a paragraph for each: what you see, what it
 # means, and what to do. alerts-test.yaml shows when each goes off.
 #
 # critical: people notice it, or would at the next failure. warning: look at it today.
@@ -16,7 +16,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No {{ $labels.role }} runs"
-          runbook_url: compose/monitoring/README.md#larderprogrammissing
+          runbook_url: Shared/Manual/host/monitoring.md#larderprogrammissing
 
       - alert: LarderRequestsFail
         expr: |
@@ -26,7 +26,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanizePercentage }} of all requests to the gateways fail"
-          runbook_url: compose/monitoring/README.md#larderrequestsfail
+          runbook_url: Shared/Manual/host/monitoring.md#larderrequestsfail
 
       - alert: LarderShardWithoutOwner
         expr: max(larder_shards_without_owner) > 0
@@ -34,7 +34,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Shards that nobody serves: {{ $value }}"
-          runbook_url: compose/monitoring/README.md#lardershardwithoutowner
+          runbook_url: Shared/Manual/host/monitoring.md#lardershardwithoutowner
 
       - alert: LarderRedisUnusable
         expr: count(larder_parts_missing{part="redis"} == 1)
@@ -42,7 +42,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Programs that cannot write to Redis: {{ $value }}"
-          runbook_url: compose/monitoring/README.md#larderredisunusable
+          runbook_url: Shared/Manual/host/monitoring.md#larderredisunusable
 
       - alert: LarderRedisNearlyFull
         expr: max(larder_redis_memory_bytes) / max(larder_redis_memory_limit_bytes > 0) > 0.9
@@ -50,7 +50,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Redis is {{ $value | humanizePercentage }} full"
-          runbook_url: compose/monitoring/README.md#larderredisnearlyfull
+          runbook_url: Shared/Manual/host/monitoring.md#larderredisnearlyfull
 
       - alert: LarderPostgresOutOfReach
         expr: count by (part) (larder_parts_missing{part=~"postgres .+"} == 1)
@@ -58,7 +58,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Storage-replicas that do not reach {{ $labels.part }}: {{ $value }}"
-          runbook_url: compose/monitoring/README.md#larderpostgresoutofreach
+          runbook_url: Shared/Manual/host/monitoring.md#larderpostgresoutofreach
 
       - alert: LarderCommitsFail
         expr: count(increase(larder_shard_commits_refused_total[5m]) > 0)
@@ -66,7 +66,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Storage-replicas whose commits Postgres refuses: {{ $value }}"
-          runbook_url: compose/monitoring/README.md#lardercommitsfail
+          runbook_url: Shared/Manual/host/monitoring.md#lardercommitsfail
 
       - alert: LarderShardDamaged
         expr: max(larder_shards_damaged) > 0
@@ -74,7 +74,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A shard is damaged: larder ring status names it, and larder shards rebuild repairs it"
-          runbook_url: compose/monitoring/README.md#lardersharddamaged
+          runbook_url: Shared/Manual/host/monitoring.md#lardersharddamaged
 
       - alert: LarderCopiesBehind
         expr: max(larder_ring_documents_behind) > 0 or max(larder_ring_shards_behind) > 0
@@ -82,7 +82,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Some lists have lacked a copy for a quarter of an hour"
-          runbook_url: compose/monitoring/README.md#lardercopiesbehind
+          runbook_url: Shared/Manual/host/monitoring.md#lardercopiesbehind
 
       - alert: LarderCopiesNotCompared
         expr: min(larder_ring_survey_age_seconds) > 60
@@ -90,7 +90,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Nobody has compared the copies of lists for {{ $value | humanizeDuration }}"
-          runbook_url: compose/monitoring/README.md#lardercopiesnotcompared
+          runbook_url: Shared/Manual/host/monitoring.md#lardercopiesnotcompared
 
       - alert: LarderSyncSlow
         expr: |
@@ -100,7 +100,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One sync in a hundred takes {{ $value | humanizeDuration }} or longer"
-          runbook_url: compose/monitoring/README.md#lardersyncslow
+          runbook_url: Shared/Manual/host/monitoring.md#lardersyncslow
 
       - alert: LarderJobsWaiting
         expr: max by (queue) (larder_jobs_waiting) > 100
@@ -108,7 +108,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Jobs that wait in the queue {{ $labels.queue }}: {{ $value }}"
-          runbook_url: compose/monitoring/README.md#larderjobswaiting
+          runbook_url: Shared/Manual/host/monitoring.md#larderjobswaiting
 
       - alert: LarderJobsFailing
         expr: sum by (queue) (increase(larder_jobs_failed_total[10m])) > 0
@@ -116,7 +116,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Jobs of the queue {{ $labels.queue }} fail"
-          runbook_url: compose/monitoring/README.md#larderjobsfailing
+          runbook_url: Shared/Manual/host/monitoring.md#larderjobsfailing
 
       # Other programs have a start time, too.
       - alert: LarderProgramRestarting
@@ -127,7 +127,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} at {{ $labels.instance }} starts again and again"
-          runbook_url: compose/monitoring/README.md#larderprogramrestarting
+          runbook_url: Shared/Manual/host/monitoring.md#larderprogramrestarting
 
       # Only the targets of `compose/machine targets` have this label.
       - alert: LarderInstanceDown
@@ -136,4 +136,4 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.job }} on {{ $labels.machine }} does not answer"
-          runbook_url: compose/monitoring/README.md#larderinstancedown
+          runbook_url: Shared/Manual/host/monitoring.md#larderinstancedown

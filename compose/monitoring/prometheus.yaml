@@ -1,5 +1,5 @@
 # An example for a Prometheus in the network of ../compose.yaml. It finds every container of every
-# program by DNS, and keeps doing so while you add and remove some. README.md says how to start it.
+# program by DNS, and keeps doing so while you add and remove some. Shared/Manual/host/monitoring.md says how to start it.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

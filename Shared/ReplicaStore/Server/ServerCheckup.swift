@@ -64,7 +64,7 @@ extension Administration {
         return CheckAnswer(
             "https", "warning",
             "Passwords travel unencrypted, and the app can be neither installed nor opened offline.",
-            "Put a proxy with a certificate in front: compose/guide/proxy.md")
+            "Put a proxy with a certificate in front: Shared/Manual/host/https.md")
     }
 
     private static func webSocket(_ client: GatewayClient) async -> CheckAnswer {
@@ -80,7 +80,7 @@ extension Administration {
         } catch {
             return CheckAnswer(
                 "websocket", "fault", "\(error)",
-                "Let the proxy pass WebSockets on, or correct LARDER_LIVE_URL: compose/guide/proxy.md"
+                "Let the proxy pass WebSockets on, or correct LARDER_LIVE_URL: Shared/Manual/host/https.md"
             )
         }
     }

@@ -1,4 +1,4 @@
-// Asks the rules about groceries and aisles (Shared/ItemRules/Catalogue.md), and remembers the answers.
+// Asks the rules about groceries and aisles (Shared/Manual/reference/catalogue.md), and remembers the answers.
 import { traitsOf, type Kind } from "../core/kinds";
 import { call, type Wish } from "../core/rules";
 import { createStore } from "../store";
