@@ -1,0 +1,1 @@
+"""The parts of scripts/generate-manual.py: a module for each page, and what they share."""
