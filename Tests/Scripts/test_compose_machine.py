@@ -132,8 +132,13 @@ def test_a_mistaken_setting_is_named_before_anything_is_started(folder, machine,
 
 def test_no_documented_setting_counts_as_a_mistake(folder, machine):
     example = (COMPOSE / ".env.example").read_text().replace("#LARDER_", "LARDER_")
-    table = (COMPOSE.parent / "Shared/Manual/host/configuration.md").read_text().split("\n## ")[1]
-    unset = "".join(f"{name}=\n" for name in re.findall(r"`(LARDER_\w+)`", table))
+    pages = ["Shared/Manual/host/configuration.md", "Shared/Manual/reference/settings.md"]
+    unset = ""
+    for page in pages:
+        section = (COMPOSE.parent / page).read_text().split("\n## Compose\n")[1].split("\n## ")[0]
+        names = re.findall(r"`(LARDER_\w+)`", section)
+        assert names, page
+        unset += "".join(f"{name}=\n" for name in names)
     write(folder, unset + example + (COMPOSE / "home.env").read_text())
     assert execute(folder, "./up", **machine()).stderr.startswith("error: podman or")
 
