@@ -306,7 +306,7 @@ let package = Package(
                     "SocketIO",
                     "SocketServer", "ZeroMQ", logging, metrics, nioCore, nioWebSocket,
                     serviceLifecycle,
-                ], excluding: ["Examples"]),
+                ], excluding: ["Examples", "asyncapi.json"]),
             program("LarderdMain", in: "Larderd", serviceParts + ["Observability"]),
             .systemLibrary(
                 name: "CZlib", path: "Services/Larder/Files/CZlib",
