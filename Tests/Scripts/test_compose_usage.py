@@ -8,7 +8,9 @@ from test_compose_env import execute
 from test_compose_machine import machine as machine
 
 # compose/larder passes --help on to the command line.
-SCRIPTS = "backup build-image down drain grow machine passwords replace-zone restore studio up"
+SCRIPTS = (
+    "backup build-image device down drain grow machine passwords replace-zone restore studio up"
+)
 # It says that a container of every service runs, and records its calls.
 DOCKER = 'echo "$*" >>"$HOME/calls"; [ "$1" != ps ] || echo a-container'
 

@@ -25,7 +25,7 @@ verifyingKeySecret: larder-verifying-key
 # ?sslmode=verify-full&sslrootcert=/authorities/FILE.
 authoritiesSecret: ""
 
-# Variables of all services; see Shared/Manual/host/configuration.md.
+# Variables of all services; see Shared/Manual/reference/settings.md.
 env:
   LARDER_LOG_FORMAT: json
 

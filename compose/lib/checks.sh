@@ -26,7 +26,7 @@ warn_of_unknown() {
   read_env
   for name in "${ENV_NAMES[@]}"; do
     [[ "$name" != LARDER_* ]] || grep -qw -- "$name" ./*.y*ml lib/*.sh passwords || grep -qF -e "\$$name" -e "\${$name" .env ||
-      echo "warning: nothing reads $name in .env; Shared/Manual/host/configuration.md lists the settings" >&2
+      echo "warning: nothing reads $name in .env; Shared/Manual/reference/settings.md lists the settings" >&2
   done
 }
 

@@ -7,7 +7,7 @@ SOURCE="$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")"
 WORK="$(mktemp -d)"
 # Without build-image, so that a test never compiles.
 cp -r "$SOURCE"/compose/{compose.yaml,home.env,.env.example,lib,Containerfile*,caddy,programs,servers} \
-  "$SOURCE"/compose/{backup,up,down,larder,passwords,replace-zone,restore,grow,drain,studio} "$WORK/"
+  "$SOURCE"/compose/{backup,up,down,larder,passwords,replace-zone,restore,grow,drain,studio,device} "$WORK/"
 
 settings() {
   cat <<ENVIRONMENT
