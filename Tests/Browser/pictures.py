@@ -36,7 +36,7 @@ TO_DO = ["Water the plants", "Book the dentist", "Return the library books", "Fi
 
 def test_pictures(stack, open_device):
     anna, ben = (Person.register(stack.url, name, is_unique=True) for name in ("anna", "ben"))
-    groceries = anna.create_list("Groceries")
+    groceries = anna.create_list("Groceries", kind="shopping")
     for name, aisle, rest in GROCERIES:
         anna.add(groceries, name, category=aisle, **rest)
     fill(anna, "Packing for Lisbon", PACKING, done=5)
