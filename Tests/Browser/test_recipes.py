@@ -198,3 +198,14 @@ def test_an_archived_recipe_is_found_and_shopped_for_on_a_new_list(device, perso
     page.get_by_label("Name of the list").fill("Saturday")
     press(device, "Add")
     equals(lambda: "Saturday" in person.lists(), True, "the list has the chosen name")
+
+
+def test_a_recipe_that_is_pasted_as_the_name_of_a_new_one_is_read(device, person):
+    page = device.open("/?show=recipes").page
+    press(device, "New recipe")
+    page.get_by_label("Name of the list").evaluate(PASTE, CAKE)
+    button(page.get_by_role("dialog")).click()
+    equals(lambda: list(person.lists()), ["Lemon cake"], "it has its own name")
+    cake = person.lists()["Lemon cake"]
+    equals(lambda: len(rows(person, cake, "text")), 4, "it has its ingredients")
+    assert person.read(cake)["servings"] == 8

@@ -17,7 +17,7 @@ export type Overlay =
     /** Exports one list, or all lists if none is given. */
     | { kind: "export"; list?: ID }
     /** Imports into the given list. Without one the person chooses. */
-    | { kind: "import"; list?: ID }
+    | { kind: "import"; list?: ID; recipeText?: string }
     /** The only one that also opens before the log-in. */
     | { kind: "guide"; atPassword?: boolean }
     | { kind: "sync" }

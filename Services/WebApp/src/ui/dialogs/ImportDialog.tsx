@@ -31,8 +31,8 @@ import { useSharing } from "./useSharing";
 
 const accepted = ".json,.csv,.tsv,.txt,.md,.markdown,.org,.taskpaper,.xlsx,.zip,.paprikarecipes,.paprikarecipe,.ics,.html,.htm,text/*,application/json";
 
-export function ImportDialog({ model, list }: { model: Model; list?: ID }) {
-    const [source, setSource] = useState<Source>({ content: "", options: {} });
+export function ImportDialog({ model, list, recipeText }: { model: Model; list?: ID; recipeText?: string }) {
+    const [source, setSource] = useState<Source>({ content: recipeText ?? "", options: recipeText ? { kind: "recipe" } : {} });
     const [name, setName] = useState("");
     const [into, setInto] = useState<string>(list ?? "");
     const [skipsKept, setSkipsKept] = useState(true);

@@ -1,7 +1,7 @@
 // The dialogs that ask for a list's name: to create, copy or rename a list, and to save or use a
 // template.
 import { useState } from "react";
-import type { ReactNode } from "react";
+import type { ClipboardEvent, ReactNode } from "react";
 import { t } from "../../i18n/i18n";
 import type { ID, Kind, Model } from "../../model/types";
 import { KindChoice } from "../kinds/KindDialog";
@@ -28,6 +28,7 @@ interface NameDialogProps {
     /** Shown instead of the name, if none is needed. */
     instead?: ReactNode;
     children?: ReactNode;
+    onPaste?: (event: ClipboardEvent) => void;
     /**
      * Returns the id of a new list, which is then opened; true if there is none to open; false or
      * undefined if the command failed.
@@ -36,7 +37,7 @@ interface NameDialogProps {
 }
 
 function NameDialog({ title, name: initial, action, before, instead, children, onName, ...rest }: NameDialogProps) {
-    const { placeholder = t("create.example") } = rest;
+    const { placeholder = t("create.example"), onPaste } = rest;
     const [name, setName] = useState(initial);
     const [error, setError] = useState<string | null>(null);
     const submit = async () => {
@@ -54,13 +55,21 @@ function NameDialog({ title, name: initial, action, before, instead, children, o
                 {before}
                 {instead || (
                     <Field label={t("create.name")} placeholder={placeholder} value={name} error={error} maxLength={nameCharactersMax}
-                        autoComplete="off" data-autofocus onFocus={(event) => event.target.select()}
+                        autoComplete="off" data-autofocus onPaste={onPaste} onFocus={(event) => event.target.select()}
                         onChange={(event) => { setName(event.target.value); setError(null); }} />
                 )}
                 {children}
             </div>
         </Dialog>
     );
+}
+
+/** Several lines are a recipe, and not its name. */
+function importWholeRecipe(event: ClipboardEvent): void {
+    const text = event.clipboardData.getData("text/plain").trim();
+    if (!/[\r\n]/.test(text)) return;
+    event.preventDefault();
+    showOverlay({ kind: "import", recipeText: text });
 }
 
 export function CreateDialog({ model, template: initial, isRecipe }: { model: Model; template: boolean; isRecipe?: boolean }) {
@@ -75,7 +84,7 @@ export function CreateDialog({ model, template: initial, isRecipe }: { model: Mo
     };
     return (
         <NameDialog title={t(template ? "create.template" : isRecipe ? "create.recipe" : "create.title")} name="" action={t("create.action")}
-            placeholder={isRecipe ? "" : undefined} onName={create}>
+            placeholder={isRecipe ? "" : undefined} onPaste={isRecipe ? importWholeRecipe : undefined} onName={create}>
             {!from && !isRecipe && <KindChoice value={kind} onChange={setKind} />}
             {templates.length > 0 && !isRecipe && (
                 <Select label={t("create.from")} value={from} onChange={setFrom}

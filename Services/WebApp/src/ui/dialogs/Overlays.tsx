@@ -39,7 +39,8 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "photo": return <PhotoDialog photos={model} photo={shown.photo} name={shown.name} />;
     case "transfer": return <WithAllLists model={model}><TransferDialog model={model} {...shown} /></WithAllLists>;
     case "export": return <WithAllLists model={model}><ExportDialog model={model} list={shown.list} /></WithAllLists>;
-    case "import": return <WithAllLists model={model}><ImportDialog model={model} list={shown.list} /></WithAllLists>;
+    case "import":
+        return <WithAllLists model={model}><ImportDialog model={model} list={shown.list} recipeText={shown.recipeText} /></WithAllLists>;
     case "sync": return <SyncDialog model={model} accounts={accounts} />;
     case "logout": return <LogOutDialog model={model} accounts={accounts} />;
     case "keys": return <KeysDialog />;
