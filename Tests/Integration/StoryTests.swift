@@ -160,6 +160,7 @@ extension Integration {
                     changes.split(separator: "\n").last { $0.contains("a rare cheese") })
                 let trace = try #require(line.split(separator: " ").last)
                 let way = try await stack.larder("tail", "--past", "--trace", String(trace)).output
+                #expect(try await stack.larder("tail", "--past", "--trace", "zz").status == 2)
                 let steps = way.split(separator: "\n")
                 for step in ["write: 1 operation", "apply: 1 operation", "applied: committed"] {
                     #expect(way.contains(step), "\(way)")

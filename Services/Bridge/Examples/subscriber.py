@@ -57,6 +57,10 @@ def by_socketio(url: str) -> None:
                 def _trigger_event(self, *event: Any, **_: Any) -> Any:
                     return super()._trigger_event(*event)
 
+                # Otherwise the thread that reads the events would wait for its own end.
+                def disconnect(self, **options: Any) -> Any:
+                    return super().disconnect(**{**options, "abort": True})
+
             return Engine
 
     events: queue.Queue[tuple[str, Any]] = queue.Queue()

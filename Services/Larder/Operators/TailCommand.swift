@@ -15,8 +15,13 @@ struct TailCommand: AsyncParsableCommand {
     @Option(help: "Only streams whose name begins so: larder:changes.") var stream = ""
     @Flag(help: "What is there already, instead of what comes.") var past = false
 
+    func validate() throws {
+        guard let trace, TraceID(argument: trace) == nil else { return }
+        throw ValidationError("--trace takes an id of 16 or 32 hex digits, or a traceparent.")
+    }
+
     func run() async throws {
-        let id = trace.map { TraceID(argument: $0)?.hex ?? $0 }
+        let id = trace.flatMap { TraceID(argument: $0)?.hex }
         let filter = TailFilter(trace: id, document: document)
         let (stream, past) = (stream, past)
         try await redis.withRedis { client in

@@ -51,7 +51,9 @@ function Comparison() {
                 <Silent shards={census.silent} />
                 {census.identical < census.documents
                     ? <Notice icon="alert" kind="warning">Copies differ in {number(census.documents - census.identical)} of {counted(census.documents, "document")}.</Notice>
-                    : <Notice icon="check">The copies of {counted(census.documents, "document")} are the same.</Notice>}
+                    : <Notice icon="check">
+                        The copies of {counted(census.documents, "document")} are the same{census.silent.length > 0 && " on the shards that answered"}.
+                    </Notice>}
                 <ul>{census.examples.map((example) => <li key={example}><DocumentLink id={example.split(":")[0]} whole /></li>)}</ul>
             </>}
         </Panel>
