@@ -4,14 +4,14 @@
 scripts/generate-manual.py            writes the pages in Shared/Manual/reference
 scripts/generate-manual.py --check    fails if a page is outdated; the suite Manual does this
 
-What the code does not describe is described in scripts/manual/descriptions.toml.
+What the code does not describe is described in scripts/references/descriptions.toml.
 """
 
 import argparse
 import sys
 
-from manual import references
-from manual.sources import ManualError
+from references import references
+from references.sources import ManualError
 
 
 def main() -> None:

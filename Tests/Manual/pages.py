@@ -123,7 +123,7 @@ class Tree:
         if path.startswith("/") or "$" in path:
             return []
         # The links in the generator are relative to the pages that it writes.
-        is_generator = name.startswith("scripts/manual/")
+        is_generator = name.startswith("scripts/references/")
         folders = ["", f"{MANUAL}/reference" if is_generator else posixpath.dirname(name), MANUAL]
         return [posixpath.normpath(posixpath.join(folder, path)) for folder in folders]
 

@@ -4,8 +4,8 @@ import os
 import subprocess
 
 import pytest
-from manual import commands, metrics, programs, references, settings, sources
-from manual.sources import ManualError
+from references import commands, metrics, programs, references, settings, sources
+from references.sources import ManualError
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-DESCRIPTIONS = "scripts/manual/descriptions.toml"
+DESCRIPTIONS = "scripts/references/descriptions.toml"
 
 
 class ManualError(Exception):
