@@ -94,6 +94,12 @@ struct RecipeLayoutTests {
         #expect(notices(opening + "\n## Method\nFry.") == [notice])
     }
 
+    @Test("A text of more than 1,000 lines is a list")
+    func longText() {
+        let text = "# Stock\n## Ingredients\n" + (1...1_000).map { "- \($0) g salt\n" }.joined()
+        #expect(read(Array(text.utf8), "a.md").lists.map(\.settings.kind) == [.unspecified])
+    }
+
     @Test("A plain recipe has no notice")
     func plain() {
         #expect(
