@@ -173,10 +173,12 @@ def test_a_misread_recipe_is_corrected_before_it_is_imported(device, person):
     dialog.get_by_label("Servings that it is written for").fill("6")
     dialog.get_by_role("checkbox", name="1 whisk").uncheck()
     dialog.get_by_role("checkbox", name="2 tbsp cocoa").check()
+    dialog.locator("textarea").fill(text.replace("200", "250"))
+    expect(dialog.get_by_role("checkbox", name="250 g sugar")).to_be_checked()
     button(dialog).click()
     equals(lambda: list(person.lists()), ["Fudge"], "it is imported")
     fudge = person.lists()["Fudge"]
-    equals(lambda: rows(person, fudge, "text"), [("200 g sugar",), ("2 tbsp cocoa",)], "lines move")
+    equals(lambda: rows(person, fudge, "text"), [("250 g sugar",), ("2 tbsp cocoa",)], "lines move")
     stored = person.read(fudge)
     assert (stored["servings"], stored["note"]) == (6, "1 whisk\nBoil it.")
 

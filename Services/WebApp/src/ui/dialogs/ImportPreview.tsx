@@ -26,7 +26,7 @@ export function ImportPreview({ lists }: { lists: readonly ListDraft[] }) {
                     {items(list, 3)}
                 </>} />
             )}
-            {lists.length === 1 && lists[0].note && <><h3>{t("recipe.method")}</h3><Note text={lists[0].note} /></>}
+            {lists.length === 1 && lists[0].note && <><h4>{t("recipe.method")}</h4><Note text={lists[0].note} /></>}
         </section>
     );
 }

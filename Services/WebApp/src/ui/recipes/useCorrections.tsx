@@ -9,13 +9,16 @@ import { Checkbox } from "../kit";
 import { formatSaid } from "../list/rows/format";
 import { ServingsField } from "./ServingsField";
 
-interface Corrections<Read> {
-    /** The reading that they belong to. Another one begins without any. */
-    read?: Read;
-    /** Places of ingredients that go to the method, and of lines of the method that become ingredients. */
-    toMethod: readonly number[];
-    toIngredients: readonly number[];
-    servings?: number | null;
+/** A line is known by its words, so that its correction outlasts an edit of the rest of the text. */
+interface Line {
+    text: string;
+    key: string;
+}
+
+/** A person's number of servings holds while the text says the same name and servings. */
+interface Servings {
+    reading: string;
+    count: number | null;
 }
 
 function lineOf(draft: Draft): string {
@@ -28,45 +31,47 @@ function ingredientOf(line: string): Draft {
     return draft ?? { name: line };
 }
 
-const toggled = (places: readonly number[], place: number): number[] =>
-    places.includes(place) ? places.filter((other) => other !== place) : [...places, place];
+function keyed(texts: readonly string[], part: string): Line[] {
+    const counts = new Map<string, number>();
+    return texts.map((text) => {
+        counts.set(text, (counts.get(text) ?? 0) + 1);
+        return { text, key: `${part} ${counts.get(text)} ${text}` };
+    });
+}
 
 /** `recipe` is `read` itself until something is corrected. */
 export function useCorrections<Read extends Recipe>(read: Read | undefined): { recipe: Read | undefined; fields: ReactElement | null } {
-    const none: Corrections<Read> = { toMethod: [], toIngredients: [] };
-    const [stored, setStored] = useState(none);
+    const [movedKeys, setMovedKeys] = useState<readonly string[]>([]);
+    const [chosen, setChosen] = useState<Servings>();
     const [isOpen, setOpen] = useState(false);
     if (!read) return { recipe: read, fields: null };
 
-    const isCorrected = stored.read === read;
-    const corrections = isCorrected ? stored : none;
-    const { toMethod, toIngredients, servings = read.servings } = corrections;
-    const correct = (change: Partial<Corrections<Read>>): void => setStored({ ...corrections, ...change, read });
-    const method = read.note?.split("\n") ?? [];
+    const reading = `${read.servings} ${read.name}`;
+    const servings = chosen?.reading === reading ? chosen.count : read.servings;
+    const ingredients = keyed(read.items.map(lineOf), "ingredient");
+    const method = keyed(read.note?.split("\n") ?? [], "method");
+    const isMoved = ({ key }: Line): boolean => movedKeys.includes(key);
+    const move = (line: Line): void => setMovedKeys(isMoved(line) ? movedKeys.filter((key) => key !== line.key) : [...movedKeys, line.key]);
+    const isCorrected = servings !== read.servings || [...ingredients, ...method].some(isMoved);
     const items = [
-        ...read.items.filter((_, place) => !toMethod.includes(place)),
-        ...method.filter((_, place) => toIngredients.includes(place)).map(ingredientOf),
+        ...read.items.filter((_, place) => !isMoved(ingredients[place])),
+        ...method.filter(isMoved).map(({ text }) => ingredientOf(text)),
     ];
-    const note = [
-        ...read.items.filter((_, place) => toMethod.includes(place)).map(lineOf),
-        ...method.filter((_, place) => !toIngredients.includes(place)),
-    ].join("\n").trim();
+    const note = [...ingredients.filter(isMoved), ...method.filter((line) => !isMoved(line))].map(({ text }) => text).join("\n").trim();
 
     const fields = (
         <details className="recipe-corrections" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
             <summary>{t("recipe.correct")}</summary>
             {isOpen && (
                 <div className="stack">
-                    <ServingsField label={t("recipe.writtenFor")} value={servings} onChange={(count) => correct({ servings: count })} />
+                    <ServingsField label={t("recipe.writtenFor")} value={servings} onChange={(count) => setChosen({ reading, count })} />
                     <fieldset className="field">
                         <legend>{t("recipe.correctLines")}</legend>
-                        {read.items.map((draft, place) => (
-                            <Checkbox key={place} label={lineOf(draft)} checked={!toMethod.includes(place)}
-                                onChange={() => correct({ toMethod: toggled(toMethod, place) })} />
+                        {ingredients.map((line) => (
+                            <Checkbox key={line.key} label={line.text} checked={!isMoved(line)} onChange={() => move(line)} />
                         ))}
-                        {method.map((line, place) => line.trim() && (
-                            <Checkbox key={place} label={line} checked={toIngredients.includes(place)}
-                                onChange={() => correct({ toIngredients: toggled(toIngredients, place) })} />
+                        {method.filter(({ text }) => text.trim()).map((line) => (
+                            <Checkbox key={line.key} label={line.text} checked={isMoved(line)} onChange={() => move(line)} />
                         ))}
                     </fieldset>
                 </div>
