@@ -142,12 +142,16 @@ struct TakeCommand: AsyncParsableCommand {
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String
     @Argument(help: "How many.") var count: Int64 = 1
+    @Option(
+        help:
+            "Which amount of an item such as “2 kg + 6 apples”: kg, or pcs. Without it, the first.")
+    var unit: String?
 
     func run() async throws {
         let copy = try await options.open(pulling: .named([list]))
-        let (item, count) = (item, count)
-        let (list, before) = try await copy.edit(list) { writer, list in
-            let row = try writer.rows(named: [item], in: list)[0]
+        let count = count
+        let (list, before) = try await copy.edit(list) { [item, unit] writer, list in
+            let row = try Self.part(of: writer.rows(named: [item], in: list)[0], in: unit)
             let taken = row.counted?.count(taking: count) ?? count
             try writer.run(.take([ShownRow(row)], count: taken, .onlyCounts), on: list)
             return row
@@ -166,7 +170,23 @@ struct TakeCommand: AsyncParsableCommand {
             "\(count < 0 ? "put back" : "took") \(taken.magnitude) of \(before.name.string)"
             + (left.map { ", \($0) left" } ?? "")
             + (row?.counted?.unit.map { " (counted in \($0))" } ?? "")
-        try await copy.finish(list, items: [before.id], [words])
+        let hint = "It is \(before.words.string). To take from another amount, give --unit."
+        let lines = before.amounts.count > 1 ? [words, hint] : [words]
+        try await copy.finish(list, items: [before.id], lines)
+    }
+
+    private static func part(of row: ItemRow, in unit: String?) throws -> ItemRow {
+        guard let unit else { return row }
+        let wanted = ItemUnit(stored: Text(unit))
+        let wishes = row.wishes.filter { wish in
+            let own = ItemUnit(stored: Text(wish.draft.unit ?? ""))
+            return wish.draft.target != nil && own.counts(as: wanted)
+        }
+        guard let part = ItemRow(seen: wishes) else {
+            throw DeviceError.refused(
+                "unknown_unit", "\(row.words.string) has no amount in \(unit).")
+        }
+        return part
     }
 }
 

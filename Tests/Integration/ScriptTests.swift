@@ -107,6 +107,16 @@ extension Integration {
                     "edit", "Party", "rice", "--target", "3", as: "ana")
                 #expect(set.output.hasPrefix("changed rice to 3 g rice\n"))
 
+                try await stack.patiently("add", "Party", "2 kg pears", "6 pears", as: "ana")
+                let pears = try await stack.patiently(
+                    "take", "Party", "pears", "2", "--unit", "pcs", as: "ana")
+                #expect(pears.output.hasPrefix("took 2 of pears, 4 left\n"), "\(pears)")
+                let shown = try await stack.patiently("show", "Party", as: "ana").output
+                #expect(shown.contains("2 kg + 6 pears (2 taken)"), "\(shown)")
+                let litres = try await stack.patiently(
+                    "take", "Party", "pears", "--unit", "l", as: "ana")
+                #expect(litres.status == 1, "\(litres)")
+
                 try await stack.patiently("trash", "Shop", as: "ana")
                 let warned = try await stack.patiently("add", "Shop", "jam", as: "bob")
                 #expect(warned.status == 0 && warned.errors.contains("in the trash"), "\(warned)")
