@@ -12,6 +12,7 @@ extension FileReader {
         var list = FileList(name: recipe.name?.string)
         list.settings = recipe.settings
         list.picture = picture
+        for part in recipe.missingParts { notice(.partLeftOut, part) }
         for draft in recipe.ingredients {
             list.wishes.append(try wish(draft, row: nil))
             if Recipe.hasUnreadAmount(draft) { notice(.ingredientInDoubt, Text(draft.name)) }

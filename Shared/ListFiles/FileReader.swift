@@ -215,10 +215,3 @@ package struct FileReader: Sendable {
         return Wish(draft)
     }
 }
-
-extension ItemDraft {
-    mutating func add(note more: Text) {
-        if note == nil { note = "" } else { note?.append("\n") }
-        note?.append(more.string)
-    }
-}

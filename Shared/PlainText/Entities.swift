@@ -3,12 +3,12 @@ extension Text {
         ("amp", "&"), ("lt", "<"), ("gt", ">"), ("quot", "\""), ("apos", "'"),
         ("nbsp", " "), ("frac12", "½"), ("frac14", "¼"), ("frac34", "¾"), ("deg", "°"),
         ("rsquo", "’"), ("szlig", "ß"), ("ndash", "–"), ("frac13", "⅓"), ("frac23", "⅔"),
-        ("frac18", "⅛"),
+        ("frac18", "⅛"), ("oelig", "œ"),
     ]
     /// “&eacute;” is “e” with a combining accent.
     private static let accents: [(Text, Unicode.Scalar)] = [
         ("grave", "\u{300}"), ("acute", "\u{301}"), ("circ", "\u{302}"), ("tilde", "\u{303}"),
-        ("uml", "\u{308}"), ("cedil", "\u{327}"),
+        ("uml", "\u{308}"), ("cedil", "\u{327}"), ("ring", "\u{30A}"), ("caron", "\u{30C}"),
     ]
 
     /// With the characters that XML, or a recipe in HTML, writes as references.

@@ -92,6 +92,7 @@ struct RecipeTests {
         arguments: [
             ("1 kg 500 flour", "3 kg"), ("1 kg 250 g flour", "2.5 kg"), ("1.000 g flour", "2 kg"),
             ("1 000 g flour", "2 kg"), ("1.125 kg flour", "2.25 kg"), ("1 lb 2 oz flour", "36 oz"),
+            ("1 lb and 2 oz flour", "36 oz"), ("217.75 g flour", "436 g"),
         ])
     func compound(line: String, doubled: String) {
         let bread = recipe("Serves 4\n" + line)

@@ -72,6 +72,7 @@ struct TypingTests {
             ("⅓ de xícara de arroz", "⅓ xícara | arroz"),
             ("٢ ملعقة كبيرة سكر", "2 ملعقة كبيرة | سكر"),
             ("1 can opener", "1 | can opener"), ("2 cup holders", "2 | cup holders"),
+            ("25g cake flour", "25 g | cake flour"), ("2 cups bone broth", "2 cups | bone broth"),
             ("flour 1½ cups", "1½ cups | flour"), ("0.3 cups rice", "0.3 cup | rice"),
             ("300 ml pot cream", "300 ml | pot cream"), ("tea bags 250 g", "250 g | tea bags"),
             ("50 ml oil for the pan", "50 ml | oil for the pan"),

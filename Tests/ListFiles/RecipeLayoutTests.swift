@@ -32,6 +32,18 @@ struct RecipeLayoutTests {
             "Soup\nYield: one pot, 4 servings\nIngredients: 2 leeks, 1 tbsp oil",
             "# Soup\n## Ingredients\nFor four glasses (1 l)\n<table><tr>\n<td>\n- 2 leeks\n-\n- 1 tbsp oil</td>",
             "# Soup\n[Source](https://soup.example)\n\n16 pieces (4 people)\n\n- 2 leeks\n- 1 tbsp oil",
+            "---\ntitle: Soup\namount: 4 bowls\ningredients:\n  - leeks: 2\n  - oil: 1 tbsp\n---",
+            "---\ntitle: Soup\nserves: 4\ningredients:\n  - { id: 7, name: leeks, amount: 2 }\n  - [\"oil\", 1, \"tbsp\"]\n---",
+            "# Soup\nServes 4\n<table>\n<tr>\n<td>2</td>\n<td>leeks</td>\n</tr>\n<tr><td>1 tbsp</td><td>oil</td></tr>",
+            "# Soup\n!!! note \"Ingredients for 4 people\"\n    * 2 leeks[^1]\n    * 1 tbsp oil\n\n## Our equipment\n- 1 pot\n## Method",
+            "~ Soup ~\nA light meal for four.\n\n>> Ingredients\n🥬 2 leeks\n🫒 1 tbsp oil",
+            "How good it is on a cold day, with a little bread and butter beside it.\n\nSoup\n\nServes 4\nIngredients: - 2 leeks\n- 1 tbsp oil",
+            "# Page 12\n## Soup\nServes 4\n## Ingredients\n* Vegetables\n  - 2 leeks\n  - 1 tbsp oil\nCOOKING INSTRUCTIONS",
+            "+++\ntitle = \"Soup\"\nservings = 4\ningredients = [\n  \"2 leeks\",\n  \"1 tbsp oil\",\n]\n+++",
+            "---\n{\"title\": \"Soup\", \"ingredients\": [{\"title\": \"For 4 bowls\", \"list\": [\"2 leeks\", \"1 tbsp oil\"]}]}\n---",
+            "---\ntitle: Soup\nsize: one pot (4 people)\n---\n> [!tip]\n\n[Ingredients]\n2;;leeks\n1;tbsp;oil",
+            "# Soup\nServes 4\n## Ingredients\n- 2 leeks\n### Assembly\n- 1 tbsp oil\n## Method",
+            "# Soup\nServes 4\n\n- 2 leeks\n- 1 tbsp oil\n## Equipment\n- a pot\n\n---",
         ])
     func layouts(opening: String) throws {
         let soup = try recipe(opening + "\n\n1. Fry the leeks.\n2. Simmer for 20 minutes.")
@@ -69,10 +81,25 @@ struct RecipeLayoutTests {
     }
 
     @Test(
+        "The servings are told from the other numbers of their line",
+        arguments: [
+            ("Cook time 15 minutes, makes 6-8 servings.", 6), ("Serves: 5 dozen cookies", 60),
+            ("**3 trays** / **90 cookies**", 90), ("For 2 trays (4 pizzas)", 4),
+            ("Prep 140 min Yield 20 servings", 20), ("4 servings / 12 pieces", 4),
+            ("Ingredients for one person", 1),
+        ] as [(String, Int64)])
+    func servings(line: String, expected: Int64) throws {
+        let cake = try recipe("# Cake\n\(line)\n- 200 g flour\n- 2 eggs\n## Method\nBake.")
+        #expect(cake.settings.servings == expected)
+        #expect(cake.drafts.count == 2)
+    }
+
+    @Test(
         "A tray, a size or a time is no number of servings",
         arguments: [
             "**1 tray**", "Ingredients (for about 22×30 cm)",
-            "Rest it for 20 minutes before serving.",
+            "Rest it for 20 minutes before serving.", "Yields 2 baking sheets",
+            "Makes a 9\" pie", "Heat the oven to 400ºF", "Portion out 35 grams at a time.",
         ])
     func noServings(line: String) throws {
         let cake = try recipe("# Cake\n\(line)\n- 200 g flour\n- 2 eggs\n## Method\nBake.")
@@ -113,12 +140,36 @@ struct RecipeLayoutTests {
         #expect(try recipe(text).drafts.map(\.name) == ["rice", "honey", "salt"])
     }
 
-    @Test("A saved page may have headings among its ingredients, and zeros in its text")
-    func page() throws {
-        let json = #"{"name": "Pie", "recipeIngredient": ["For the crust:", "200 g flour"]}"#
-        let html = "<html>\0\0<script type=\"application/ld+json\">\(json)</script>"
-        let pie = try recipe(html, named: "pie.html")
-        #expect(pie.drafts.map(said) == ["200 g flour"])
-        #expect(pie.drafts.map(\.category) == ["For the crust"])
+    @Test("A remark that is indented below an ingredient is its note")
+    func indentedRemark() throws {
+        let text =
+            "# Pie\n## Ingredients\n- 200 g butter\n  - must be really cold, or it will not work\n- 1 egg"
+        let pie = try recipe(text)
+        #expect(pie.drafts.map(said) == ["200 g butter", "1 egg"])
+        #expect(pie.drafts[0].note == "must be really cold, or it will not work")
+    }
+
+    @Test("Ingredients may share a line, and a bracket may go on in the next")
+    func sharedLines() throws {
+        let text =
+            "# Pie\n## Ingredients\nflour 250 g, milk 1 l, sugar 20 g\n1 egg (large,\nor two small)"
+        let expected = ["250 g flour", "1 l milk", "20 g sugar", "1 egg (large, or two small)"]
+        #expect(try recipe(text).drafts.map(said) == expected)
+    }
+
+    @Test("A step that begins with “cook” and has a time is a step")
+    func stepWithTime() throws {
+        let step = "cook the sausage in a skillet, add the onions, and stew for 15 minutes."
+        #expect(try recipe("- 1 lb sausage\n- 2 cups onions\n\n" + step).settings.note == step)
+    }
+
+    @Test(
+        "Ingredients that stand twice get a notice",
+        arguments: [
+            "- butter\n- 2 tbsp butter",
+            String(repeating: "- 1 egg\n- 1 leek\n- 1 onion\n", count: 2),
+        ])
+    func repeated(lines: String) {
+        #expect(notices("# Pie\n## Ingredients\n" + lines) == ["ingredient_in_doubt"])
     }
 }

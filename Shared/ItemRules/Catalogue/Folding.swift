@@ -59,7 +59,7 @@ package enum Folding {
         return words
     }
 
-    private static func isLetter(_ scalar: Unicode.Scalar) -> Bool {
+    static func isLetter(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0x2600...0x2BFF, 0x3000...0x303F, 0xFFFD, 0x1F000...0x1FFFF: false
         default: scalar.isLetter

@@ -1,4 +1,5 @@
 package import ListCRDT
+package import PlainText
 
 /// What an item's entry holds, apart from its position.
 ///
@@ -170,4 +171,11 @@ package struct ItemDraft: Hashable, Sendable {
     package static func == (left: Self, right: Self) -> Bool { left.box.values == right.box.values }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(box.values) }
+}
+
+extension ItemDraft {
+    package mutating func add(note more: Text) {
+        if note == nil { note = "" } else { note?.append("\n") }
+        note?.append(more.string)
+    }
 }

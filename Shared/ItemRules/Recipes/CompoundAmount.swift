@@ -8,9 +8,11 @@ enum CompoundAmount {
     /// The line with one number and one unit, or the line itself if it has no such amount.
     static func resolved(in line: ItemDraft) -> ItemDraft {
         let (name, amount) = line.said
-        let words = [amount?.words ?? "", name].phrase
+        let words = AmountSpelling.withoutRoughly([amount?.words ?? "", name].phrase)
         return Language.typing(in: Language.named(line.language.words) ?? .typist) {
-            guard let plain = withTwoUnits(words) ?? withSum(words) ?? withThreeDigits(words),
+            guard
+                let plain = withTwoUnits(words) ?? withSum(words) ?? withThreeDigits(words)
+                    ?? withWholeGrams(words),
                 let typed = TypedItem(plain), typed.isStorable
             else { return line }
             var draft = line
@@ -23,7 +25,9 @@ enum CompoundAmount {
     private static func withTwoUnits(_ text: Text) -> Text? {
         guard let first = TypedNumber(text), first.isCount,
             let (coarse, afterUnit) = ItemUnit.first(in: first.rest.trimmed),
-            let second = TypedNumber(afterUnit.trimmed), second.low == second.high
+            let second = TypedNumber(
+                TypedNumber.and.dropping(from: afterUnit.trimmed) ?? afterUnit.trimmed),
+            second.low == second.high
         else { return nil }
         let named = ItemUnit.first(in: second.rest.trimmed)
         let isThousandths = ["kg", "l"].contains(coarse.one) && second.low >= 100 * Amount.parts
@@ -40,8 +44,9 @@ enum CompoundAmount {
     private static func withSum(_ text: Text) -> Text? {
         guard let first = TypedNumber(text), first.low == first.high,
             let (coarse, afterUnit) = ItemUnit.first(in: first.rest.trimmed),
-            let (sign, rest) = afterUnit.trimmed.cut(at: " "), sign == "+" || sign == "plus",
-            let second = TypedNumber(rest), second.low == second.high,
+            let rest = afterUnit.trimmed.after(any: ["+", "plus ", "and "])?.trimmed,
+            let second = TypedNumber(AmountSpelling.withoutRoughly(rest)),
+            second.low == second.high,
             let (fine, name) = ItemUnit.first(in: second.rest.trimmed), coarse.factor == 1,
             fine.factor == 1
         else { return nil }
@@ -52,6 +57,14 @@ enum CompoundAmount {
         }
         let sum = first.low.times(size / fine.size).plus(second.low)
         return Amount(low: sum, high: sum, unit: fine.many).words + name
+    }
+
+    /// “217.75 g” has too many milligrams for an item, and is rounded up.
+    private static func withWholeGrams(_ text: Text) -> Text? {
+        guard let number = TypedNumber(text), !number.isCount, number.low >= 100 * Amount.parts,
+            let (unit, name) = ItemUnit.first(in: number.rest.trimmed), unit.one == "g"
+        else { return nil }
+        return Amount(number, unit).roundedUp(to: Amount.parts).words + name
     }
 
     /// Before grams and millilitres, three digits are thousands. Before kilograms and litres, they are decimals.
@@ -65,8 +78,9 @@ enum CompoundAmount {
         guard trailing.count == 3, let (unit, name) = ItemUnit.first(in: after.trimmed) else {
             return nil
         }
-        // “2 400 g cans” are two cans.
-        if rest.first == " ", leading != "1" && trailing != "000" { return nil }
+        // “2 400 g cans” are two cans, and “1 400g lentils” is one.
+        let mayBeCount = leading != "1" || after.first != " "
+        if rest.first == " ", mayBeCount, trailing != "000" { return nil }
         if ItemUnit.first(in: name.trimmed)?.unit.kind == .package { return nil }
         switch unit.one {
         case "g", "kg": return leading + trailing + " g" + name

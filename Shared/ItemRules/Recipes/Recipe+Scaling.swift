@@ -5,7 +5,7 @@ internal import PlainText
 extension Recipe {
     private static let fruitParts = WordList("recipes.fruitParts")
     private static let besideFruitParts = WordList("recipes.besideFruitParts")
-    private static let conjunctions = WordList("recipes.conjunctions")
+    static let conjunctions = WordList("recipes.conjunctions")
     private static let half = WordList("recipes.half")
     private static let perPerson = WordList(folding: "recipes.perPerson")
     static let one = WordList("recipes.one")
@@ -127,7 +127,8 @@ extension Recipe {
     private static func fruit(in line: ItemDraft) -> (part: Text, fruit: ItemDraft)? {
         guard line.said.amount == nil else { return nil }
         return Language.typing(in: Language.named(line.language.words) ?? .typist) {
-            let words = Text(line.name).words
+            let words = Text(line.name).replacing("’1", with: "'1").replacing("d'1", with: "de 1")
+                .words
             var part = Array(
                 words.prefix { word in
                     let bare = word.before(",") ?? word
@@ -137,12 +138,14 @@ extension Recipe {
             if part.last.map(one.has) == true { part.removeLast() }
             var rest = Array(words.dropFirst(part.count))
             guard part.contains(where: fruitParts.has), rest.count > 1 else { return nil }
-            if one.has(rest[0]) {
+            if half.has(rest[0]) {
+                rest[0] = "½"
+            } else if one.has(rest[0]) {
                 let (next, afterHyphen) = rest[1].cut(at: "-") ?? (rest[1], "")
                 rest[0] = half.has(next) ? "½" : "1"
                 if half.has(next) { rest[1] = afterHyphen }
             }
-            let fruit = ItemDraft(line: rest.filter { !$0.isEmpty }.phrase)
+            let fruit = ingredient(withPlainAmount: rest.phrase)
             return fruit.said.amount?.unit.isEmpty == true ? (part.phrase, fruit) : nil
         }
     }

@@ -9,6 +9,8 @@ package struct Recipe: Sendable {
     package var servings: Int64?
     package private(set) var method: [Text] = []
     package var ingredients: [ItemDraft] = []
+    /// The ids of steps or ingredients to which a page only refers.
+    package internal(set) var missingParts: [Text] = []
 
     package init(name: Text?) { self.name = name }
 

@@ -11,14 +11,20 @@ enum ItemWords {
 
     private static let compounds = WordList("amounts.namesAfterUnit")
 
+    private static let measuredGroceries = WordList("amounts.groceriesAfterUnit")
+
     /// Whether the unit with which the text begins is part of a name: “cup holders”.
-    static func isCompound(_ text: Text) -> Bool {
-        let words = text.words
-        return words.count > 1 && compounds.has(words[1])
+    static func isCompound(_ text: Text) -> Bool { endsCompound(text.cut(at: " ")?.tail ?? "") }
+
+    private static func endsCompound(_ text: Text) -> Bool {
+        let words = Array(text.split(",")[0].words.prefix(2))
+        return compounds.has(text.words.first ?? "") && !measuredGroceries.has(words.phrase)
     }
 
-    /// A word before one of these is no unit.
-    static func endsUnit(_ word: Text) -> Bool { compounds.has(word) || sums.has(word) }
+    /// A word before such a text is no unit.
+    static func endsUnit(_ text: Text) -> Bool {
+        endsCompound(text) || sums.has(text.words.first ?? "")
+    }
 
     private static let sums = WordList("amounts.plus")
 

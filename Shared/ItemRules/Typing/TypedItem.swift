@@ -94,7 +94,7 @@ struct TypedItem {
         }
         let name = ItemWords.linking.dropping(from: rest) ?? rest
         // “1 lb 4 oz beef” is more than its first amount.
-        guard !ItemWords.endsUnit(rest.words.first ?? ""), measure(name) == nil,
+        guard !ItemWords.endsUnit(rest), measure(name) == nil,
             name.first != "/", name.first != "+", !name.hasPrefix("mais "),
             unit.kind == .symbol || !text.dropLast(after.count).hasSuffix(",")
         else { return nil }

@@ -13,7 +13,7 @@ struct TypedNumber {
         ("⅝", 5, 8), ("⅞", 7, 8), ("⅙", 1, 6), ("⅚", 5, 6), ("⅕", 1, 5),
     ]
     static let until = WordList("amounts.rangeTo")
-    private static let and = WordList("amounts.andFraction")
+    static let and = WordList("amounts.andFraction")
     private static let andAHalf = WordList("amounts.andAHalf")
     private static let counts = WordList("amounts.oneToTwelve")
     private static let fractions = WordList("amounts.halfThirdQuarter")

@@ -4,6 +4,10 @@ package import PlainText
 /// Spellings of an amount that are clear in an ingredient. On a list, “one onion” or “1 St Ei” may be a name.
 package enum AmountSpelling {
     private static let tablespoons = WordList("recipes.tablespoon")
+    private static let approximately = WordList(folding: "recipes.approximately")
+    private static let fractions = WordList("recipes.halfThirdQuarter")
+    private static let indefinite = WordList(folding: "recipes.indefinite")
+    private static let packets = WordList("recipes.packet")
     private static let inches = WordList("recipes.inch")
     private static let countedNames = WordList(folding: "recipes.countedNames")
     /// A larger number of inches is the size of a pie crust or a tortilla.
@@ -11,8 +15,67 @@ package enum AmountSpelling {
 
     /// Corrects what a list would read as another amount.
     static func corrected(_ line: Text) -> Text {
-        let plain = withFraction(withCupsApart(withoutDash(line)))
+        let bare = withoutBars(line).replacing("ℓ", with: "l").replacing("- ounce", with: "-ounce")
+            .replacing(" -> ", with: ": ")
+        let joined = withSum(withSpelledFraction(withShortUnit(withoutFactorOfOne(bare))))
+        let plain = withFraction(withCupsApart(withoutDash(withTightRange(joined))))
         return withOneUnit(inRange: plain) ?? plain
+    }
+
+    /// “1 x 400 g lentils”, which would be stored as “1 400 g lentils”.
+    private static func withoutFactorOfOne(_ line: Text) -> Text {
+        guard let rest = line.after(any: ["1 x", "1x", "1 ×", "1×"])?.trimmed,
+            let number = TypedNumber(rest), let (_, name) = ItemUnit.first(in: number.rest.trimmed)
+        else { return line }
+        return ItemUnit.first(in: name.trimmed)?.unit.kind == .package ? line : rest
+    }
+
+    /// “one third cup”, “une demi-cuillère”, “1 half pineapple”
+    private static func withSpelledFraction(_ line: Text) -> Text {
+        let (first, rest) = line.cut(at: " ") ?? (line, "")
+        let hasArticle = first == "1" || Recipe.one.has(first)
+        var tail = hasArticle ? rest : line
+        let word = tail.pop { $0.isLetter }
+        let name = tail.after(any: [" ", "-"]) ?? ""
+        let isHalfAndHalf = Folding.words(name).prefix(2).contains(word.folded)
+        guard let index = fractions.index(of: word), !name.isEmpty, !isHalfAndHalf,
+            hasArticle || tail.first == "-" && ItemUnit.first(in: name) != nil
+        else { return line }
+        return TypedNumber.signs.first { $0.below == Int64(index + 2) }.map { $0.sign + " " + name }
+            ?? line
+    }
+
+    /// “2 | cloves | garlic”
+    private static func withoutBars(_ line: Text) -> Text {
+        let cells = line.split("|").map { $0.trimmed }
+        return cells.count > 1 && RecipeLine.isAmount(cells[0]) ? cells.phrase : line
+    }
+
+    /// “1# pasta”, “2 P. Vanillezucker”
+    private static func withShortUnit(_ line: Text) -> Text {
+        guard let number = TypedNumber(line), let (word, name) = number.rest.trimmed.cut(at: " ")
+        else { return line }
+        let digits = line.dropLast(number.rest.count)
+        if word == "#" { return digits + " lb " + name }
+        if packets.has(word) { return digits + " Pck " + name }
+        return tablespoons.has(word.before(".") ?? word) ? digits + " tbsp " + name : line
+    }
+
+    /// “3 + ¼ cup”, “1+3/4 cups”, “1 + 1 tbsp”
+    private static func withSum(_ line: Text) -> Text {
+        guard let first = TypedNumber(line), let rest = first.rest.trimmed.after("+"),
+            let second = TypedNumber(rest.trimmed), ItemUnit.first(in: second.rest.trimmed) != nil
+        else { return line }
+        let sum = Amount(low: first.low + second.low, high: first.high + second.high, unit: "")
+        return sum.words + second.rest
+    }
+
+    /// “1.5- 2 lb” is a range, and “1- 150 g” a numbered line.
+    private static func withTightRange(_ line: Text) -> Text {
+        guard let low = TypedNumber(line), let rest = low.rest.after("- "),
+            let high = TypedNumber(rest), high.low > low.low, high.low <= 2 * low.low
+        else { return line }
+        return line.dropLast(low.rest.count) + "-" + rest
     }
 
     /// “200 g - flour”
@@ -63,14 +126,24 @@ package enum AmountSpelling {
         return (whole == "0" ? "" : whole) + sign
     }
 
+    /// “about 2”, “ok.950ml”, “+-200 g”
+    static func withoutRoughly(_ text: Text) -> Text {
+        if let rest = text.after(any: ["~", "±", "≈", "+/-", "+-"]) { return rest.trimmed }
+        var rest = text
+        let words = rest.pop { $0.isLetter || $0 == "." || $0 == " " }.trimmed
+        let isBeforeDigits = !rest.isEmpty && approximately.has(words.before(".") ?? words)
+        if isBeforeDigits { return rest }
+        return ItemWords.roughly.dropping(from: text)?.trimmed ?? text
+    }
+
+    /// “star anise”, whose first word is otherwise a grade.
+    static func isCountedName(_ text: Text) -> Bool {
+        countedNames.has(Array(Folding.words(text).prefix(2)).phrase)
+    }
+
     /// The line with its amount spelled as on a list.
     static func plain(_ line: Text) -> Text? {
-        let roughly =
-            line.after(any: ["~", "±", "≈", "+/-"])
-            ?? ItemWords.roughly.dropping(from: line.caseless).map {
-                line.dropFirst(line.count - $0.count)
-            }
-        let bare = roughly?.trimmed ?? line
+        let bare = withoutRoughly(line)
         if let number = TypedNumber(words: bare) { return withDigits(number) }
         guard let number = TypedNumber(bare) else { return nil }
         let digits = bare.dropLast(number.rest.count)
@@ -87,7 +160,6 @@ package enum AmountSpelling {
             return nil
         }
         if RecipeLine.pieces.has(Folding.words(word).phrase) { return "x " + name }
-        if tablespoons.has(word.before(".") ?? word) { return "tbsp " + name }
         // “2 di uova”
         if let thing = ItemWords.linking.dropping(from: text) { return thing }
         // “2 tbsp, 28 g butter”, but not “1 lb 2 oz beef”
@@ -101,8 +173,9 @@ package enum AmountSpelling {
         }
         // “250G sugar”, “1lata de leite”
         if ItemUnit.typed(word.caseless) != nil { return word.caseless + " " + name }
-        let isCounted = countedNames.has(Array(Folding.words(text).prefix(2)).phrase)
-        if isCounted || Catalogue.first({ $0.find(whole: text) }) != nil { return "x " + text }
+        if isCountedName(text) || Catalogue.first({ $0.find(whole: text) }) != nil {
+            return "x " + text
+        }
         // “1Knoblauchzehe”, but not “1st”
         return word.count > 4 ? text : nil
     }
@@ -131,6 +204,11 @@ package enum AmountSpelling {
         return ItemDraft(name: name.string, target: number.low / Amount.parts, unit: "inch")
     }
 
+    /// Whether an article before these words is no number: “a little”, “a good amount”.
+    static func isIndefinite(_ text: Text) -> Bool {
+        Folding.words(text).prefix(2).contains(where: indefinite.has)
+    }
+
     /// “Two eggs” and “una cebolla”, but not “a little salt” or “half and half”.
     private static func withDigits(_ number: TypedNumber) -> Text? {
         var high = number.high
@@ -141,7 +219,7 @@ package enum AmountSpelling {
         }
         let words = Folding.words(rest)
         guard let first = words.first, high >= number.low, !ItemWords.endsUnit(first),
-            !RecipeLine.vagueAmounts.has(first)
+            !isIndefinite(rest)
         else { return nil }
         let thing = ItemWords.sizes.has(first) ? words.dropFirst().first ?? first : first
         let isKnown = ItemUnit.typed(thing) != nil || Catalogue.first { $0.find(thing) } != nil

@@ -23,14 +23,23 @@ struct FrontMatter {
             $0.hasPrefix("#") && RecipeLine($0).beginsIngredients
         }
         var isKept = false
-        for line in Self.withObjectsJoined(Self.asYAML(Array(file[1..<end]))) {
+        for line in FrontMatterItems(Self.asYAML(Array(file[1..<end]))).lines {
             if line.first?.isLetter == true, let (written, value) = line.cut(at: ":") {
                 let key = Self.words(ofKey: written)
-                let saysServings = RecipeLine(Self.unquoted(value)).servings != nil
+                let said = RecipeLine(Self.unquoted(value))
+                let isCount = RecipeLine.servingFillers.has(key) && said.text.first?.digit != nil
+                let isForPeople = key != "description" && said.counts.contains { $0.isOfPeople }
+                let saysServings = said.servings != nil || isCount || isForPeople
                 let isRepeated = bodyHasIngredients && RecipeLine(key + ":").beginsIngredients
                 isKept = saysServings || RecipeLine.isKept(key: key) && !isRepeated
                 add(key: key, value: value, isKept: isKept)
-            } else if isKept, line.trimmed != "ingredients:" {
+            } else if RecipeLine(line.trimmed).servings != nil {
+                lines.append(line.trimmed)
+            } else if line.trimmed.hasSuffix(":"), RecipeLine(line.trimmed).beginsIngredients {
+                // A group of ingredients may have a key of its own for them.
+                if !isKept, !bodyHasIngredients { lines.append(line.trimmed) }
+                isKept = isKept || !bodyHasIngredients
+            } else if isKept {
                 lines.append(line.trimmed.after("- ").map { "- " + Self.unquoted($0) } ?? line)
             }
         }
@@ -44,13 +53,31 @@ struct FrontMatter {
         if squeezed.hasPrefix("{"), let members = (try? JSON(parsing: squeezed))?.members {
             return members.flatMap { yaml(key: $0.0, value: $0.1) }
         }
-        return lines.flatMap { line -> [Text] in
+        return withArraysJoined(lines).flatMap { line -> [Text] in
             guard let (key, value) = line.cut(at: " = "), key.trimmed.words.count == 1 else {
                 return [line]
             }
             return (try? JSON(parsing: value)).map { yaml(key: key.trimmed, value: $0) }
                 ?? [key.trimmed + ": " + value]
         }
+    }
+
+    /// An array of TOML may have a line for each element.
+    private static func withArraysJoined(_ lines: [Text]) -> [Text] {
+        var joined: [Text] = []
+        var rest = lines[...]
+        while let line = rest.popFirst() {
+            guard line.trimmed.hasSuffix("= ["),
+                let end = rest.firstIndex(where: { $0.trimmed == "]" })
+            else {
+                joined.append(line)
+                continue
+            }
+            let elements = Array(rest[..<end]).phrase.squeezed
+            joined.append(line + (elements.before(",") ?? elements) + "]")
+            rest = rest[(end + 1)...]
+        }
+        return joined
     }
 
     private static func yaml(key: Text, value: JSON) -> [Text] {
@@ -62,6 +89,12 @@ struct FrontMatter {
 
     private static func items(in value: JSON) -> [Text] {
         let inner = value.elements ?? (value.members ?? []).map { $0.1 }
+        // A group has a name and a list.
+        if inner.count == 2, value.members != nil, inner[1].elements != nil,
+            let title = inner[0].text?.nonEmpty
+        {
+            return [(title.before(":") ?? title) + ":"] + items(in: inner[1])
+        }
         return value.text?.nonEmpty.map { [$0] } ?? inner.flatMap(items)
     }
 
@@ -83,38 +116,6 @@ struct FrontMatter {
         } else {
             leftOut.append(key + ":" + value)
         }
-    }
-
-    /// Makes “- 1 bunch asparagus” of “- name: asparagus”, “amount: 1” and “unit: bunch”.
-    private static func withObjectsJoined(_ lines: [Text]) -> [Text] {
-        var joined: [Text] = []
-        var values: [Text] = []
-        func finishObject() {
-            guard !values.isEmpty else { return }
-            let amounts = values.filter { TypedNumber($0) != nil }
-            let others = values.filter { TypedNumber($0) == nil }
-            let units = others.filter(Amount.isUnit)
-            joined.append((["  -"] + amounts + units + others.filter { !Amount.isUnit($0) }).phrase)
-            values = []
-        }
-        for line in lines {
-            let item = line.trimmed.after("- ")
-            let field = (item ?? line.trimmed).cut(at: ": ")
-            let hasKey =
-                field.map { $0.head.words.count == 1 && $0.head == $0.head.caseless } == true
-            let continuesObject = item == nil && line.first?.isSpace == true && !values.isEmpty
-            if !continuesObject { finishObject() }
-            if let field, item != nil, field.head == "title" {
-                joined += unquoted(field.tail).nonEmpty.map { ["  " + $0 + ":"] } ?? []
-            } else if let field, hasKey, item != nil || continuesObject {
-                values.append(unquoted(field.tail))
-            } else {
-                finishObject()
-                joined.append(line)
-            }
-        }
-        finishObject()
-        return joined
     }
 
     static func unquoted(_ text: Text) -> Text {

@@ -4,6 +4,7 @@ enum IngredientClue {
     case amount, leadingNumber, unit, vagueAmount, grocery, shortName
     case noWords, overFourWords, overEightWords, fullStop, label, colon
     case leadingVerb, instruction, verb, cookingWord, aside, emphasis, bullet, numbered
+    case amountWithin, manyNumbers
     /// Where it stands. See `RecipeOutline.Part`.
     case inIntroduction, underIngredients, inGroup, besideIngredients, aboveMethod, underMethod,
         inRemarks
@@ -34,7 +35,9 @@ enum IngredientClue {
         case .emphasis: -14
         case .bullet: 6
         case .numbered: 4
-        case .inIntroduction: -13
+        case .amountWithin: 15
+        case .manyNumbers: -12
+        case .inIntroduction: -21
         case .underIngredients: 9
         case .inGroup: 8
         case .besideIngredients: -7

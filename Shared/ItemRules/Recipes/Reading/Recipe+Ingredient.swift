@@ -4,6 +4,26 @@ package import PlainText
 /// Reads a line that is known to be an ingredient.
 extension Recipe {
     package static func ingredient(_ line: Text) -> ItemDraft {
+        let draft = ingredient(withPlainAmount: line)
+        if hasAmount(draft) { return withFirstAmount(draft, of: line) ?? draft }
+        return AmountSearch.draft(of: AmountSpelling.corrected(line.squeezed)) ?? draft
+    }
+
+    /// In “garlic 1 clove (5 g)”, the brackets only restate the amount.
+    private static func withFirstAmount(_ draft: ItemDraft, of line: Text) -> ItemDraft? {
+        guard let (head, restated) = line.squeezed.before(")")?.cut(atLast: " ("),
+            draft.said.name == head, measure(restated) != nil, !head.hasSuffix(")")
+        else { return nil }
+        var first = ingredient(head)
+        guard CompoundAmount.resolved(in: first).said.amount?.unit.isEmpty == false else {
+            return nil
+        }
+        first.add(note: restated)
+        return first
+    }
+
+    /// Reads only an amount at the beginning or the end, which a step rarely has.
+    static func ingredient(withPlainAmount line: Text) -> ItemDraft {
         let corrected = AmountSpelling.corrected(line.squeezed)
         let draft = read(corrected)
         guard draft.said.amount == nil else { return draft }
@@ -33,13 +53,20 @@ extension Recipe {
     /// Whether it seems to have an amount that was not understood: “flour x1/4”, “bay, one leaf”.
     package static func hasUnreadAmount(_ draft: ItemDraft) -> Bool {
         let name = draft.said.name
-        if hasAmount(draft) { return !draft.unit.isBlank && name.first?.digit != nil }
+        if hasAmount(draft) {
+            // “4 6-ounce fillets” is clear, and “450 500 ml milk” is not.
+            let isFewThings = draft.unit.isBlank && draft.target ?? 0 <= 24
+            let rest = TypedNumber.until.dropping(from: name) ?? name
+            return !isFewThings && rest.first?.digit != nil
+        }
         let main = RecipeLine.withoutBrackets(name)
         let hasDigits =
-            firstNumber(in: main) != nil || main.words.contains { TypedNumber($0) != nil }
+            firstNumber(in: main) != nil || isMeasure(yield: name)
+            || name.cut(at: "(")?.tail.first?.digit != nil
+            || main.words.contains { TypedNumber($0) != nil }
         let hasNumberWord = main.replacing(":", with: ",").split(",").contains { part in
-            guard let number = TypedNumber(words: part.trimmed) else { return false }
-            return !RecipeLine.vagueAmounts.has(Folding.words(number.rest).first ?? "")
+            let number = TypedNumber(words: part.trimmed + " x")
+            return number.map { !AmountSpelling.isIndefinite($0.rest) } == true
         }
         return hasDigits || hasNumberWord
     }

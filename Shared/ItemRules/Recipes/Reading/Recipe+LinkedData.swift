@@ -2,6 +2,9 @@ package import PlainText
 
 /// Reads https://schema.org/Recipe in JSON-LD, alone or within a page.
 extension Recipe {
+    private static let technicalKeys: Vocabulary =
+        "id type position url image video text name description value item itemlistelement"
+
     /// The first recipe that has ingredients.
     package init?(linkedData text: Text) {
         guard text.contains("\"recipeIngredient\"") else { return nil }
@@ -15,10 +18,14 @@ extension Recipe {
             self.init(name: Self.texts(node["name"]).first)
             let yields = Self.texts(node["recipeYield"])
             servings = Self.servings(inYields: yields)
+            var nodes = LinkedNodes(in: root)
+            let steps = Self.lines(nodes.resolved(node["recipeInstructions"]))
             setMethod(
-                introduction: servings == nil ? yields : [],
-                steps: Self.lines(node["recipeInstructions"]), remarks: Self.texts(node["url"]))
-            ingredients = Self.ingredients(Self.lines(node["recipeIngredient"]))
+                introduction: servings == nil ? yields : [], steps: steps,
+                remarks: Self.texts(node["url"]))
+            let lines = Self.ingredientLines(nodes.resolved(node["recipeIngredient"]))
+            ingredients = Self.ingredients(lines)
+            missingParts = nodes.missing
             if !ingredients.isEmpty { return }
         }
         return nil
@@ -55,6 +62,15 @@ extension Recipe {
         return text.lines.flatMap { texts(.string($0)) }
     }
 
+    /// A text with several lines is one ingredient, unless more than one of them has an amount.
+    private static func ingredientLines(_ value: JSON) -> [Text] {
+        guard let elements = value.elements else { return lines(value) }
+        return elements.flatMap { element in
+            let parts = lines(element)
+            return parts.count { RecipeLine($0).isMeasured } > 1 ? parts : texts(element)
+        }
+    }
+
     /// Without its tags and entities.
     package static func plain(html text: Text) -> Text { texts(.string(text)).phrase }
 
@@ -72,11 +88,27 @@ extension Recipe {
                         ?? "<" + $0
                 }
             return [plain.phrase.squeezed].filter { !$0.isEmpty }
-        case .object:
-            let keys: [Text] = value["text"].isNull ? ["value", "unitText", "name"] : ["text"]
-            let own = texts(.string(keys.flatMap { texts(value[$0]) }.phrase))
-            let parts = texts(value["itemListElement"])
-            return parts.isEmpty ? own : own.map { ($0.before(":") ?? $0) + ":" } + parts
+        case .object(let members): return texts(in: members)
         }
+    }
+
+    /// Pages do not keep to the case of the keys, nor always to their names.
+    private static func texts(in members: [JSON.Member]) -> [Text] {
+        func texts(at keys: [Text]) -> [Text] {
+            keys.flatMap { key in
+                members.filter { $0.0.caseless == key }.flatMap { Self.texts($0.1) }
+            }
+        }
+        let parts = texts(at: ["itemlistelement", "item"])
+        var words = texts(at: ["text"])
+        if words.isEmpty {
+            words = texts(at: ["@value", "value", "unittext", "name", "description"])
+        }
+        if words.isEmpty, parts.isEmpty {
+            let others = members.filter { $0.0.first != "@" && !technicalKeys.has($0.0) }
+            return others.flatMap { Self.texts($0.1) }
+        }
+        let own = words.phrase.nonEmpty.map { [$0] } ?? []
+        return parts.isEmpty ? own : own.map { ($0.before(":") ?? $0) + ":" } + parts
     }
 }

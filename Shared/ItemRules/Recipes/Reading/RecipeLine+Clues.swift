@@ -2,7 +2,7 @@ internal import PlainText
 
 /// What the words of a line say about whether it is an ingredient.
 extension RecipeLine {
-    private static let verbs = WordList(folding: "recipes.verbs")
+    static let verbs = WordList(folding: "recipes.verbs")
     private static let stepOpenings = WordList(folding: "recipes.stepOpenings")
     private static let cookingWords = WordList(folding: "recipes.ofCooking")
     static let vagueAmounts = WordList(folding: "recipes.vagueAmounts")
@@ -16,13 +16,19 @@ extension RecipeLine {
     /// As German and Dutch steps do.
     var endsWithVerb: Bool { words.count > 1 && Self.verbs.has(words.last ?? "") }
 
+    /// “some”, “to taste”
+    var isVague: Bool {
+        words.contains(where: Self.vagueAmounts.has) || Self.vagueAmounts.has(words.joined(""))
+            || text.contains("q.b")
+    }
+
     /// Minutes, degrees, ovens and pans.
     static func isOfCooking(_ word: Text) -> Bool { cookingWords.has(word) }
 
     /// Whether the whole line is the name of something to buy.
     var isGrocery: Bool { Catalogue.first { $0.find(whole: text) } != nil }
 
-    private var mentionsGrocery: Bool {
+    var mentionsGrocery: Bool {
         guard words.count <= Self.groceryWordsMax else { return false }
         return words.contains { word in Catalogue.first { $0.find(word) } != nil }
             || Catalogue.first { $0.find(text) } != nil
@@ -41,34 +47,50 @@ extension RecipeLine {
         isMarked && !isNumbered && isMeasured && !isSentence && !endsWithVerb && mentionsGrocery
     }
 
+    var isEmphasised: Bool { !isMarked && (isBold || isInItalics || isInCapitals) }
+
+    /// “Salt: to taste”, “Optional: parsley”
+    private var isLabelledThing: Bool {
+        guard !hasNumber, !isSentence, !beginsWithVerb, let label = text.cut(at: ": ")?.head else {
+            return false
+        }
+        let head = RecipeLine(label)
+        return head.words.count <= 4 && (head.isVague || head.mentionsGrocery)
+    }
+
     var clues: [IngredientClue] {
         let main = mainText
         let mainWords = Folding.words(main)
         let hasUnit = words.contains { $0.count > 1 && Amount.isUnit($0) }
         let hasMeasure = main.words.contains { Recipe.measure($0) != nil }
         let hasVerb = mainWords.contains(where: Self.verbs.has)
-        let isOfCooking = main.contains("°") || mainWords.contains(where: Self.isOfCooking)
+        let opening = Folding.words(main.split(",")[0].split(":")[0].split(" - ")[0])
+        let isShortAtFirst = opening.count <= 5 && !beginsWithVerb
+        // “2 leeks, soaked for 10 minutes” is no step.
+        let telling = hasNumber && isShortAtFirst ? opening : mainWords
+        let isOfCooking = main.contains("°") || telling.contains(where: Self.isOfCooking)
         let isPlain =
             !hasVerb && !isOfCooking && !isAside && !beginsWithVerb && !main.contains(": ")
         let facts: [(IngredientClue, Bool)] = [
             (.amount, isMeasured),
             (.leadingNumber, TypedNumber(text) != nil),
             (.unit, isMeasured ? !ingredient.unit.isBlank : hasUnit || hasMeasure),
-            (.vagueAmount, !isMeasured && words.contains(where: Self.vagueAmounts.has)),
+            (.vagueAmount, !isMeasured && isVague),
             (.grocery, mentionsGrocery),
             (.shortName, isPlain && !hasNumber && mainWords.count <= 3),
             (.noWords, mainWords.isEmpty),
             (.overFourWords, mainWords.count > 4),
             (.overEightWords, mainWords.count > 8),
             (.fullStop, main.hasSuffix(".") || main.hasSuffix("!")),
-            (.label, !hasNumber && main.contains(": ")),
+            (.label, !hasNumber && main.contains(": ") && !isLabelledThing),
             (.colon, endsInColon),
             (.leadingVerb, beginsWithVerb),
             (.instruction, beginsWithVerb && main.hasSuffix(".")),
             (.verb, mainWords.dropFirst().contains(where: Self.verbs.has)),
             (.cookingWord, isOfCooking),
             (.aside, isAside),
-            (.emphasis, !isMarked && !hasNumber && (isBold || isInItalics || isInCapitals)),
+            (.amountWithin, !isMeasured && isShortAtFirst && AmountSearch.draft(of: text) != nil),
+            (.manyNumbers, text.words.count { $0.first?.digit != nil } > 3),
             (.bullet, isMarked && !isNumbered),
             (.numbered, isNumbered && !hasNumber),
         ]

@@ -3,7 +3,7 @@ package import PlainText
 /// How a line says for how many a recipe is.
 extension RecipeLine {
     static let servingWords = WordList(folding: "recipes.servings")
-    private static let servingFillers = WordList(folding: "recipes.besideServings")
+    static let servingFillers = WordList(folding: "recipes.besideServings")
     static let pieces = WordList(folding: "recipes.pieces")
 
     /// “Serves 4”, “4 Personen”, “Makes 12 muffins”, but not “4 portions salmon” or “Makes 1 cup”.
@@ -13,95 +13,55 @@ extension RecipeLine {
         let isAlone =
             Self.servingWords.has(telling.first ?? "") && telling.count <= (isNumberFirst ? 1 : 3)
         let isPiecesAlone =
-            isNumberFirst && Self.pieces.has(telling.first ?? "") && words.count == 1
-        guard isAlone || isPiecesAlone, !Recipe.isMeasure(yield: text),
-            !beginsWithVerb || telling.count == 1
-        else {
-            return nil
-        }
-        return Recipe.firstNumber(in: text) ?? text.words.compactMap(Self.count(spelled:)).first
+            isNumberFirst && Self.pieces.has(telling.first ?? "")
+            && Folding.words(text.split(",")[0]).count == 1
+            && (words.count == 1 || !mentionsGrocery)
+        let hasOnlyCounts =
+            telling.count > 1
+            && telling.allSatisfy { Self.servingWords.has($0) || Self.pieces.has($0) }
+        guard isAlone || isPiecesAlone || hasOnlyCounts, !beginsWithVerb || telling.count == 1
+        else { return nil }
+        return servingsWithin ?? counts.first?.value
     }
 
     /// The number beside a word such as “servings”, or else “pieces”, anywhere in the line.
     var servingsWithin: Int64? {
-        let parts = text.words.filter { word in
-            let isFiller =
-                Self.servingFillers.has(Folding.words(word).phrase) || TypedNumber.until.has(word)
-            return !isFiller && !["-", "–", ":"].contains(word)
-        }
-        let words = parts.map { Folding.words($0).first ?? "" }
-        var counts = parts.indices.filter { Self.servingWords.has(words[$0]) }.compactMap {
-            Self.count(before: $0, in: parts) ?? Self.count(at: $0 + 1, in: parts)
-        }
-        if !isSentence,
-            ingredient.unit.isBlank || words.dropFirst().first.map(Self.pieces.has) == true
-        {
-            counts += parts.indices.filter { Self.pieces.has(words[$0]) }.compactMap {
-                Self.count(before: $0, in: parts)
-            }
-        }
+        let mayCountPieces =
+            !isSentence
+            && (ingredient.unit.isBlank || words.prefix(2).contains(where: Self.pieces.has))
+        let found =
+            counts.filter { $0.isOfPeople } + counts.filter { $0.isLabelled }
+            + counts.filter { $0.isOfPieces && mayCountPieces }
         // “Makes one cake, 8 servings”
-        return counts.first { $0 > 1 } ?? counts.first
-    }
-
-    /// Of a range, the lower end. Nil before a label.
-    private static func count(before index: Int, in parts: [Text]) -> Int64? {
-        guard !parts[index].hasSuffix(":") || index == parts.count - 1 else { return nil }
-        let endsRange = index > 1 && parts[index - 2].integer != nil
-        return count(at: index - (endsRange ? 2 : 1), in: parts)
-    }
-
-    private static func count(at index: Int, in parts: [Text]) -> Int64? {
-        guard parts.indices.contains(index), !Recipe.isMeasure(yield: Array(parts[index...]).phrase)
-        else { return nil }
-        return Recipe.firstNumber(in: parts[index]) ?? count(spelled: parts[index])
+        return (found.first { $0.value > 1 } ?? found.first)?.value
     }
 
     /// “(for about 6 pizzas)”, “Ingredients (22 dumplings)”. It is less certain than `servingsWithin`.
-    var yield: Int64? {
-        let parts = text.replacing("(", with: " ( ").replacing("~", with: " ").words
-        for index in parts.indices.dropFirst() {
-            let word = parts[index]
-            let inDigits = word.first?.digit == nil ? nil : Recipe.firstNumber(in: word)
-            guard let count = inDigits ?? Self.count(spelled: word) else { continue }
-            let before = parts[index - 1]
-            let rest = Array(parts[(index + 1)...]).phrase
-            let isAnnounced = before == "(" || Self.servingFillers.has(Folding.words(before).phrase)
-            let isSize =
-                Self.isOfCooking(Folding.words(rest).first ?? "")
-                || rest.after(any: ["x", "×"]) != nil
-                || Recipe.isMeasure(
-                    yield: (inDigits == nil ? Text(number: count) : word) + " " + rest)
-            let isPlain =
-                inDigits == nil
-                || !word.contains { $0.digit == nil && !["-", "–", ")"].contains($0) }
-            return isAnnounced && isPlain && !isSize && count > 1 ? count : nil
-        }
-        return nil
-    }
+    var yield: Int64? { counts.first { $0.isAnnounced && $0.value > 1 }?.value }
+
+    /// “A light meal for two.”
+    var forNumberAlone: Int64? { counts.first { $0.isForNumberAlone }?.value }
 
     /// “For 4 glasses (1 l)”, whose brackets look like an ingredient's amount.
-    var isYieldAlone: Bool {
-        !isMarked && Self.servingFillers.has(words.first ?? "") && yield != nil
+    var isYieldAlone: Bool { beginsWithFiller && yield != nil }
+
+    /// “For one tray”
+    var beginsWithFiller: Bool {
+        let first = words.first ?? ""
+        return Self.servingFillers.has(first) && (!isMarked || Self.partOpenings.has(first))
     }
 
-    /// “… for 4 people.” Within a method, only this is clear.
+    /// “… for 4 people.” and “… Makes 24.” Within a method, only these are clear.
     var servingsInSentence: Int64? {
-        let parts = text.words
-        for index in parts.indices.dropFirst() where parts[index].first?.digit != nil {
-            guard Self.servingFillers.has(parts[index - 1]) else { continue }
-            guard let number = TypedNumber(Array(parts[index...]).phrase),
-                Self.servingWords.has(Folding.words(number.rest).first ?? "")
-            else { continue }
-            return number.low / Amount.parts
-        }
-        return nil
+        YieldCount.all(in: mainText).first { $0.isLabelled || $0.isAnnounced && $0.isOfPeople }?
+            .value
     }
 
-    /// “Serves 1” is, and “Makes 1 tray” is not.
+    /// “Serves 1” is, and “Makes 1 loaf” is not.
     var isForOnePerson: Bool {
         let last = words.last ?? ""
-        return Self.servingWords.has(last) || Self.count(spelled: last) == 1
+        return wordCount <= 6 && counts.contains { $0.isOfPeople } || Self.servingWords.has(last)
+            || TypedNumber(words: last + " x") != nil
     }
 
     /// Whether a line that is no ingredient begins with a number that is no time, date or temperature.
@@ -113,25 +73,30 @@ extension RecipeLine {
 
     /// RecipeMD has the yield above the ingredients, as in “**8 bagels**”.
     var countInBold: Int64? {
-        isBold && !isMarked && ingredient.unit.isBlank ? ingredient.target : nil
+        guard !isMarked, headingLevel == .max, TypedNumber(text) != nil else { return nil }
+        return counts.first { $0.value > 1 }?.value
     }
 
-    var mentionsServings: Bool { words.contains(where: Self.servingWords.has) }
+    /// Whether it has a word for servings, and a number or little else.
+    var mayGiveServings: Bool {
+        guard words.contains(where: Self.servingWords.has), !text.contains("://") else {
+            return false
+        }
+        return wordCount <= 3 && !saysPurpose || !counts.isEmpty
+            || Recipe.firstNumber(in: text) != nil
+    }
+
+    /// Within a method, most numbers beside such a word say how to serve.
+    var mayGiveServingsInStep: Bool {
+        let hasWord = words.contains { Self.servingWords.has($0) && !Self.verbs.has($0) }
+        return servingsWithin != nil || hasWord && !isMarked && !beginsWithVerb && !counts.isEmpty
+    }
 
     /// Whether the line is a label such as “Servings:”, whose number stands below it.
     static func isLabel(_ line: Text) -> Bool {
         let label = MarkedLine(line)
         let last = Folding.words(label.text).last ?? ""
         return label.isHeading && (servingWords.has(label.text) || timeWords.has(last))
-    }
-
-    /// Articles do not count: “makes a good dinner”.
-    private static func count(spelled word: Text) -> Int64? {
-        let bare = Folding.words(word).phrase
-        guard bare != "a", bare != "an", let number = TypedNumber(words: bare + " x"),
-            number.isCount
-        else { return nil }
-        return number.low / Amount.parts
     }
 }
 
@@ -144,7 +109,9 @@ extension Recipe {
     /// “4 servings” and “12 muffins” say how many it makes. “750 g” and “1 cup” do not.
     package static func servings(inYields yields: [Text]) -> Int64? {
         if let count = yields.compactMap({ RecipeLine($0).servingsWithin }).first { return count }
-        return yields.contains(where: isMeasure(yield:)) ? nil : firstNumber(in: yields.phrase)
+        guard !yields.contains(where: isMeasure(yield:)) else { return nil }
+        // A page may have “2” beside “2 dozen”.
+        return yields.compactMap { YieldCount.all(in: $0).first?.value }.max()
     }
 
     /// Whether the first number of the text is a weight, a volume or a length.
@@ -156,7 +123,7 @@ extension Recipe {
         else {
             return false
         }
-        return !unit.isBoughtWhole
+        return !unit.isBoughtWhole && unit.dimension != "pcs"
     }
 
     package static func firstNumber(in text: Text) -> Int64? {

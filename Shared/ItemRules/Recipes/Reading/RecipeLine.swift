@@ -6,6 +6,7 @@ final class RecipeLine {
     private static let remarkWords = WordList(folding: "recipes.remarks")
     private static let needs = WordList(folding: "recipes.needs")
     static let partNames = WordList(folding: "recipes.partNames")
+    static let partOpenings = WordList(folding: "recipes.partOpenings")
     private static let buttons = WordList(folding: "recipes.buttons")
     private static let credits = WordList(folding: "recipes.credits")
     static let timeWords = WordList(folding: "recipes.times")
@@ -28,6 +29,7 @@ final class RecipeLine {
     var headingLevel: Int?
     var startsParagraph = false
     var indentation = 0
+    private(set) lazy var counts = YieldCount.all(in: text)
 
     init(_ source: Text) {
         let bare = Self.withoutStruckWords(source.trimmed.before("\\") ?? source.trimmed)
@@ -48,8 +50,12 @@ final class RecipeLine {
         let links = inline.asides.filter { Recipe.isLink($0) && !inline.text.contains($0) }
         let marker = isMarked ? written.dropLast(line.text.count) : ""
         whole = line.isHeading ? text + ":" : ([marker + inline.text] + links).phrase
-        ingredient = Recipe.ingredient(text.before(",") ?? text.before(";") ?? text)
+        ingredient = Recipe.ingredient(withPlainAmount: Self.withoutListMark(text))
         isMeasured = ingredient.said.amount != nil
+    }
+
+    static func withoutListMark(_ text: Text) -> Text {
+        text.before(",") ?? text.before(";") ?? text
     }
 
     /// “# Soup :stew:”
@@ -104,11 +110,15 @@ final class RecipeLine {
     /// A time, a link, a credit, a file's path, or a remark in brackets.
     var isAside: Bool {
         guard !isMeasured else { return false }
+        // “Cook the sausage … for 10 minutes” is a step.
+        let isInstruction = beginsWithVerb && isSentence && !text.contains(":")
         let isTime =
             words.prefix(2).contains(where: Self.timeWords.has)
-            && Recipe.firstNumber(in: text) != nil
+            && Recipe.firstNumber(in: text) != nil && !isInstruction
         let isAddress = text.contains("://") || text.hasPrefix("/")
-        let isRemark = !isMarked && mainText.isEmpty
+        let isRemark =
+            !isMarked && mainText.isEmpty
+            || text.after(any: ["--", "—"])?.first?.isLetter == true && wordCount <= 3
         let hasTags = isInItalics && text.contains(",")
         return isTime || isAddress || isRemark || hasTags || begins(with: Self.credits)
     }
@@ -132,6 +142,8 @@ final class RecipeLine {
         guard mayBeTitle, words.count <= 8, words.count == 1 || !text.hasSuffix(".") else {
             return false
         }
+        // “Nutrition of the ingredients”
+        if !beginsWithTitle, words.contains(where: Self.remarkWords.has) { return false }
         if beginsWithTitle { return text.cut(at: ": ")?.tail.contains(",") != true }
         return words.contains(where: MarkedLine.titles.has) && !beginsWithVerb && !endsWithVerb
     }
@@ -140,8 +152,22 @@ final class RecipeLine {
         let isWhole = mayBeHeading && Self.methodWords.hasSimilar(to: words.phrase)
         let isStepNumber = words.count == 1 && text.words.count == 2 && !text.contains(":")
         if isWhole, Recipe.firstNumber(in: text) == nil || isStepNumber { return true }
+        if !isAside, endsWithMethodWord { return true }
         guard !isAside, begins(with: Self.methodWords) else { return false }
-        return headingLevel != nil ? !beginsWithVerb : startsParagraph && isPlainHeading
+        guard headingLevel == nil else { return !beginsWithVerb }
+        // Short words such as “prep” also begin other lines.
+        return isPlainHeading && (startsParagraph || words[0].count > 9)
+    }
+
+    /// “## Rezept”, which heads the method if the ingredients stand above it.
+    var saysRecipe: Bool { !isMarked && RecipeSource.nameLabels.has(words.phrase) }
+
+    /// “COOKING INSTRUCTIONS”, “The method”. Short words such as “prep” are too common there.
+    private var endsWithMethodWord: Bool {
+        guard words.count <= 3, let last = words.last, last.count > 5, Self.methodWords.has(last),
+            !RecipeSource.nameLabels.has(last), !Self.timeWords.has(last)
+        else { return false }
+        return headingLevel != 1 && (headingLevel != nil || isPlainHeading) && !beginsWithFiller
     }
 
     private var isPlainHeading: Bool {
@@ -155,8 +181,10 @@ final class RecipeLine {
             return mayBeHeading && !isMarked && Self.remarkWords.has(words.phrase)
         }
         // “Cook's notes”
-        let endsWithRemarkWord = words.count == 2 && Self.remarkWords.has(words[1])
-        return begins(with: Self.remarkWords) || endsWithRemarkWord
+        let hasRemarkWordSecond =
+            words.count > 1 && Self.remarkWords.has(words[1])
+            && (words.count == 2 || headingLevel != .max && !beginsWithVerb)
+        return begins(with: Self.remarkWords) || hasRemarkWordSecond
     }
 
     /// “Topping”, “For the sauce and the pasta”
@@ -164,8 +192,20 @@ final class RecipeLine {
         guard !hasNumber, !isSentence, !text.contains(": "), !text.contains(",") else {
             return false
         }
-        return Self.partNames.has(Folding.words(mainText).phrase)
-            || !isMarked && MarkedLine.parts.dropping(from: words.phrase) != nil
+        let main = Folding.words(mainText)
+        if Self.partNames.has(main.phrase) { return true }
+        return !isMarked && (MarkedLine.parts.dropping(from: words.phrase) != nil || saysPurpose)
+    }
+
+    /// “Massa do bolo”, “Vorteig”
+    var hasPartName: Bool {
+        Self.partNames.has(words.first ?? "")
+            || words.count == 1 && Self.partNames.hasEnding(of: words[0])
+    }
+
+    /// “For serving”, “Per l'impasto”
+    var saysPurpose: Bool {
+        wordCount <= 4 && Self.partOpenings.has(words.first ?? "") && !hasNumber
     }
 
     /// Whether a key of a file's front matter says something that a recipe keeps.

@@ -12,13 +12,14 @@ struct RecipeName {
     init?(in lines: [RecipeLine], isNamed: Bool) {
         let hasIngredientsHeading = lines.contains { $0.beginsIngredients }
         let opening = lines.prefix(Self.openingLinesMax).prefix { line in
-            let beginsPart = line.beginsIngredients || line.beginsMethod
+            // “How to make pancakes”
+            let mayNameDish = line === lines[0] && line.words.count > 2
+            let beginsPart = line.beginsIngredients || line.beginsMethod && !mayNameDish
             return !beginsPart && (hasIngredientsHeading || !line.isMeasured)
         }
-        // “# Pizza: method and ingredients”
         // “# Crumpets:”, above the heading of the ingredients
         if lines.count > 1, lines[0].headingLevel == 1, lines[0].endsInColon,
-            lines[1].beginsIngredients, !lines[0].beginsIngredients
+            lines[1].beginsIngredients || lines[1].isSentence, !opening.isEmpty
         {
             index = 0
             isGuessed = false
@@ -40,17 +41,29 @@ struct RecipeName {
             }
             // “# Starter”, and then “# Dough”
             if listTitles.first == title, listTitles.count > 1 { return nil }
-            index = title
-            isGuessed = false
+            // “# Page 12”, and then “## Soup”
+            let isNumber =
+                lines[title].words.count <= 2 && lines[title].text.contains { $0.digit != nil }
+            let subtitle = opening.indices.dropFirst(title + 1).first {
+                lines[$0].headingLevel != nil && lines[$0].mayBeName && !lines[$0].endsInColon
+                    && !lines[$0].isHeadingOfPart
+            }
+            index = isNumber ? subtitle ?? title : title
+            isGuessed = index != title
             return
         }
-        guard !isNamed, let first = opening.firstIndex(where: { $0.mayBeName }),
+        let candidate = opening.firstIndex {
+            $0.mayBeName && (!$0.isSentence || $0.isBold || $0.headingLevel ?? .max < .max)
+        }
+        guard !isNamed, let first = candidate,
             first + 1 < lines.count, !lines[first].isHeadingOfPart
         else { return nil }
         let line = lines[first]
         let next = lines[first + 1]
         let isHeading = line.headingLevel ?? .max < .max
-        guard !line.isMarked, isHeading || !line.isSentence else { return nil }
+        let followsProse = opening[..<first].contains { $0.isSentence }
+        let isProse = line.endsInColon || line.beginsWithVerb || line.text.hasSuffix("!")
+        guard !line.isMarked, isHeading || !(followsProse && isProse) else { return nil }
         let standsApart =
             next.startsParagraph || next.isMarked || next.headingLevel != nil
             || next.servings != nil || next.isSentence || next.isAside
@@ -89,8 +102,14 @@ extension RecipeLine {
             headingLevel == nil && text.contains(": ") && !isBold
             && !begins(with: RecipeSource.nameLabels)
         let beginsWithServings = hasNumber && servingsWithin != nil
-        let saysServings = servings != nil || beginsWithServings
-        return !words.isEmpty && !isAside && !isLabelled && !saysServings && !isDateOrTime
+        let saysServings =
+            servings != nil || beginsWithServings
+            || beginsWithFiller && TypedNumber(text.cut(at: " ")?.tail ?? "") != nil
+        let beginsWithMeasure = Recipe.measure(Array(text.words.prefix(2)).phrase) != nil
+        let isTagsOrGreeting = text.hasPrefix("#") || text.hasSuffix(",")
+        return !words.isEmpty && !isTagsOrGreeting && !saysRecipe && !beginsWithMeasure && !isAside
+            && !isLabelled
+            && !saysServings && !isDateOrTime
     }
 
     private var isDateOrTime: Bool {

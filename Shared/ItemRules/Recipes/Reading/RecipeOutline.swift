@@ -22,6 +22,8 @@ struct RecipeOutline {
         case name, servings
         case ingredientsHeading, methodHeading, remarksHeading, otherHeading
         case ingredient, text
+        /// Indented below a line with an amount.
+        case note
     }
 
     struct Entry {
@@ -42,12 +44,16 @@ struct RecipeOutline {
     /// Of the heading with which the part began.
     private var level = Int.max
     private var isMethodAhead: Bool
+    private let lastMethodHeading: RecipeLine?
 
     init(_ lines: [RecipeLine], nameIndex: Int?) {
         let others = lines.indices.filter { $0 != nameIndex }.map { lines[$0] }
         hasIngredientsHeading = others.contains { $0.beginsIngredients }
-        hasMethodHeading = others.contains { $0.beginsMethod }
+        let belowIngredients = others.drop { !$0.beginsIngredients }
+        hasMethodHeading =
+            others.contains { $0.beginsMethod } || belowIngredients.contains { $0.saysRecipe }
         isMethodAhead = hasMethodHeading
+        lastMethodHeading = others.last { $0.beginsMethod }
         part = hasIngredientsHeading ? .introduction : hasMethodHeading ? .aboveMethod : .unknown
         for index in lines.indices {
             let following = Array(lines.dropFirst(index + 1).prefix(4))
@@ -63,18 +69,35 @@ struct RecipeOutline {
             return .ingredientsHeading
         }
         if line.servings != nil { return .servings }
-        if line.beginsMethod { return .methodHeading }
+        let isWithinIngredients = part == .ingredients || part == .group || part == .aboveMethod
+        let isRecipeItself = line.saysRecipe && hasIngredientsHeading && isWithinIngredients
+        // “Assembly” may head a group of ingredients too.
+        let headsAmounts = following.first.map { $0.isMeasured && !$0.isSentence } == true
+        if line.beginsMethod, isWithinIngredients, headsAmounts, line !== lastMethodHeading {
+            return .otherHeading
+        }
+        if line.beginsMethod || isRecipeItself { return .methodHeading }
         if line.beginsRemarks { return .remarksHeading }
+        if line.saysRecipe { return .otherHeading }
         guard line.headingLevel == nil else {
             let isIngredient = line.isMeasured && line.isBold && !line.ingredient.unit.isBlank
             return isIngredient ? .text : .otherHeading
         }
-        return headsGroup(line, above: following.first) ? .otherHeading : .text
+        if isNote(line) { return .note }
+        return headsGroup(line, above: following) ? .otherHeading : .text
+    }
+
+    private func isNote(_ line: RecipeLine) -> Bool {
+        guard let above = entries.last(where: { $0.role != .note }), above.role == .text,
+            above.line.isMeasured, line.indentation > above.line.indentation, !line.startsParagraph
+        else { return false }
+        return !line.hasNumber && !line.isNumbered && (line.wordCount > 5 || line.beginsWithVerb)
     }
 
     /// A heading that has no Markdown for it.
-    private func headsGroup(_ line: RecipeLine, above next: RecipeLine?) -> Bool {
-        guard let next, next.headingLevel == nil, !line.hasNumber || line.isYieldAlone,
+    private func headsGroup(_ line: RecipeLine, above following: [RecipeLine]) -> Bool {
+        guard let next = following.first, next.headingLevel == nil,
+            !line.hasNumber || line.isYieldAlone,
             !line.isAside, part != .method, part != .remarks
         else {
             return false
@@ -82,10 +105,19 @@ struct RecipeOutline {
         let isShort = line.wordCount <= 4 && !line.beginsWithVerb && !line.text.contains(": ")
         let hasChildren = next.indentation > line.indentation && !next.isSentence
         if line.isMarked {
+            if isShort, line.isYieldAlone { return true }
             let isEmphasised = line.isBold && !next.isBold
+            let children = following.prefix(while: { $0.indentation > line.indentation })
+            let headsSeveral =
+                children.count > 1 && children.contains { $0.hasNumber && !$0.isSentence }
             let headsAmounts = hasChildren && next.hasNumber && !line.isGrocery
+            if headsSeveral || hasChildren && (line.saysPurpose || line.namesPart) {
+                return line.wordCount <= 6 && !line.beginsWithVerb
+            }
             return isShort && (line.endsInColon || isEmphasised || headsAmounts)
         }
+        let mayNamePart = line.wordCount <= 3 && line.hasPartName && !line.isGrocery
+        if mayNamePart, line.startsParagraph, next.isMeasured { return true }
         if line.namesPart, next.hasNumber || next.isMarked || line.startsParagraph { return true }
         // “Whipping cream”, above “2 cups whipping cream”
         let isAboveAmounts = line.startsParagraph && !next.startsParagraph && next.isMeasured
@@ -131,28 +163,35 @@ struct RecipeOutline {
 
     private mutating func findIngredients() {
         let places = entries.indices.filter { entries[$0].role == .text }
-        var candidates: [IngredientFinder.Candidate] = []
-        for place in places {
-            let entry = entries[place]
-            let isAmongIngredients = entry.part == .beside && entry.followsIngredients
-            let part = isAmongIngredients ? .aboveMethod : entry.part
-            var clues = [.anyLine] + entry.line.clues + [part.clue].compactMap { $0 }
-            if isPastIngredients(at: place) { clues.append(.pastIngredients) }
-            candidates.append(
-                IngredientFinder.Candidate(
-                    points: clues.reduce(0) { $0 + $1.points }, boundary: boundary(above: place)))
+        let candidates = places.map { place in
+            let clues = entries[place].line.clues + clues(ofPlace: place)
+            return IngredientFinder.Candidate(
+                points: clues.reduce(0) { $0 + $1.points }, boundary: boundary(above: place))
         }
         for (place, margin) in zip(places, IngredientFinder.margins(of: candidates)) {
             entries[place].margin = margin
-            if margin > 0 { entries[place].role = .ingredient }
+            if margin > 0, !Recipe.isLink(entries[place].line.text) {
+                entries[place].role = .ingredient
+            }
         }
     }
 
-    /// An unknown heading right after the ingredients may have more of them.
-    private func isPastIngredients(at place: Int) -> Bool {
-        guard hasIngredientsHeading else { return false }
+    /// What the lines around it say about a line.
+    private func clues(ofPlace place: Int) -> [IngredientClue] {
         let entry = entries[place]
-        return entry.part == .method || entry.part == .beside && !entry.followsIngredients
+        let line = entry.line
+        let before = place > 0 ? entries[place - 1].line : nil
+        // An unknown heading right after the ingredients may have more of them.
+        let isAmongIngredients = entry.part == .beside && entry.followsIngredients
+        let part = isAmongIngredients ? .aboveMethod : entry.part
+        let isPastIngredients = hasIngredientsHeading && [.method, .beside].contains(part)
+        let isLikeLineBefore = before?.isEmphasised == true && before?.isMeasured == true
+        let facts: [(IngredientClue, Bool)] = [
+            (.anyLine, true),
+            (.pastIngredients, isPastIngredients),
+            (.emphasis, line.isEmphasised && !line.hasNumber && !isLikeLineBefore),
+        ]
+        return facts.filter { $0.1 }.map { $0.0 } + [part.clue].compactMap { $0 }
     }
 
     private func boundary(above place: Int) -> IngredientFinder.Boundary {

@@ -4,11 +4,10 @@ internal import PlainText
 struct RecipeSource {
     static let nameLabels = WordList(folding: "recipes.nameLabels")
     private static let wrappedBytesMin = 55
-    private static let blockTags: Vocabulary =
-        "table thead tbody tr td th div ul ol center details summary"
     /// Of pictures, HTML and templates.
     private static let markupOpenings: [Text] = [
-        "![", "[![", "<img", "<!--", "</", "::", "{%", "{{", "[gallery",
+        "![", "[![", "<img", "<!--", "</", "::", "{%", "{{", "{:", "[gallery", "[!", "\\begin{",
+        "\\end{",
     ]
 
     private(set) var lines: [RecipeLine] = []
@@ -23,11 +22,13 @@ struct RecipeSource {
     private var columnNames: [Text] = []
 
     init(_ text: Text) {
-        let file = text.decodingEntities.lines.drop { $0.trimmed.isEmpty }
+        let file = RecipeMarkup.withRowsJoined(text).decodingEntities.lines.drop {
+            $0.trimmed.isEmpty
+        }
         let frontMatter = FrontMatter(in: Array(file))
         leftOut = frontMatter.leftOut
         description = frontMatter.description
-        let source = frontMatter.lines.map(Self.asMarkdown)
+        let source = frontMatter.lines.map(RecipeMarkup.asMarkdown)
         var joinedIndex: Int?
         for index in source.indices where index != joinedIndex {
             let line = source[index].trimmed
@@ -52,41 +53,6 @@ struct RecipeSource {
         }
     }
 
-    /// Repairs what is nearly Markdown: “#Title”, “1.Stir”, HTML's headings and a leading “<br>”.
-    private static func asMarkdown(_ source: Text) -> Text {
-        var rest = source
-        let spaces = rest.pop { $0.isSpace }
-        rest = (rest.after(any: ["<br>", "<br/>", "<br />"]) ?? rest).trimmed
-        rest = withoutBlockTags(rest)
-        if rest.hasPrefix("\\#") || rest.hasPrefix("\\-") { rest = rest.dropFirst() }
-        if let (tag, inside) = rest.after("<h")?.cut(at: ">"), let level = tag.first?.digit {
-            let signs = Text(String(repeating: "#", count: Int(level)))
-            return signs + " " + Recipe.plain(html: inside)
-        }
-        var text = rest
-        let hashes = text.pop { $0 == "#" }
-        let isTags = text.contains(" #")
-        if !hashes.isEmpty, text.first?.isLetter == true, !isTags { return hashes + " " + text }
-        let number = text.pop { $0.digit != nil }
-        if hashes.isEmpty, !number.isEmpty,
-            let step = text.after(any: [".- ", ".-", ".", ")", "º ", "° - "]),
-            step.first?.isLetter == true
-        {
-            return spaces + number + ". " + step
-        }
-        return spaces + rest
-    }
-
-    private static func withoutBlockTags(_ line: Text) -> Text {
-        let parts = line.split("<")
-        return parts.dropFirst().reduce(parts[0]) { done, part in
-            guard let (tag, rest) = part.cut(at: ">"),
-                blockTags.has(tag.trimming { $0 == "/" }.words.first ?? "")
-            else { return done + "<" + part }
-            return done + rest
-        }
-    }
-
     private static func indentation(of line: Text) -> Int {
         var rest = line
         return rest.pop { $0.isSpace }.replacing("\t", with: "    ").count
@@ -104,12 +70,17 @@ struct RecipeSource {
         return line + (isStep ? ". " : " ") + next
     }
 
-    /// Whether the line is the indented rest of a long bullet.
+    /// Whether the line is the indented rest of a long bullet, or closes its bracket.
     private func continuesLastLine(_ line: Text) -> Bool {
-        guard !isAfterGap, let last = lines.last, last.isMarked, indentation > last.indentation,
-            last.whole.count > Self.wrappedBytesMin
+        guard !isAfterGap, let last = lines.last, !line.isEmpty, MarkedLine(line).mark == .none,
+            !line.hasPrefix("![")
         else { return false }
-        return !line.isEmpty && MarkedLine(line).mark == .none && !line.hasPrefix("![")
+        let isOpen = last.text.split("(").count > last.text.split(")").count
+        let closes = line.split(")").count > line.split("(").count
+        let isWrapped =
+            last.isMarked && indentation > last.indentation
+            && last.whole.count > Self.wrappedBytesMin
+        return isWrapped || isOpen && closes && last.headingLevel == nil
     }
 
     private mutating func extendLastLine(by line: Text) {
@@ -142,7 +113,7 @@ struct RecipeSource {
             Self.nameLabels.has(Folding.words(label).phrase)
         {
             name = FrontMatter.unquoted(rest)
-        } else if let parts = Self.splitAtLabel(bare) {
+        } else if let parts = Self.splitAtLabel(bare) ?? splitAtCommas(bare) {
             for part in parts { add(part) }
         } else {
             let read = RecipeLine(bare)
@@ -158,13 +129,27 @@ struct RecipeSource {
 
     /// “Ingredients: flour, milk” and “Method: mix it all and fry” are a heading and its lines.
     private static func splitAtLabel(_ line: Text) -> [Text]? {
-        guard let (label, rest) = line.cut(at: ": "), label.words.count == 1 else { return nil }
+        guard let (label, rest) = line.cut(at: ": "), label.words.count <= 5 else { return nil }
         let heading = RecipeLine(label + ":")
+        if heading.beginsIngredients, MarkedLine(rest).mark == .bullet {
+            return [label + ":", rest]
+        }
+        guard label.words.count == 1 else { return nil }
         if heading.beginsIngredients, rest.contains(", "), !rest.contains("(") {
             return [label + ":"] + (rest.before(".") ?? rest).split(", ").map { "- " + $0 }
         }
         let isTime = rest.words.prefix(3).contains { $0.first?.digit != nil }
         return heading.beginsMethod && rest.words.count > 4 && !isTime ? [label + ":", rest] : nil
+    }
+
+    /// All ingredients in one line below their heading: “flour 250 g, milk 1 l, eggs 2, salt”.
+    private func splitAtCommas(_ line: Text) -> [Text]? {
+        guard lines.last?.beginsIngredients == true, !line.contains("("),
+            MarkedLine(line).mark == .none
+        else { return nil }
+        let parts = (line.before(".") ?? line).split(", ")
+        let measured = parts.map(RecipeLine.init).count { $0.isMeasured && $0.wordCount <= 5 }
+        return measured > 2 ? parts.map { "- " + $0 } : nil
     }
 
     private func underline(_ line: Text, by next: Text) {
@@ -178,12 +163,23 @@ struct RecipeSource {
     /// The bars at the ends of a row may be missing.
     private func row(in line: Text, above next: Text) -> Text? {
         if let row = line.after(any: ["|", "* |", "- |"]) { return row }
+        if let row = Self.row(withSemicolons: line) { return row }
         let isInTable = !columnNames.isEmpty || Self.isRule(next) && next.contains("|")
         return isInTable && line.contains("|") ? line : nil
     }
 
+    /// “200;g;potatoes” and “;;salt”
+    private static func row(withSemicolons line: Text) -> Text? {
+        let cells = line.split(";")
+        guard cells.count == 3, cells[0].isEmpty || RecipeLine.isAmount(cells[0]),
+            cells[1].words.count <= 1
+        else { return nil }
+        return cells.phrase.squeezed
+    }
+
     private func isHeader(_ row: Text, above next: Text) -> Bool {
-        if Self.isRule(next), next.contains("|") { return true }
+        let isAboveRule = Self.isRule(next) && next.contains("-")
+        if isAboveRule, next.contains("|") || next.contains(":") { return true }
         let hasTitle = Self.cells(row).contains {
             MarkedLine.titles.hasSimilar(to: Folding.folded($0))
         }
@@ -194,14 +190,25 @@ struct RecipeSource {
         columnNames = Self.cells(row)
         // “For 4”, above the amounts
         for name in columnNames where Recipe.firstNumber(in: name) != nil { add(name) }
+        if columnNames.count == 1, !MarkedLine.titles.has(columnNames[0]) {
+            add(columnNames[0] + ":")
+        }
         guard let title = columnNames.first(where: MarkedLine.titles.has),
             !lines.contains(where: { $0.beginsIngredients })
         else { return }
         add(title + ":")
     }
 
+    /// A comma keeps a name apart from its amount or remark.
+    private static func joined(_ cells: [Text]) -> Text {
+        let first = RecipeLine(cells.first ?? "")
+        let beginsWithAmount = first.hasNumber || first.isVague || WrittenAmount(first.text) != nil
+        return cells.joined(beginsWithAmount ? " " : ", ")
+    }
+
     private static func cells(_ row: Text) -> [Text] {
-        row.split("|").compactMap { InlineMarkdown($0.trimmed).text.nonEmpty }.filter { $0 != "-" }
+        row.split("|").compactMap { InlineMarkdown(FrontMatter.unquoted($0)).text.nonEmpty }.filter
+        { $0 != "-" }
     }
 
     /// A table may have the servings and times. Otherwise a row is one ingredient, unless the columns
@@ -218,7 +225,7 @@ struct RecipeSource {
         guard let place = cells.firstIndex(where: RecipeLine.isAmount) else {
             let hasEqualColumns = columnNames.count > 1 && columnNames[0] == columnNames[1]
             let areSeveral = hasEqualColumns || cells.count { $0.first?.digit != nil } > 1
-            for line in areSeveral ? cells : [cells.phrase] { add("- " + line) }
+            for line in areSeveral ? cells : [Self.joined(cells)] { add("- " + line) }
             return
         }
 

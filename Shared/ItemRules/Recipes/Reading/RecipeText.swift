@@ -28,6 +28,7 @@ package struct RecipeText {
     private var introduction: [Text] = []
     private var steps: [Text] = []
     private var remarks: [Text] = []
+    private var hasRemarkAfterSteps = false
 
     package init(_ text: Text) {
         let source = RecipeSource(text)
@@ -55,7 +56,10 @@ package struct RecipeText {
             return entry.role != .ingredient && !isStep
         }
         let above = outsideSteps.filter { $0 < firstIngredient }
-        let short = above.filter { entries[$0].line.wordCount <= 6 }
+        let short = above.filter {
+            entries[$0].line.wordCount <= 6 || entries[$0].line.beginsWithFiller
+                || entries[$0].role == .name
+        }
         if let index = takeServings(from: Array(entries.indices), { $0.servings })
             ?? takeServings(from: outsideSteps, { $0.servingsWithin })
             ?? takeServings(from: above, { $0.countInBold })
@@ -66,13 +70,13 @@ package struct RecipeText {
         let texts = entries.indices.filter { entries[$0].role == .text }
         let index =
             takeServings(from: short) { $0.yield }
+            ?? takeServings(from: above) { $0.forNumberAlone }
             ?? takeServings(from: texts) { $0.servingsInSentence }
         let hint =
-            index ?? outsideSteps.first { entries[$0].line.mentionsServings }
+            index ?? outsideSteps.first { entries[$0].line.mayGiveServings }
             ?? above.first { entries[$0].line.beginsWithCount }
-            ?? texts.first {
-                entries[$0].line.mentionsServings && entries[$0].line.servingsWithin != nil
-            }
+            ?? short.first { entries[$0].line.beginsWithFiller && !entries[$0].line.counts.isEmpty }
+            ?? texts.first { entries[$0].line.mayGiveServingsInStep }
         unclearServings = hint.map { entries[$0].line.text }
         return index
     }
@@ -114,6 +118,7 @@ package struct RecipeText {
             section = (line.text.before(":") ?? line.text).string
         case .otherHeading, .remarksHeading: keep(entry)
         case .ingredient: add(entry)
+        case .note: addNote(at: index)
         case .text:
             if entry.margin > -Self.certainMargin || line.mayBeIngredient {
                 doubts.append(line.text)
@@ -124,15 +129,42 @@ package struct RecipeText {
 
     private mutating func add(_ entry: Entry) {
         let line = entry.line
-        var draft = line.ingredient
+        var draft = Recipe.ingredient(RecipeLine.withoutListMark(line.text))
         draft.category = section
         recipe.ingredients.append(draft)
-        if entry.margin < Self.certainMargin || line.mayBeRemark { doubts.append(line.text) }
+        if entry.margin < Self.certainMargin || line.mayBeRemark || endsInRepetition {
+            doubts.append(line.text)
+        }
         let unit = draft.storedUnit
         let isPrepared = line.isMeasured && Sameness.bare(draft.said.name) != draft.said.name
         if unit.isKitchenMeasure || isPrepared || unit.one == "ml" && Recipe.isTapWater(draft) {
             looksLikeRecipe = true
         }
+    }
+
+    /// A copied page may have its ingredients twice, or a picture's caption “butter” above “2 tbsp butter”.
+    private var endsInRepetition: Bool {
+        let all = recipe.ingredients
+        guard all.count > 1 else { return false }
+        let before = all[all.count - 2].said
+        let isSameName = Folding.words(before.name) == Folding.words(all[all.count - 1].said.name)
+        let opening = all.prefix(3).map { $0.name }
+        let beginsAgain = all.count >= 6 && all.suffix(3).map { $0.name } == opening
+        return before.amount == nil && isSameName || beginsAgain
+    }
+
+    private mutating func addNote(at index: Int) {
+        let line = entries[index].line
+        let above = entries[..<index].last { $0.role != .note }
+        guard above?.role == .ingredient, let last = recipe.ingredients.indices.last else {
+            return keep(entries[index])
+        }
+        if line.mentionsGrocery { doubts.append(line.text) }
+        // A note with the amount in other units is scaled only if it has nothing else.
+        guard Recipe.measure(Text(recipe.ingredients[last].note ?? "")) == nil else {
+            return remarks.append(line.whole)
+        }
+        recipe.ingredients[last].add(note: line.text)
     }
 
     private mutating func keep(_ entry: Entry) {
@@ -144,6 +176,7 @@ package struct RecipeText {
             introduction.append(line.whole)
         } else {
             remarks.append(line.whole)
+            hasRemarkAfterSteps = !steps.isEmpty
         }
     }
 
@@ -151,7 +184,11 @@ package struct RecipeText {
         let line = entry.line
         switch entry.part {
         case .method: return true
-        case .introduction, .remarks: return false
+        case .introduction: return false
+        // The steps may follow “Equipment” without a heading.
+        case .remarks:
+            guard !outline.hasMethodHeading, line.isNumbered else { return false }
+            return steps.isEmpty ? line.beginsWithVerb : !hasRemarkAfterSteps
         default:
             if !steps.isEmpty || line.isNumbered { return true }
             guard !outline.hasMethodHeading, !line.isAside, entry.role != .servings else {
@@ -207,6 +244,8 @@ package struct RecipeText {
 
     private var isClearWithoutAmounts: Bool {
         if outline.hasMethodHeading, recipe.servings != nil { return true }
+        let groceries = entries.count { $0.role == .ingredient && $0.line.mentionsGrocery }
+        if outline.hasMethodHeading, instructionCount > 1, groceries > 2 { return true }
         let prepared = recipe.ingredients.count { Sameness.bare($0.said.name) != $0.said.name }
         return instructionCount > 0
             && (prepared > 1 || mentionsCooking && recipe.ingredients.count > 2)

@@ -1,0 +1,116 @@
+import ItemRules
+import ListCRDT
+import ListFiles
+import PlainText
+import TestSupport
+import Testing
+
+@Suite("Amounts that only an ingredient can have")
+struct RecipeAmountTests {
+    private func file(_ line: String, in language: String = "en") -> FileReader {
+        let text = "# Dish\n## Ingredients\n- 1 egg\n- \(line)\n- 1 leek\n## Method\nFry."
+        return read(Array(text.utf8), "a.md") { $0.language = Language.named(Text(language)) }
+    }
+
+    private func said(_ line: String, in language: String = "en") throws -> String {
+        let drafts = try #require(file(line, in: language).lists.first).drafts
+        try #require(drafts.count == 3)
+        return (drafts[1].said.amount?.words ?? "none").string + " | " + drafts[1].said.name.string
+    }
+
+    @Test(
+        "An amount is found behind the name, behind a remark and in brackets",
+        arguments: [
+            ("Onion, 1, thinly sliced", "1 | Onion, thinly sliced"),
+            ("New potatoes, 500g, cut in half", "500 g | New potatoes, cut in half"),
+            ("Bok choy - 2 small heads", "2 heads | Bok choy (small)"),
+            ("Pasta -> 320 g", "320 g | Pasta"), ("apples +-200gr", "200 g | apples"),
+            ("flour 405, 500 g, sifted", "500 g | flour 405, sifted"),
+            ("Optional: 1/2 bunch cilantro", "½ bunch | cilantro (Optional)"),
+            ("(optional) 2 tbsp rum", "2 tbsp | rum (optional)"),
+            ("Scant 2 cups broth", "2 cups | broth (Scant)"),
+            ("Toffees (400g, two bags)", "400 g | Toffees (two bags)"),
+            ("(250 g chicken)", "250 g | (chicken)"),
+        ])
+    func places(line: String, expected: String) throws {
+        #expect(try said(line) == expected)
+    }
+
+    @Test(
+        "What belongs to an amount is read with it, and no word is dropped",
+        arguments: [
+            ("390g or 3.25 cups flour", "390 g | flour (or 3.25 cups)"),
+            ("1 (6-oz) cup chocolate chips", "1 cup | chocolate chips (6-oz)"),
+            ("300 g + some flour", "300 g | flour (+ some)"),
+            ("3 + ¼ cup flour", "3¼ cups | flour"), ("1/4th cup butter", "¼ cup | butter"),
+            ("one third cup vinegar", "⅓ cup | vinegar"), ("1# pasta", "1 lb | pasta"),
+            ("2 or more peppers", "2 | peppers (or more)"), ("1.5- 2 lb beef", "1½–2 lb | beef"),
+            ("2 | cloves | garlic", "2 cloves | garlic"),
+            ("A knob of butter", "1 | knob of butter"), ("1 x 400 g lentils", "400 g | lentils"),
+            ("garlic 1 clove (5 g)", "1 clove | garlic"), ("eggs (3 eggs)", "3 | eggs"),
+        ])
+    func parts(line: String, expected: String) throws {
+        #expect(try said(line) == expected)
+    }
+
+    @Test(
+        "Other languages have their own spellings",
+        arguments: [
+            ("fr", "1 demi-cuillère à soupe de levure", "½ tbsp | levure"),
+            ("fr", "1 tasse et demi de lait", "1½ cups | lait"),
+            ("it", "Vino bianco: mezzo bicchiere", "½ | bicchiere Vino bianco"),
+            (
+                "es", "sal, unos más según él esté aquí o allá",
+                "none | sal, unos más según él esté aquí o allá"
+            ),
+            ("es", "Pechuga de pollo 2", "2 | Pechuga de pollo"),
+            ("pl", "ok.950ml wody", "950 ml | wody"), ("de", "2 P. Hefe", "2 Pck | Hefe"),
+        ])
+    func languages(language: String, line: String, expected: String) throws {
+        #expect(try said(line, in: language) == expected)
+    }
+
+    @Test(
+        "A size, a kind or a part of the amount is not taken for the amount",
+        arguments: [
+            "rice paper (22cm)", "shrimp (2 per roll)", "flour 405", "a good amount of butter",
+            "1 1/ 2 15- 15-ounce corn", "water to 500 g", "cream 30 %",
+        ])
+    func noAmount(line: String) throws {
+        #expect(try said(line) == "none | " + line)
+    }
+
+    @Test(
+        "A number that may change the amount gets a notice",
+        arguments: [
+            "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
+            "shrimp (2 per roll)",
+        ])
+    func doubt(line: String) {
+        #expect(file(line).notices.map(\.code) == [.ingredientInDoubt])
+    }
+
+    @Test(
+        "Any mixture of numbers, signs and accented words is read, and can be scaled",
+        arguments: SeededRandom.some(20))
+    func mixtures(seed: SeededRandom) throws {
+        var random = seed
+        let language = try #require(["en", "es", "fr", "de"].randomElement(using: &random))
+        let words = """
+            1 2 400 000 1/2 ½ 1,5 0.333 2-3 99999999999999999999 x g cup ( ) , : + ~ / or half \
+            about unos environ ca. serves für de juice éééééééé crème azúcar süß İ ’ 🍏 egg
+            """.split(separator: " ")
+        let lines = (0..<100).map { _ in
+            let count = Int.random(in: 1...7, using: &random)
+            return (0..<count).compactMap { _ in words.randomElement(using: &random) }
+                .joined(separator: " ")
+        }
+        let list = try #require(file(lines.joined(separator: "\n- "), in: language).lists.first)
+        var recipe = Recipe(name: nil)
+        recipe.ingredients = list.drafts
+        // Among such lines, the last ingredient may be taken for text, but it is kept.
+        let kept = list.drafts.map(\.name) + [list.settings.note ?? ""]
+        #expect(kept.contains { $0.contains("leek") })
+        #expect(recipe.ingredients(for: 7).count == list.drafts.count)
+    }
+}

@@ -1,0 +1,65 @@
+import ItemRules
+import ListCRDT
+import ListFiles
+import PlainText
+import Testing
+
+@Suite("Recipes in the JSON-LD of saved pages")
+struct RecipePageTests {
+    private func recipe(_ text: String, named name: String) throws -> FileList {
+        try #require(read(Array(text.utf8), name).lists.first)
+    }
+
+    private func said(_ draft: ItemDraft) -> String {
+        [draft.said.amount?.words ?? "", draft.said.name].phrase.string
+    }
+
+    private func page(steps: String, nodes: String = "") -> FileReader {
+        let recipe =
+            #"{"name": "Pie", "recipeIngredient": ["1 egg"], "recipeInstructions": \#(steps)}"#
+        return read(Array(#"{"@graph": [\#(recipe)\#(nodes)]}"#.utf8), "pie.json")
+    }
+
+    @Test(
+        "No step is lost or out of order, however the page writes it",
+        arguments: [
+            #"[{"text": "Bake.", "position": 2}, {"text": "Mix.", "position": "1"}]"#,
+            #"[{"text": "Mix.", "position": 1}, {"text": "Bake.", "position": 1}]"#,
+            #"[{"ItemListElement": [{"Text": "Mix."}, {"description": "Bake."}]}]"#,
+            #"{"itemListElement": [{"item": {"text": "Mix."}}, {"@value": "Bake."}]}"#,
+            #"[{"@type": "HowToStep", "step": "Mix."}, {"type": "HowToStep", "step": "Bake."}]"#,
+            #"[{"@id": "b"}, {"@id": "a"}]"#,
+        ])
+    func steps(steps: String) {
+        let nodes =
+            #", {"@id": "a", "text": "Mix.", "position": 1}, {"@id": "b", "text": "Bake.", "position": 2}"#
+        let file = page(steps: steps, nodes: nodes)
+        #expect(file.lists.first?.settings.note == "Mix.\nBake.")
+        #expect(file.notices.isEmpty)
+    }
+
+    @Test("A reference that leads nowhere, or back to itself, is named", arguments: ["a", "b"])
+    func brokenReference(target: String) {
+        let section = #", {"@id": "a", "itemListElement": ["Mix.", {"@id": "\#(target)"}]}"#
+        let file = page(steps: #"[{"@id": "a"}]"#, nodes: section)
+        #expect(file.lists.first?.settings.note == "Mix.")
+        #expect(file.notices.map(\.code) == [.partLeftOut])
+        #expect(file.notices.map(\.value) == [target])
+    }
+
+    @Test("One text of a saved page may have several ingredients, or one over two lines")
+    func pageLines() throws {
+        let json = #"{"name": "Pie", "recipeIngredient": ["2 eggs\n1 leek", "200 g\nflour"]}"#
+        let pie = try recipe(json, named: "pie.json")
+        #expect(pie.drafts.map(said) == ["2 eggs", "1 leek", "200 g flour"])
+    }
+
+    @Test("A saved page may have headings among its ingredients, and zeros in its text")
+    func page() throws {
+        let json = #"{"name": "Pie", "recipeIngredient": ["For the crust:", "200 g flour"]}"#
+        let html = "<html>\0\0<script type=\"application/ld+json\">\(json)</script>"
+        let pie = try recipe(html, named: "pie.html")
+        #expect(pie.drafts.map(said) == ["200 g flour"])
+        #expect(pie.drafts.map(\.category) == ["For the crust"])
+    }
+}
