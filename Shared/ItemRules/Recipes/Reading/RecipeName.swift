@@ -8,6 +8,11 @@ struct RecipeName {
     /// Whether another line could be the name as well.
     let isGuessed: Bool
 
+    private init(index: Int, isGuessed: Bool) {
+        self.index = index
+        self.isGuessed = isGuessed
+    }
+
     /// - Parameter isNamed: whether a label or the front matter has given a name. Then only a title repeats it.
     init?(in lines: [RecipeLine], isNamed: Bool) {
         let hasIngredientsHeading = lines.contains { $0.beginsIngredients }
@@ -21,8 +26,7 @@ struct RecipeName {
         if lines.count > 1, lines[0].headingLevel == 1, lines[0].endsInColon,
             lines[1].beginsIngredients || lines[1].isSentence, !opening.isEmpty
         {
-            index = 0
-            isGuessed = false
+            self.init(index: 0, isGuessed: false)
             return
         }
         let firstHeading = lines.prefix(Self.openingLinesMax).firstIndex {
@@ -33,29 +37,41 @@ struct RecipeName {
         let title =
             isAboveIngredients && lines[firstHeading ?? 0].isTitle
             ? firstHeading : opening.firstIndex { $0.isTitle }
-        if let title {
-            let listTitles = lines.indices.dropLast().filter { place in
-                let next = lines[place + 1]
-                let headsAmounts = next.hasNumber && !next.isSentence && next.servings == nil
-                return lines[place].headingLevel == 1 && headsAmounts
+        let found =
+            if let title {
+                Self(title: title, in: lines, opening: opening)
+            } else {
+                isNamed ? nil : Self(untitled: lines, opening: opening)
             }
-            // “# Starter”, and then “# Dough”
-            if listTitles.first == title, listTitles.count > 1 { return nil }
-            // “# Page 12”, and then “## Soup”
-            let isNumber =
-                lines[title].words.count <= 2 && lines[title].text.contains { $0.digit != nil }
-            let subtitle = opening.indices.dropFirst(title + 1).first {
-                lines[$0].headingLevel != nil && lines[$0].mayBeName && !lines[$0].endsInColon
-                    && !lines[$0].isHeadingOfPart
-            }
-            index = isNumber ? subtitle ?? title : title
-            isGuessed = index != title
-            return
+        guard let found else { return nil }
+        self = found
+    }
+
+    private init?(title: Int, in lines: [RecipeLine], opening: ArraySlice<RecipeLine>) {
+        let listTitles = lines.indices.dropLast().filter { place in
+            let next = lines[place + 1]
+            let headsAmounts = next.hasNumber && !next.isSentence && next.servings == nil
+            return lines[place].headingLevel == 1 && headsAmounts
         }
+        // “# Starter”, and then “# Dough”
+        if listTitles.first == title, listTitles.count > 1 { return nil }
+        // “# Page 12”, and then “## Soup”
+        let isNumber =
+            lines[title].words.count <= 2 && lines[title].text.contains { $0.digit != nil }
+        let subtitle = opening.indices.dropFirst(title + 1).first {
+            lines[$0].headingLevel != nil && lines[$0].mayBeName && !lines[$0].endsInColon
+                && !lines[$0].isHeadingOfPart
+        }
+        index = isNumber ? subtitle ?? title : title
+        isGuessed = index != title
+    }
+
+    private init?(untitled lines: [RecipeLine], opening: ArraySlice<RecipeLine>) {
+        let hasIngredientsHeading = lines.contains { $0.beginsIngredients }
         let candidate = opening.firstIndex {
             $0.mayBeName && (!$0.isSentence || $0.isBold || $0.headingLevel ?? .max < .max)
         }
-        guard !isNamed, let first = candidate,
+        guard let first = candidate,
             first + 1 < lines.count, !lines[first].isHeadingOfPart
         else { return nil }
         let line = lines[first]
