@@ -186,8 +186,9 @@ package struct TaskEditor<Store: InMemoryListStore> {
         try require(task)
         let lastPut = task.record?.lastPut(of: request.client)
         guard task.todo.isDone || mayHaveAsCompleted(task, lastPut) else {
-            let removed = request.conditions.namesVersion ? task.row.ids : [task.item.id]
-            try editor.run(.remove([ShownRow(removed)]), on: list)
+            var removed = ShownRow(request.conditions.namesVersion ? task.row.ids : [task.item.id])
+            removed.isSingleItem = !request.conditions.namesVersion
+            try editor.run(.remove([removed]), on: list)
             return
         }
         try editor.run(.clearTicked([ShownRow(task.row)]), on: list)

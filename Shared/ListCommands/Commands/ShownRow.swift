@@ -19,7 +19,8 @@ package struct ShownRow: Sendable {
     package var occurrence: Occurrence?
     /// The day of a tick that arrives later.
     package var tickedOn: CivilDate?
-    /// A program names one item, and knows no rows. Its tick then replaces no other item.
+    /// A program names one item, and knows no rows. Its tick then replaces no other item,
+    /// and its removal changes no other item's amount.
     package var isSingleItem = false
 
     package struct Occurrence: Sendable {

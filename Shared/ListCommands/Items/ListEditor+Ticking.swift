@@ -72,7 +72,7 @@ extension ListEditor {
         remove(leaving, from: list)
         for old in ItemRow.all(beside, today: author.today, kind: kind(of: list))
         where old.state == .open && ofRecipes.contains(where: { old.ids.contains($0.id) }) {
-            keepLoweredAmount(of: old, in: list)
+            if !shown.contains(where: { $0.isSingleItem }) { keepLoweredAmount(of: old, in: list) }
             keepAcquired(of: old, in: list)
         }
     }

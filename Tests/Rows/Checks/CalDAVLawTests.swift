@@ -54,6 +54,16 @@ struct CalDAVLawTests {
         #expect(throws: Never.self) { try story.ending() }
     }
 
+    @Test("A delete without If-Match gives no amount to the other wishes of a recipe's row")
+    func deletedShare() throws {
+        let moves: [Move] = [
+            .act(0, .paste), .sync(0), .fetch, .act(0, .typeFour), .sync(0),
+            .request(.remove, sendsETag: false), .meet,
+        ]
+        let story = Story(moves, clocks: [1_057, 1_039, 1_007], kinds: [.shopping, .tasks])
+        #expect(try story.ending() == ["eggs"])
+    }
+
     @Test("An add beside a packed item leaves that, and writes nothing when it is repeated")
     func packed() throws {
         let moves: [Move] = [
