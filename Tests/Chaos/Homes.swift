@@ -19,17 +19,22 @@ struct Homes: Sendable {
         guard let zones = ZoneList(argument: stack.postgresURLs) else {
             throw Unknown(what: "zones")
         }
-        var tables: [PlacementTable?] = []
-        for server in stack.zones {
-            let connection = PostgresConnection(
-                try ShardSchema.configuration(server: server.url), logger: Self.quiet)
-            tables.append(try await StoredPlacement.newest(on: connection))
-        }
-        guard let table = tables.compactMap(\.self).max(by: { $0.epoch < $1.epoch }) else {
+        guard let table = try await Self.storedPlacement(of: stack) else {
             throw Unknown(what: "the placement")
         }
         self.table = table
         pools = try table.shards.reduce(into: [:]) { $0[$1.id] = try Self.pool($1, zones) }
+    }
+
+    /// A new ring serves up to a second before its shards have stored their copies.
+    static func storedPlacement(of stack: Stack) async throws -> PlacementTable? {
+        var tables: [PlacementTable?] = []
+        for server in stack.zones {
+            let connection = PostgresConnection(
+                try ShardSchema.configuration(server: server.url), logger: quiet)
+            tables.append(try await StoredPlacement.newest(on: connection))
+        }
+        return tables.compactMap(\.self).max { $0.epoch < $1.epoch }
     }
 
     private static func pool(_ shard: Shard, _ zones: ZoneList) throws -> PostgresPool {

@@ -78,6 +78,9 @@ package final class Stage: Sendable {
         }
         try await Self.found(lists, people)
         beginnings = try await Self.fetch(lists, devices)
+        try await eventually(every: .milliseconds(250), "the shards store the first placement") {
+            try await Homes.storedPlacement(of: stack) != nil
+        }
         homes = try await Homes(stack)
         owners = Owners(stack, homes.shards)
         watch = LiveWatch(stack.liveAddress, wire)
