@@ -170,6 +170,11 @@ extension Device {
             } else {
                 try adapter.delete()
             }
+        } catch TaskDetour.needsPast(let versions, _) {
+            // The gateway repeats it with the versions at the time of the tick. Here a tick is sent at once.
+            var again = request
+            again.past = versions
+            return try send(body, again, to: list)
         } catch is TaskDetour {
             // The gateway repeats it on the item's new list.
             return nil

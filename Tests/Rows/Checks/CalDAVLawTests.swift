@@ -64,6 +64,16 @@ struct CalDAVLawTests {
         #expect(try story.ending() == ["eggs"])
     }
 
+    @Test("A task app ticks a row of two wishes again after it has unticked it")
+    func tickedAgain() throws {
+        let moves: [Move] = [
+            .act(0, .addSix), .act(1, .addSix), .meet, .act(1, .tick), .sync(1), .fetch,
+            .request(.untick), .fetch, .request(.tick), .meet,
+        ]
+        let story = Story(moves, clocks: [1_045, 1_052, 1_015], kinds: [.shopping, .shopping])
+        #expect(try story.ending() == ["✓ 12 eggs"])
+    }
+
     @Test("An add beside a packed item leaves that, and writes nothing when it is repeated")
     func packed() throws {
         let moves: [Move] = [

@@ -153,6 +153,22 @@ struct KnownViolationTests {
                     .sync(1), .act(2, .remove), .sync(2),
                 ], clocks: [1001, 1017, 1025]), "law 3: a lowered amount is back"
         ),
+        (
+            Story(
+                [
+                    .act(0, .addSix), .act(0, .repeatDaily), .meet, .request(.addPlain), .fetch,
+                    .request(.tick), .request(.addPlain, sendsETag: true), .request(.note),
+                ], clocks: [1008, 1038, 1059], kinds: [.shopping, .packing]),
+            "law 3: an unchanged task was written"
+        ),
+        (
+            Story(
+                [
+                    .call(.paste), .fetch, .call(.typeTwenty), .call(.addSix), .call(.tick),
+                    .call(.remove),
+                ], clocks: [1013, 1041, 1029], kinds: [.shopping, .tasks]),
+            "law 1: a request has reached a wish that its sender did not see"
+        ),
     ]
 
     @Test("Each breaks the law that is stated for it", arguments: known)
