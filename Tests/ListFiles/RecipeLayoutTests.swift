@@ -149,6 +149,14 @@ struct RecipeLayoutTests {
         #expect(pie.drafts[0].note == "must be really cold, or it will not work")
     }
 
+    @Test("Only five lines become an ingredient's note, and further ones are kept")
+    func manyRemarks() throws {
+        let remarks = (1...40).map { "  - stir it well, round \($0)\n" }.joined()
+        let pie = try recipe("# Pie\n## Ingredients\n- 200 g butter\n" + remarks)
+        #expect(pie.drafts[0].note?.split(separator: "\n").count == 5)
+        #expect(pie.settings.note?.contains("round 40") == true)
+    }
+
     @Test("Ingredients may share a line, and a bracket may go on in the next")
     func sharedLines() throws {
         let text =

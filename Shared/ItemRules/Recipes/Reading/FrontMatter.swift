@@ -67,11 +67,12 @@ struct FrontMatter {
         var joined: [Text] = []
         var rest = lines[...]
         while let line = rest.popFirst() {
-            guard line.trimmed.hasSuffix("= ["),
-                let end = rest.firstIndex(where: { $0.trimmed == "]" })
-            else {
+            guard line.trimmed.hasSuffix("= [") else {
                 joined.append(line)
                 continue
+            }
+            guard let end = rest.firstIndex(where: { $0.trimmed == "]" }) else {
+                return joined + [line] + rest
             }
             let elements = Array(rest[..<end]).phrase.squeezed
             joined.append(line + (elements.before(",") ?? elements) + "]")

@@ -36,6 +36,9 @@ struct RecipeOutline {
         var followsIngredients = false
     }
 
+    /// More lines below one ingredient are text of their own.
+    private static let noteLinesMax = 5
+
     private(set) var entries: [Entry] = []
     let hasIngredientsHeading: Bool
     let hasMethodHeading: Bool
@@ -88,7 +91,8 @@ struct RecipeOutline {
     }
 
     private func isNote(_ line: RecipeLine) -> Bool {
-        guard let above = entries.last(where: { $0.role != .note }), above.role == .text,
+        let recent = entries.suffix(Self.noteLinesMax)
+        guard let above = recent.last(where: { $0.role != .note }), above.role == .text,
             above.line.isMeasured, line.indentation > above.line.indentation, !line.startsParagraph
         else { return false }
         return !line.hasNumber && !line.isNumbered && (line.wordCount > 5 || line.beginsWithVerb)

@@ -4,6 +4,8 @@ internal import PlainText
 struct RecipeSource {
     static let nameLabels = WordList(folding: "recipes.nameLabels")
     private static let wrappedBytesMin = 55
+    /// A line is read again with each continuation, so their number is limited.
+    private static let continuationsMax = 12
     /// Of pictures, HTML and templates.
     private static let markupOpenings: [Text] = [
         "![", "[![", "<img", "<!--", "</", "::", "{%", "{{", "{:", "[gallery", "[!", "\\begin{",
@@ -30,6 +32,7 @@ struct RecipeSource {
         description = frontMatter.description
         let source = frontMatter.lines.map(RecipeMarkup.asMarkdown)
         var joinedIndex: Int?
+        var continuations = 0
         for index in source.indices where index != joinedIndex {
             let line = source[index].trimmed
             let next = index + 1 < source.count ? source[index + 1].trimmed : ""
@@ -43,9 +46,11 @@ struct RecipeSource {
             } else if let joined = Self.joined(line, with: next) {
                 add(joined)
                 joinedIndex = index + 1
-            } else if continuesLastLine(line) {
+            } else if continuations < Self.continuationsMax, continuesLastLine(line) {
                 extendLastLine(by: line)
+                continuations += 1
             } else {
+                continuations = 0
                 columnNames = []
                 add(line)
                 underline(line, by: next)
