@@ -23,6 +23,7 @@ interface NameDialogProps {
     name: string;
     action: string;
     placeholder?: string;
+    hint?: string;
     /** Shown above the name. */
     before?: ReactNode;
     /** Shown instead of the name, if none is needed. */
@@ -37,7 +38,7 @@ interface NameDialogProps {
 }
 
 function NameDialog({ title, name: initial, action, before, instead, children, onName, ...rest }: NameDialogProps) {
-    const { placeholder = t("create.example"), onPaste } = rest;
+    const { placeholder = t("create.example"), hint, onPaste } = rest;
     const [name, setName] = useState(initial);
     const [error, setError] = useState<string | null>(null);
     const submit = async () => {
@@ -54,7 +55,7 @@ function NameDialog({ title, name: initial, action, before, instead, children, o
             <div className="stack">
                 {before}
                 {instead || (
-                    <Field label={t("create.name")} placeholder={placeholder} value={name} error={error} maxLength={nameCharactersMax}
+                    <Field label={t("create.name")} placeholder={placeholder} hint={hint} value={name} error={error} maxLength={nameCharactersMax}
                         autoComplete="off" data-autofocus onPaste={onPaste} onFocus={(event) => event.target.select()}
                         onChange={(event) => { setName(event.target.value); setError(null); }} />
                 )}
@@ -84,7 +85,8 @@ export function CreateDialog({ model, template: initial, isRecipe }: { model: Mo
     };
     return (
         <NameDialog title={t(template ? "create.template" : isRecipe ? "create.recipe" : "create.title")} name="" action={t("create.action")}
-            placeholder={isRecipe ? "" : undefined} onPaste={isRecipe ? importWholeRecipe : undefined} onName={create}>
+            placeholder={isRecipe ? "" : undefined} hint={isRecipe ? t("create.recipeHint") : undefined}
+            onPaste={isRecipe ? importWholeRecipe : undefined} onName={create}>
             {!from && !isRecipe && <KindChoice value={kind} onChange={setKind} />}
             {templates.length > 0 && !isRecipe && (
                 <Select label={t("create.from")} value={from} onChange={setFrom}
