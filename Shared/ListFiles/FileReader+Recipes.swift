@@ -22,7 +22,7 @@ extension FileReader {
     }
 
     /// Returns false unless the text is a whole recipe, or the person has said that it is one.
-    mutating func read(recipeText text: Text) throws(Unreadable) -> Bool {
+    mutating func read(recipeText text: Text, named name: Text) throws(Unreadable) -> Bool {
         let isSure = options.kind == .recipe
         guard text.count <= Self.recipeBytesMax else {
             if isSure { throw Remark(.tooComplex) }
@@ -30,7 +30,7 @@ extension FileReader {
         }
         guard isSure || options.kind?.has(.sections) != true else { return false }
         guard isSure || text.lines.count <= Self.guessedRecipeLinesMax else { return false }
-        let read = RecipeText(text)
+        let read = RecipeText(text, fileName: name)
         guard isSure ? !read.recipe.ingredients.isEmpty : read.isWholeRecipe else { return false }
         for line in read.leftOut { notice(.partLeftOut, line) }
         for line in read.doubts { notice(.ingredientInDoubt, line) }

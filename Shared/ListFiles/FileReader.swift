@@ -33,6 +33,8 @@ package struct FileReader: Sendable {
     /// The cells of a table, or the lines of a text.
     static let partsMax = 2_000_000
     private static let noticesMax = 40
+    /// Further ones are only counted.
+    private static let namedDoubtsMax = 8
 
     /// None if there is a problem.
     package internal(set) var lists: [FileList] = []
@@ -163,7 +165,7 @@ package struct FileReader: Sendable {
             return try read(lines: text, named: name.folded)
         }
         let mayBeRecipe = options.layout == nil && !isTable && !Self.isChecklist(text)
-        if mayBeRecipe, try read(recipeText: text) { return }
+        if mayBeRecipe, try read(recipeText: text, named: name) { return }
         try read(plain: text, named: name.folded, isTable: isTable)
     }
 
@@ -182,8 +184,10 @@ package struct FileReader: Sendable {
 
     mutating func notice(_ code: FileNotice, row: Int? = nil, _ value: Text? = nil) {
         let remark = Remark(code, row: row, value)
-        let namesEach = code == .columnLeftOut || code == .recipeLeftOut
-        let known = notices.firstIndex {
+        let namesLine =
+            code == .ingredientInDoubt && notices.count { $0.code == code } < Self.namedDoubtsMax
+        let namesEach = code == .columnLeftOut || code == .recipeLeftOut || namesLine
+        let known = notices.lastIndex {
             $0.code == code
                 && (!namesEach || Text($0.value ?? "") == Text(remark.value ?? "")
                     || notices.count >= Self.noticesMax)

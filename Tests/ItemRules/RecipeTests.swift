@@ -78,12 +78,41 @@ struct RecipeTests {
         #expect(list.shown == ["1 cup butter", "1 lemon"])
     }
 
+    @Test(
+        "A scaled name agrees with its count, if only one word has to change",
+        arguments: [
+            ("1 large onion, chopped", 4, "2 large onions, chopped"), ("2 Eggs", 1, "1 Egg"),
+            ("juice of 1 lemon", 4, "juice of 2 lemons"), ("1 tomato", 4, "2 tomatoes"),
+            ("bones from 1 chicken", 6, "bones from 3 chicken"), ("2 cups peas", 1, "1 cup peas"),
+            ("1 dip for carrot", 4, "2 dip for carrot"),
+        ] as [(String, Int64, String)])
+    func plural(line: String, servings: Int64, expected: String) {
+        let scaled = recipe("Serves 2\nIngredients\n- " + line).ingredients(for: servings)
+        let shown = scaled.map { [$0.said.amount?.words ?? "", $0.said.name].phrase.string }
+        #expect(shown == [expected])
+    }
+
+    @Test(
+        "What a line needs is bought whole, however its amount is spelled",
+        arguments: [
+            ("2 tbsp oil, plus 2 tsp", "16 tsp oil"), ("2 tbsp plus 1 cup flour", "36 tbsp flour"),
+            ("½ cup (1 stick) plus 2 tbsp butter", "20 tbsp butter"),
+            ("whites of 3 leeks", "6 leeks"), ("pinch of salt", "2 pinches salt"),
+            ("flour, 1,000 g", "2 kg flour"),
+        ])
+    func wholeNeed(line: String, doubled: String) {
+        let dish = recipe("Serves 2\nIngredients\n- " + line)
+        let bought = PastedItems(dish, servings: 4, for: .shopping).drafts
+        #expect(
+            bought.map { [$0.said.amount?.words ?? "", $0.said.name].phrase.string } == [doubled])
+    }
+
     @Test("An amount that is not understood is bought for each recipe")
     func unread() {
         var list = phone()
-        shop(for: recipe("Serves 4\n3/2 lb beef"), servings: 4, on: &list)
-        shop(for: recipe("Serves 4\n3/2 lb beef", id: 2), servings: 6, on: &list)
-        #expect(list.rows.map(\.name) == ["3/2 lb beef"])
+        shop(for: recipe("Serves 4\n7/5 lb beef"), servings: 4, on: &list)
+        shop(for: recipe("Serves 4\n7/5 lb beef", id: 2), servings: 6, on: &list)
+        #expect(list.rows.map(\.name) == ["7/5 lb beef"])
         #expect(list.rows.map { $0.counted?.target } == [3])
     }
 

@@ -54,6 +54,23 @@ struct RecipeAmountTests {
     }
 
     @Test(
+        "A count is told from the size behind it, and a fraction from a range",
+        arguments: [
+            ("2-16 oz can beans", "2 cans | beans (16 oz)"), ("1-2 lb beef", "1–2 lb | beef"),
+            ("1, 15 oz can corn", "1 can | corn (15 oz)"),
+            ("2 * 8 oz cans soup", "2 cans | soup (8 oz)"),
+            ("One 3-inch cinnamon stick", "1 | cinnamon stick (3-inch)"),
+            ("1 - 1/2 cups milk", "1½ cups | milk"), ("3/2 cups milk", "1½ cups | milk"),
+            ("11/4 cups milk", "1¼ cups | milk"), ("1.333 cups milk", "1⅓ cups | milk"),
+            ("limes (1-2)", "1–2 | limes"), ("oil (quarter cup)", "¼ cup | oil"),
+            ("Handful of mint", "1 handful | mint"), ("45--50 ml milk", "45–50 ml | milk"),
+            ("300 g + 5 tbsp flour", "300 g | flour + 5 tbsp flour"),
+        ])
+    func counts(line: String, expected: String) throws {
+        #expect(try said(line) == expected)
+    }
+
+    @Test(
         "Other languages have their own spellings",
         arguments: [
             ("fr", "1 demi-cuillère à soupe de levure", "½ tbsp | levure"),
@@ -63,6 +80,8 @@ struct RecipeAmountTests {
                 "es", "sal, unos más según él esté aquí o allá",
                 "none | sal, unos más según él esté aquí o allá"
             ),
+            ("pl", "płaska łyżka majeranku", "1 tbsp | majeranku (płaska)"),
+            ("de", "Bei Bedarf noch 2 EL Rum", "2 EL | Rum (Bei Bedarf noch)"),
             ("es", "Pechuga de pollo 2", "2 | Pechuga de pollo"),
             ("pl", "ok.950ml wody", "950 ml | wody"), ("de", "2 P. Hefe", "2 Pck | Hefe"),
         ])
@@ -74,7 +93,8 @@ struct RecipeAmountTests {
         "A size, a kind or a part of the amount is not taken for the amount",
         arguments: [
             "rice paper (22cm)", "shrimp (2 per roll)", "flour 405", "a good amount of butter",
-            "1 1/ 2 15- 15-ounce corn", "water to 500 g", "cream 30 %",
+            "1 1/ 2 15- 15-ounce corn", "water to 500 g", "cream 30 %", "7x5-inch pastry",
+            "cups of rice",
         ])
     func noAmount(line: String) throws {
         #expect(try said(line) == "none | " + line)
@@ -84,7 +104,8 @@ struct RecipeAmountTests {
         "A number that may change the amount gets a notice",
         arguments: [
             "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
-            "shrimp (2 per roll)",
+            "shrimp (2 per roll)", "1 cup oil - 2 tsp vanilla", "1 leek, 2 carrots",
+            "50 g butter, melted, plus 20 g softened",
         ])
     func doubt(line: String) {
         #expect(file(line).notices.map(\.code) == [.ingredientInDoubt])

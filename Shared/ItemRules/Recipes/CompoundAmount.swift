@@ -11,8 +11,8 @@ enum CompoundAmount {
         let words = AmountSpelling.withoutRoughly([amount?.words ?? "", name].phrase)
         return Language.typing(in: Language.named(line.language.words) ?? .typist) {
             guard
-                let plain = withTwoUnits(words) ?? withSum(words) ?? withThreeDigits(words)
-                    ?? withWholeGrams(words),
+                let plain = withTwoUnits(words) ?? withSum(words) ?? withLaterAddition(words)
+                    ?? withThreeDigits(words) ?? withWholeGrams(words),
                 let typed = TypedItem(plain), typed.isStorable
             else { return line }
             var draft = line
@@ -43,20 +43,42 @@ enum CompoundAmount {
     /// “150 g + 300 g sugar” and “½ cup plus 1 tbsp sugar”
     private static func withSum(_ text: Text) -> Text? {
         guard let first = TypedNumber(text), first.low == first.high,
-            let (coarse, afterUnit) = ItemUnit.first(in: first.rest.trimmed),
-            let rest = afterUnit.trimmed.after(any: ["+", "plus ", "and "])?.trimmed,
+            let (unit, afterUnit) = ItemUnit.first(in: withoutAside(first.rest)),
+            let rest = withoutAside(afterUnit).after(any: ["+", "plus ", "and "])?.trimmed,
             let second = TypedNumber(AmountSpelling.withoutRoughly(rest)),
             second.low == second.high,
-            let (fine, name) = ItemUnit.first(in: second.rest.trimmed), coarse.factor == 1,
-            fine.factor == 1
+            let (other, name) = ItemUnit.first(in: second.rest.trimmed), unit.factor == 1,
+            other.factor == 1
         else { return nil }
+        let sum =
+            sum(first.low, unit, and: second.low, other)
+            ?? sum(second.low, other, and: first.low, unit)
+        return sum.map { $0.words + name }
+    }
+
+    /// Skips the brackets of “½ cup (1 stick) plus 2 tbsp”, which say nothing of the sum.
+    private static func withoutAside(_ text: Text) -> Text {
+        (text.trimmed.after("(")?.cut(at: ")")?.tail ?? text).trimmed
+    }
+
+    private static func sum(_ large: Int64, _ coarse: ItemUnit, and small: Int64, _ fine: ItemUnit)
+        -> Amount?
+    {
         let isCupAndSpoon = coarse.dimension == "cup" && fine.dimension == "tsp"
         let size = isCupAndSpoon ? teaspoonsInCup : coarse.size
         guard isCupAndSpoon || coarse.dimension == fine.dimension, size % fine.size == 0 else {
             return nil
         }
-        let sum = first.low.times(size / fine.size).plus(second.low)
-        return Amount(low: sum, high: sum, unit: fine.many).words + name
+        let sum = large.times(size / fine.size).plus(small)
+        return Amount(low: sum, high: sum, unit: fine.many)
+    }
+
+    /// “2 tbsp oil, plus 2 tsp”
+    private static func withLaterAddition(_ text: Text) -> Text? {
+        guard let (head, addition) = text.cut(at: ", plus ") ?? text.cut(at: " plus "),
+            Recipe.measure(addition) != nil, let typed = TypedItem(head)
+        else { return nil }
+        return withSum([typed.amount.words, "plus", addition, typed.name].phrase)
     }
 
     /// “217.75 g” has too many milligrams for an item, and is rounded up.

@@ -3,10 +3,7 @@ internal import PlainText
 
 /// A recipe's amounts for other servings. One that does not say its servings counts as one.
 extension Recipe {
-    private static let fruitParts = WordList("recipes.fruitParts")
-    private static let besideFruitParts = WordList("recipes.besideFruitParts")
     static let conjunctions = WordList("recipes.conjunctions")
-    private static let half = WordList("recipes.half")
     private static let perPerson = WordList(folding: "recipes.perPerson")
     static let one = WordList("recipes.one")
 
@@ -26,7 +23,7 @@ extension Recipe {
         ingredients.map { written in
             let line = CompoundAmount.resolved(in: written)
             var draft = line
-            let (name, amount) = (Self.fruit(in: line)?.fruit ?? line).said
+            let (name, amount) = (IngredientPart(line)?.whole ?? line).said
             draft.say(Sameness.bare(Self.restated(in: line)?.name ?? name), amount)
             if Self.measure(Text(line.note ?? "")) != nil { draft.note = nil }
             if amount == nil, TypedNumber(name) != nil { return counted(draft, for: wanted) }
@@ -41,7 +38,7 @@ extension Recipe {
 
     /// Whether scaling finds an amount in the line.
     static func hasAmount(_ line: ItemDraft) -> Bool {
-        CompoundAmount.resolved(in: line).said.amount != nil || fruit(in: line) != nil
+        CompoundAmount.resolved(in: line).said.amount != nil || IngredientPart(line) != nil
     }
 
     /// “rice” for “rice per person”, and nil for a name that does not say so.
@@ -90,13 +87,21 @@ extension Recipe {
         func scaled(_ amount: Amount) -> Amount {
             amount.scaled(by: wanted, over: own, isToBuy: isToBuy)
         }
+        func agreeing(_ name: Text, with amount: Amount) -> Text {
+            // On a shopping list, the row keeps the name with which it was first asked for.
+            guard !isToBuy else { return name }
+            let language = Language.named(given.language.words)
+            return CountedName.agreeing(name, with: scaled(amount), after: amount, in: language)
+        }
         if let amount = given.said.amount {
-            draft.say(Self.withSecondAmount(of: given, scaled), scaled(amount))
+            let name = Self.withSecondAmount(of: given, scaled)
+            draft.say(agreeing(name, with: amount), scaled(amount))
             if let other = Self.measure(Text(given.note ?? "")) {
                 draft.note = scaled(other).words.string
             }
-        } else if let (part, fruit) = Self.fruit(in: given), let amount = fruit.said.amount {
-            draft.name = [part, scaled(amount).words, fruit.said.name].phrase.string
+        } else if let part = IngredientPart(given), let amount = part.whole.said.amount {
+            let name = agreeing(part.whole.said.name, with: amount)
+            draft.name = [part.name, scaled(amount).words, name].phrase.string
         } else if Self.firstNumber(in: Text(given.name)) != nil {
             let factor = Amount(1, nil).scaled(by: wanted, over: own, isToBuy: false)
             draft.note = ["×", factor.words, Text(given.note ?? "")].phrase.string
@@ -120,33 +125,6 @@ extension Recipe {
                 return (Array(words[..<index]) + [scale(amount).words, name]).phrase
             }
             return line.said.name
-        }
-    }
-
-    /// Splits “juice of 1 lemon” into “juice of” and the lemon.
-    private static func fruit(in line: ItemDraft) -> (part: Text, fruit: ItemDraft)? {
-        guard line.said.amount == nil else { return nil }
-        return Language.typing(in: Language.named(line.language.words) ?? .typist) {
-            let words = Text(line.name).replacing("’1", with: "'1").replacing("d'1", with: "de 1")
-                .words
-            var part = Array(
-                words.prefix { word in
-                    let bare = word.before(",") ?? word
-                    return fruitParts.has(bare) || besideFruitParts.has(bare)
-                })
-            // The English article is a Portuguese word of the part, too.
-            if part.last.map(one.has) == true { part.removeLast() }
-            var rest = Array(words.dropFirst(part.count))
-            guard part.contains(where: fruitParts.has), rest.count > 1 else { return nil }
-            if half.has(rest[0]) {
-                rest[0] = "½"
-            } else if one.has(rest[0]) {
-                let (next, afterHyphen) = rest[1].cut(at: "-") ?? (rest[1], "")
-                rest[0] = half.has(next) ? "½" : "1"
-                if half.has(next) { rest[1] = afterHyphen }
-            }
-            let fruit = ingredient(withPlainAmount: rest.phrase)
-            return fruit.said.amount?.unit.isEmpty == true ? (part.phrase, fruit) : nil
         }
     }
 }

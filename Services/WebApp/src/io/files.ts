@@ -92,7 +92,7 @@ export type Notice = Remark<
     | "heading_guessed" // row, value, count
     | "mark_guessed" // row, value, count: a tick, the number of a line, or Markdown
     | "item_in_doubt" // row, value, count: it may be a heading, a remark, or several items
-    | "ingredient_in_doubt" // value, count
+    | "ingredient_in_doubt" // value, count; one notice for each of the first eight lines
     | "name_guessed" // value
     | "servings_in_doubt" // value: the line that may have them
     | "method_guessed" // value: its first line

@@ -5,9 +5,11 @@ internal import PlainText
 /// Only a line that is known to be an ingredient can be read so freely. No word of it is dropped.
 enum AmountSearch {
     private static let leadIns = WordList(folding: "recipes.beforeAmount")
+    private static let shares = WordList(folding: "recipes.per")
     /// A larger number beside a name is its kind: “flour 405”.
     private static let countMax: Int64 = 99
     private static let wordsMax = 12
+    private static let bracketsMax = 3
 
     static func draft(of line: Text) -> ItemDraft? {
         let words = line.words
@@ -34,6 +36,7 @@ enum AmountSearch {
         let isLeadIn =
             RecipeLine.withoutBrackets(label).isEmpty || leadIns.has(words.phrase)
             || words.allSatisfy(qualifiesAmount)
+            || leadIns.has(words.last ?? "") && leadIns.has(Array(words.dropLast()).phrase)
             || head.hasSuffix(":") && !mentionsGrocery(label) && mentionsGrocery(found.rest)
         guard isLeadIn else { return draft(name: label, found, isSeparated: label != head) }
         let name = ItemWords.linking.dropping(from: found.rest) ?? found.rest
@@ -73,14 +76,32 @@ enum AmountSearch {
             let name = ItemWords.linking.dropping(from: found.rest) ?? found.rest
             return draft("(" + name + ")", remarks: found.remarks, found.amount)
         }
-        guard let (head, tail) = line.cut(at: "("), let (inside, after) = tail.cut(at: ")"),
-            !head.isEmpty, Recipe.firstNumber(in: head) == nil, let found = WrittenAmount(inside),
-            !found.isLength
-        else { return nil }
+        var before = Text()
+        var rest = line
+        for _ in 0..<bracketsMax {
+            guard let (head, tail) = rest.cut(at: "("), let (inside, after) = tail.cut(at: ")")
+            else { break }
+            before += head
+            guard !before.isEmpty, Recipe.firstNumber(in: before) == nil else { return nil }
+            if let found = WrittenAmount(inside) { return draft(before, bracketed: found, after) }
+            before += "(" + inside + ")"
+            rest = after
+        }
+        return nil
+    }
+
+    private static func draft(_ head: Text, bracketed found: WrittenAmount, _ after: Text)
+        -> ItemDraft?
+    {
+        guard !found.isLength else { return nil }
         // “eggs (3 eggs)”
         let repeatsName = Folding.words(found.rest) == Folding.words(head)
         if repeatsName { return draft((head.trimmed + after).trimmed, remarks: [], found.amount) }
-        let isCounted = !found.remarks.isEmpty && found.isInDigits
+        let isShare = shares.has(Folding.words(found.rest).first ?? "")
+        // “egg wash (1 egg beaten with water)” has no amount of its own.
+        let isShort = found.rest.words.count <= 2 || found.rest.first?.isLetter != true
+        let isFew = found.amount.high <= countMax * Amount.parts
+        let isCounted = found.isInDigits && isFew && !isShare && (isShort || !found.remarks.isEmpty)
         guard isCounted || !found.amount.unit.isEmpty else { return nil }
         let remarks = found.remarks + [found.rest.trimming(isPunctuation)]
         return draft((head.trimmed + after).trimmed, remarks: remarks, found.amount)

@@ -8,18 +8,67 @@ package enum AmountSpelling {
     private static let fractions = WordList("recipes.halfThirdQuarter")
     private static let indefinite = WordList(folding: "recipes.indefinite")
     private static let packets = WordList("recipes.packet")
-    private static let inches = WordList("recipes.inch")
     private static let countedNames = WordList(folding: "recipes.countedNames")
     /// A larger number of inches is the size of a pie crust or a tortilla.
     private static let inchesMax: Int64 = 4
 
     /// Corrects what a list would read as another amount.
     static func corrected(_ line: Text) -> Text {
-        let bare = withoutBars(line).replacing("ℓ", with: "l").replacing("- ounce", with: "-ounce")
-            .replacing(" -> ", with: ": ")
-        let joined = withSum(withSpelledFraction(withShortUnit(withoutFactorOfOne(bare))))
-        let plain = withFraction(withCupsApart(withoutDash(withTightRange(joined))))
-        return withOneUnit(inRange: plain) ?? plain
+        let steps: [(Text) -> Text] = [
+            AmountMarkup.removed, { SizedAmount.bracketed($0) ?? $0 }, withoutFactorOfOne,
+            withShortUnit, withSpelledFraction, withSum, withTwoMeasures, withMixedNumber,
+            withTightRange,
+            withoutDash, withCupsApart, withFraction, { withOneUnit(inRange: $0) ?? $0 },
+        ]
+        return steps.reduce(line) { $1($0) }
+    }
+
+    /// “300 g + 5 tbsp flour” cannot be added up, and becomes “300 g flour + 5 tbsp flour”.
+    private static func withTwoMeasures(_ line: Text) -> Text {
+        guard let (first, second) = line.cut(at: " + ") ?? line.cut(at: " plus "),
+            Recipe.measure(first) != nil, let name = TypedItem(second)?.name,
+            !Recipe.hasAmount(ItemDraft(line: line))
+        else { return line }
+        return [first, name, "+", second].phrase
+    }
+
+    /// “1 - 1/2 cups”, “3/2 cups” and “11/2 cups”
+    private static func withMixedNumber(_ line: Text) -> Text {
+        if let (whole, rest) = line.cut(at: " - "), whole.integer != nil,
+            let part = TypedNumber(rest), part.high < Amount.parts,
+            ItemUnit.first(in: part.rest.trimmed) != nil
+        {
+            return whole + " " + rest
+        }
+        guard let (number, rest) = line.cut(at: " "), let (above, below) = number.cut(at: "/"),
+            let parts = above.integer, let divisor = below.integer, (2...4).contains(divisor),
+            parts > divisor, ItemUnit.first(in: rest) != nil
+        else { return line }
+        // “11/2” has lost its space.
+        let isMixed = (11...99).contains(parts) && (1..<divisor).contains(parts % 10)
+        guard isMixed || parts < 10 else { return line }
+        let value = (isMixed ? parts / 10 * divisor + parts % 10 : parts) * Amount.parts / divisor
+        return Amount(low: value, high: value, unit: "").words + " " + rest
+    }
+
+    /// “pinch of salt”, “Dose Tomaten”, “płaska łyżka soli”
+    static func withOneUnitImplied(_ line: Text) -> Text? {
+        guard let (first, rest) = line.cut(at: " ") else { return nil }
+        let measured = ItemWords.sizes.has(first) ? rest : line
+        guard let (unit, after) = ItemUnit.first(in: measured), after.first == " ",
+            !ItemWords.endsUnit(after.trimmed)
+        else { return nil }
+        let written = measured.dropLast(after.count)
+        // “g flour” has lost its number.
+        let isWord = unit.kind != .symbol || unit.isKitchenMeasure && written.count > 2
+        let isPlural = unit.one != unit.many && ItemUnit.named(written)?.isSingular == false
+        guard isWord, !isPlural else { return nil }
+        let isLinked = ItemWords.linking.dropping(from: after.trimmed) != nil
+        let isName = Catalogue.first { $0.find(whole: line) } != nil
+        let namesFood =
+            unit.isKitchenMeasure
+            || Folding.words(after).prefix(4).contains(where: RecipeLine.isFood)
+        return !isName && (isLinked || namesFood) ? "1 " + line : nil
     }
 
     /// “1 x 400 g lentils”, which would be stored as “1 400 g lentils”.
@@ -31,7 +80,7 @@ package enum AmountSpelling {
     }
 
     /// “one third cup”, “une demi-cuillère”, “1 half pineapple”
-    private static func withSpelledFraction(_ line: Text) -> Text {
+    static func withSpelledFraction(_ line: Text) -> Text {
         let (first, rest) = line.cut(at: " ") ?? (line, "")
         let hasArticle = first == "1" || Recipe.one.has(first)
         var tail = hasArticle ? rest : line
@@ -39,16 +88,10 @@ package enum AmountSpelling {
         let name = tail.after(any: [" ", "-"]) ?? ""
         let isHalfAndHalf = Folding.words(name).prefix(2).contains(word.folded)
         guard let index = fractions.index(of: word), !name.isEmpty, !isHalfAndHalf,
-            hasArticle || tail.first == "-" && ItemUnit.first(in: name) != nil
+            hasArticle || ItemUnit.first(in: name) != nil
         else { return line }
         return TypedNumber.signs.first { $0.below == Int64(index + 2) }.map { $0.sign + " " + name }
             ?? line
-    }
-
-    /// “2 | cloves | garlic”
-    private static func withoutBars(_ line: Text) -> Text {
-        let cells = line.split("|").map { $0.trimmed }
-        return cells.count > 1 && RecipeLine.isAmount(cells[0]) ? cells.phrase : line
     }
 
     /// “1# pasta”, “2 P. Vanillezucker”
@@ -63,8 +106,9 @@ package enum AmountSpelling {
 
     /// “3 + ¼ cup”, “1+3/4 cups”, “1 + 1 tbsp”
     private static func withSum(_ line: Text) -> Text {
-        guard let first = TypedNumber(line), let rest = first.rest.trimmed.after("+"),
-            let second = TypedNumber(rest.trimmed), ItemUnit.first(in: second.rest.trimmed) != nil
+        guard let first = TypedNumber(line),
+            let rest = first.rest.trimmed.after(any: ["+", "plus "]),
+            let second = TypedNumber(rest.trimmed), second.rest.trimmed.first?.isLetter == true
         else { return line }
         let sum = Amount(low: first.low + second.low, high: first.high + second.high, unit: "")
         return sum.words + second.rest
@@ -106,9 +150,10 @@ package enum AmountSpelling {
         }
         // “1.125 kg” has a rule of its own.
         let decimals = number.cut(at: ".")?.tail ?? ""
+        let unit = ItemUnit.first(in: rest)?.unit
+        let isOfKitchen = unit?.isKitchenMeasure == true || unit?.dimension == "oz"
         let isComputed =
-            decimals.count > 3
-            || number.hasPrefix("0.") && ItemUnit.first(in: rest)?.unit.finer == nil
+            decimals.count > 3 || isOfKitchen || number.hasPrefix("0.") && unit?.finer == nil
         return isComputed && !decimals.contains { $0.digit == nil }
             ? fraction(number) + " " + rest : line
     }
@@ -128,7 +173,9 @@ package enum AmountSpelling {
 
     /// “about 2”, “ok.950ml”, “+-200 g”
     static func withoutRoughly(_ text: Text) -> Text {
-        if let rest = text.after(any: ["~", "±", "≈", "+/-", "+-"]) { return rest.trimmed }
+        if let rest = text.after(any: ["~", "±", "≈", "+/-", "+-", ">", "≥"]) {
+            return rest.trimmed
+        }
         var rest = text
         let words = rest.pop { $0.isLetter || $0 == "." || $0 == " " }.trimmed
         let isBeforeDigits = !rest.isEmpty && approximately.has(words.before(".") ?? words)
@@ -138,7 +185,8 @@ package enum AmountSpelling {
 
     /// “star anise”, whose first word is otherwise a grade.
     static func isCountedName(_ text: Text) -> Bool {
-        countedNames.has(Array(Folding.words(text).prefix(2)).phrase)
+        let words = Folding.words(text)
+        return (1...2).contains { countedNames.has(Array(words.prefix($0)).phrase) }
     }
 
     /// The line with its amount spelled as on a list.
@@ -168,8 +216,9 @@ package enum AmountSpelling {
             let (other, rest) = ItemUnit.first(in: number.rest.trimmed),
             other.dimension != unit.dimension
         {
-            return unitWord + " (" + name.trimmed.dropLast(rest.trimmed.count).trimmed + ") "
-                + rest.trimmed
+            // “1 cup 8oz/240g butter”
+            let thing = rest.first == "/" ? rest.cut(at: " ")?.tail.trimmed ?? "" : rest.trimmed
+            return unitWord + " (" + name.trimmed.dropLast(thing.count).trimmed + ") " + thing
         }
         // “250G sugar”, “1lata de leite”
         if ItemUnit.typed(word.caseless) != nil { return word.caseless + " " + name }
@@ -198,7 +247,7 @@ package enum AmountSpelling {
     static func piece(measuredIn line: Text) -> ItemDraft? {
         guard let number = TypedNumber(line), number.isCount,
             number.low <= inchesMax * Amount.parts,
-            let (word, rest) = number.rest.trimmed.cut(at: " "), inches.has(word.after("-") ?? word)
+            let rest = SizedAmount.afterInches(number.rest)
         else { return nil }
         let name = ItemWords.linking.dropping(from: rest) ?? rest
         return ItemDraft(name: name.string, target: number.low / Amount.parts, unit: "inch")

@@ -10,11 +10,13 @@ struct FrontMatterItems {
 
     private(set) var lines: [Text] = []
     private var fields: [Field] = []
-    /// Of all items. A key that begins only one is the name of an ingredient, as in “- lemons: 3”.
-    private let firstKeys: [Text]
+    /// Those that begin several items. A key that begins only one is the name of an ingredient, as in “- lemons: 3”.
+    private let repeatedKeys: Set<Text>
 
     init(_ yaml: [Text]) {
-        firstKeys = yaml.compactMap { $0.trimmed.after("- ").flatMap(Self.field)?.key }
+        let firstKeys = yaml.compactMap { $0.trimmed.after("- ").flatMap(Self.field)?.key }
+        var seen: Set<Text> = []
+        repeatedKeys = Set(firstKeys.filter { !seen.insert($0).inserted })
         for index in yaml.indices {
             let next = index + 1 < yaml.count ? yaml[index + 1] : ""
             read(yaml[index], above: next)
@@ -29,14 +31,21 @@ struct FrontMatterItems {
                 finishItem()
                 return lines.append(line)
             }
-            if field.value.isEmpty, next.trimmed.hasPrefix("- ") { return finishHeading() }
-            return fields.append(field)
+            guard field.value.isEmpty, next.trimmed.hasPrefix("- ") else {
+                return fields.append(field)
+            }
+            finishHeading()
+            if RecipeLine.methodWords.has(field.key) { lines.append(line) }
+            return
         }
         finishItem()
-        if let inside = item.after("{")?.before("}") {
-            fields = inside.split(", ").compactMap { Self.field($0.trimmed) }
-        } else if let values = (try? JSON(parsing: item))?.elements {
-            fields = values.map { ("", $0.text ?? $0.written()) }
+        let flow = FlowValue.first(in: item).flatMap { $0.rest.isEmpty ? $0.value : nil }
+        if let members = flow?.members {
+            fields = members.map { ($0.0, $0.1.text ?? "") }
+        } else if let values = flow?.elements {
+            fields = values.map { ("", $0.text ?? "") }
+        } else if let field = Self.field(item), RecipeLine.methodWords.has(field.key) {
+            lines.append("  - " + field.value)
         } else if let field = Self.field(item), isOfObject(field, above: next) {
             fields = [field]
         } else {
@@ -46,15 +55,15 @@ struct FrontMatterItems {
 
     private func isOfObject(_ field: Field, above next: Text) -> Bool {
         let hasMoreFields = next.first?.isSpace == true && Self.field(next.trimmed) != nil
-        let isRepeated = firstKeys.count { $0 == field.key } > 1 && TypedNumber(field.value) == nil
-        return field.key == "title" || !field.value.isEmpty && (hasMoreFields || isRepeated)
+        let isRepeated = repeatedKeys.contains(field.key) && TypedNumber(field.value) == nil
+        return field.key == "title" || hasMoreFields || !field.value.isEmpty && isRepeated
     }
 
     private static func field(_ text: Text) -> Field? {
         guard let (key, value) = (text + " ").cut(at: ": "), key.words.count == 1,
-            key == key.caseless
+            key.first == key.caseless.first
         else { return nil }
-        return (key, FrontMatter.unquoted(value))
+        return (key, FrontMatter.text(of: value))
     }
 
     /// An item that has a list is a group.
@@ -71,8 +80,11 @@ struct FrontMatterItems {
         let hasName = telling.contains { RecipeSource.nameLabels.has($0.key) }
         let kept = hasName ? telling : filled
         let values = kept.map { $0.value == "true" ? $0.key : $0.value }
-        let amounts = values.filter { TypedNumber($0) != nil }
-        let others = values.filter { TypedNumber($0) == nil }
+        // A name may begin with a size, as “10-oz bass” does.
+        let hasPlainAmount = values.contains(where: RecipeLine.isAmount)
+        let isAmount = hasPlainAmount ? RecipeLine.isAmount : { TypedNumber($0) != nil }
+        let amounts = values.filter(isAmount)
+        let others = values.filter { !isAmount($0) }
         let units = others.filter(Amount.isUnit)
         let words = others.filter { !Amount.isUnit($0) }.joined(", ")
         lines.append((["  -"] + amounts + units + [words]).phrase)

@@ -1,50 +1,60 @@
 /// A fact that speaks for or against a line being an ingredient.
 enum IngredientClue {
     case anyLine
-    case amount, leadingNumber, unit, vagueAmount, grocery, shortName
-    case noWords, overFourWords, overEightWords, fullStop, label, colon
-    case leadingVerb, instruction, verb, cookingWord, aside, emphasis, bullet, numbered
-    case amountWithin, manyNumbers
+    case amount, leadingNumber, unit, vagueAmount, grocery, leadingFood, shortName
+    case noWords, overFourWords, overEightWords, fullStop, label, colon, manyNumbers, equation
+    case leadingVerb, verb, cookingWord, sentenceWord, aside, emphasis, bullet, quoted
+    /// What the other lines say. See `ContextClues`.
+    case repeatsIngredient, underStep, belowProse, endsList, opensList, aloneInParagraph
+    case bulletUnderIngredients
     /// Where it stands. See `RecipeOutline.Part`.
     case inIntroduction, underIngredients, inGroup, besideIngredients, aboveMethod, underMethod,
         inRemarks
     /// The recipe has a heading for its ingredients, and the line stands under that of the method.
     case pastIngredients
 
-    /// Ten times the weights of a conditional random field that was fitted to public recipes, with small corrections.
+    /// Ten times the weights of a conditional random field that was fitted to public recipes.
     var points: Int {
         switch self {
-        case .anyLine: -20
-        case .amount: 16
-        case .leadingNumber: 7
-        case .unit: 5
-        case .vagueAmount: 10
-        case .grocery: 12
-        case .shortName: 8
-        case .noWords: -19
-        case .overFourWords: -3
-        case .overEightWords: -9
-        case .fullStop: -6
-        case .label: -12
-        case .colon: -6
-        case .leadingVerb: -19
-        case .instruction: -15
-        case .verb: -5
-        case .cookingWord: -23
-        case .aside: -18
-        case .emphasis: -14
-        case .bullet: 6
-        case .numbered: 4
-        case .amountWithin: 15
+        case .anyLine: -25
+        case .amount: 15
+        case .leadingNumber: 5
+        case .unit: 8
+        case .vagueAmount: 11
+        case .grocery: 17
+        case .shortName: 12
+        case .noWords: -10
+        case .overFourWords: -2
+        case .overEightWords: 1
+        case .fullStop: -12
+        case .label: -6
+        case .colon: -17
+        case .leadingVerb: -12
+        case .verb: -6
+        case .cookingWord: -13
+        case .aside: -10
+        case .emphasis: -7
+        case .bullet: 2
         case .manyNumbers: -12
-        case .inIntroduction: -21
-        case .underIngredients: 9
-        case .inGroup: 8
-        case .besideIngredients: -7
-        case .aboveMethod: 4
-        case .underMethod: -10
-        case .inRemarks: -17
-        case .pastIngredients: -23
+        case .leadingFood: 9
+        case .sentenceWord: -7
+        case .equation: -23
+        case .quoted: -19
+        case .repeatsIngredient: -14
+        case .underStep: -8
+        case .endsList: 7
+        case .opensList: -10
+        case .aloneInParagraph: -15
+        case .belowProse: -2
+        case .bulletUnderIngredients: 7
+        case .inIntroduction: -22
+        case .underIngredients: 4
+        case .inGroup: -2
+        case .besideIngredients: -12
+        case .aboveMethod: 2
+        case .underMethod: -6
+        case .inRemarks: -20
+        case .pastIngredients: -12
         }
     }
 }
@@ -55,12 +65,15 @@ struct IngredientFinder {
     /// What stands between a line and the one before it.
     enum Boundary {
         case none, gap, otherMark, otherMarkAndGap, heading
+        /// A gap in a text that has one below each line.
+        case usualGap
 
         var costOfChange: Int {
             switch self {
-            case .none: 33
-            case .gap: 11
-            case .otherMark: 12
+            case .none: 26
+            case .gap: 6
+            case .usualGap: 21
+            case .otherMark: 7
             case .otherMarkAndGap: 0
             case .heading: 0
             }

@@ -6,7 +6,24 @@ extension Recipe {
     package static func ingredient(_ line: Text) -> ItemDraft {
         let draft = ingredient(withPlainAmount: line)
         if hasAmount(draft) { return withFirstAmount(draft, of: line) ?? draft }
-        return AmountSearch.draft(of: AmountSpelling.corrected(line.squeezed)) ?? draft
+        let corrected = AmountSpelling.corrected(line.squeezed)
+        if let found = AmountSearch.draft(of: corrected) { return found }
+        if let found = withThousands(behindNameIn: corrected) { return found }
+        let implied = AmountSpelling.withOneUnitImplied(corrected).map(read)
+        return implied.flatMap { $0.said.amount == nil ? nil : $0 } ?? draft
+    }
+
+    /// “flour, 1,000 g”. Only before its name is such an amount found again.
+    private static func withThousands(behindNameIn line: Text) -> ItemDraft? {
+        let words = line.words
+        guard let start = words.firstIndex(where: { $0.first?.digit != nil }), start > 0,
+            words.count - start <= 2
+        else { return nil }
+        let name = Array(words[..<start]).phrase.trimming {
+            $0.isSpace || [",", ":", "-"].contains($0)
+        }
+        let draft = ItemDraft(line: (Array(words[start...]) + [name]).phrase)
+        return draft.said.amount == nil && hasAmount(draft) ? draft : nil
     }
 
     /// In “garlic 1 clove (5 g)”, the brackets only restate the amount.
@@ -26,7 +43,10 @@ extension Recipe {
     static func ingredient(withPlainAmount line: Text) -> ItemDraft {
         let corrected = AmountSpelling.corrected(line.squeezed)
         let draft = read(corrected)
-        guard draft.said.amount == nil else { return draft }
+        // In “half a celeriac - about 150 g”, the first amount counts.
+        let isSpelledFirst =
+            TypedNumber(words: corrected) != nil && corrected.hasPrefix(draft.said.name)
+        guard draft.said.amount == nil || isSpelledFirst else { return draft }
         if let respelled = AmountSpelling.plain(corrected).map(read), respelled.said.amount != nil {
             return respelled
         }
@@ -50,14 +70,38 @@ extension Recipe {
         return draft
     }
 
+    /// “oil - 2 tsp vanilla” and “butter, plus 2 tbsp softened” need more than their first amount says.
+    /// “or 2 tbsp oil” does not.
+    private static func hasFurtherAmount(_ name: Text) -> Bool {
+        let words = RecipeLine.withoutBrackets(name).words
+        return words.indices.dropFirst().prefix(12).contains { index in
+            let joint = words[index - 1]
+            let isAdded = conjunctions.has(joint) && !TypedNumber.until.has(joint)
+            guard isAdded || joint == "+" || joint == "-" || joint.hasSuffix(","),
+                words[index].first?.isLetter == false
+            else { return false }
+            let further = RecipeLine(Array(words[index...]).phrase)
+            return further.isMeasuredGrocery || (isAdded || joint == "+") && further.measuresFood
+        }
+    }
+
+    /// “70% chocolate”, “85 percent lean beef”, “80/20 beef”
+    private static func beginsWithShare(_ name: Text) -> Bool {
+        var rest = name
+        let share = rest.pop { $0.digit != nil }.integer ?? 0
+        let remainder = Text(number: 100 - min(share, 100))
+        return rest.trimmed.after(any: ["%", "percent", "/" + remainder]) != nil
+    }
+
     /// Whether it seems to have an amount that was not understood: “flour x1/4”, “bay, one leaf”.
     package static func hasUnreadAmount(_ draft: ItemDraft) -> Bool {
-        let name = draft.said.name
+        let name = CompoundAmount.resolved(in: draft).said.name
         if hasAmount(draft) {
             // “4 6-ounce fillets” is clear, and “450 500 ml milk” is not.
             let isFewThings = draft.unit.isBlank && draft.target ?? 0 <= 24
             let rest = TypedNumber.until.dropping(from: name) ?? name
-            return !isFewThings && rest.first?.digit != nil
+            let hasSecondNumber = !isFewThings && rest.first?.digit != nil && !beginsWithShare(rest)
+            return hasSecondNumber || hasFurtherAmount(name)
         }
         let main = RecipeLine.withoutBrackets(name)
         let hasDigits =

@@ -6,11 +6,19 @@ extension RecipeLine {
     private static let stepOpenings = WordList(folding: "recipes.stepOpenings")
     private static let cookingWords = WordList(folding: "recipes.ofCooking")
     static let vagueAmounts = WordList(folding: "recipes.vagueAmounts")
+    private static let verbEndings = WordList("recipes.verbEndings")
+    private static let sentenceWords = WordList(folding: "recipes.ofSentences")
+    private static let equipment = WordList(folding: "recipes.equipment")
+    private static let foods = WordList(folding: "recipes.foods")
     /// Longer lines are not looked up in the catalogue.
     private static let groceryWordsMax = 12
 
     var beginsWithVerb: Bool {
-        !hasNumber && (Self.verbs.has(words.first ?? "") || begins(with: Self.stepOpenings))
+        !hasNumber && (Self.isVerb(words.first ?? "") || begins(with: Self.stepOpenings))
+    }
+
+    static func isVerb(_ word: Text) -> Bool {
+        verbs.has(word) || word.count > 5 && verbEndings.hasEnding(of: word) && !isFood(word)
     }
 
     /// As German and Dutch steps do.
@@ -29,23 +37,42 @@ extension RecipeLine {
     var isGrocery: Bool { Catalogue.first { $0.find(whole: text) } != nil }
 
     var mentionsGrocery: Bool {
-        guard words.count <= Self.groceryWordsMax else { return false }
-        return words.contains { word in Catalogue.first { $0.find(word) } != nil }
-            || Catalogue.first { $0.find(text) } != nil
+        guard words.count <= Self.groceryWordsMax else {
+            return isMeasured && words.prefix(Self.groceryWordsMax).contains(where: Self.isFood)
+        }
+        return words.contains(where: Self.isFood) || Catalogue.first { $0.find(text) } != nil
     }
 
-    /// Whether only its place makes it an ingredient, as for “a mat for rolling”.
-    var mayBeRemark: Bool {
-        guard !hasNumber else { return false }
-        // “Bechamelsaus”
-        if !isMarked, words.count == 1, Self.partNames.hasEnding(of: words[0]) { return true }
-        return (wordCount > 2 || text.hasSuffix(".")) && !mentionsGrocery
+    /// The catalogue has what households buy often. Recipes have more.
+    static func isFood(_ word: Text) -> Bool {
+        foods.has(word) || Catalogue.first { $0.find(word) } != nil
     }
 
-    /// Whether only its place makes it text, as for “- 1 shot of coffee” under “Assembly”.
-    var mayBeIngredient: Bool {
-        isMarked && !isNumbered && isMeasured && !isSentence && !endsWithVerb && mentionsGrocery
+    var mentionsEquipment: Bool { words.contains(where: Self.equipment.has) }
+
+    var isInstruction: Bool { !isMeasured && (isSentence || beginsWithVerb) }
+
+    /// Whether a number with a unit or a food stands anywhere in it.
+    var measuresFood: Bool {
+        let all = Array(text.words.prefix(Self.groceryWordsMax))
+        return all.indices.contains { index in
+            guard all[index].first?.isLetter == false, let number = TypedNumber(all[index]) else {
+                return false
+            }
+            let rest = ([number.rest] + all.dropFirst(index + 1)).phrase
+            if let unit = ItemUnit.first(in: rest.replacing(",", with: " "))?.unit {
+                return unit.dimension != "cm"
+            }
+            return Self.isFood(Folding.words(rest).first ?? "")
+        }
     }
+
+    /// A conversion or a price.
+    var isEquation: Bool { ["≅", "≈", " = ", "$"].contains(where: mainText.contains) }
+
+    private var hasUnit: Bool { words.contains { $0.count > 1 && Amount.isUnit($0) } }
+
+    var isMeasuredGrocery: Bool { isMeasured && !isSentence && mentionsGrocery }
 
     var isEmphasised: Bool { !isMarked && (isBold || isInItalics || isInCapitals) }
 
@@ -55,26 +82,30 @@ extension RecipeLine {
             return false
         }
         let head = RecipeLine(label)
-        return head.words.count <= 4 && (head.isVague || head.mentionsGrocery)
+        return head.wordCount <= 4 && (head.isVague || head.mentionsGrocery || measuresFood)
     }
 
     var clues: [IngredientClue] {
         let main = mainText
         let mainWords = Folding.words(main)
-        let hasUnit = words.contains { $0.count > 1 && Amount.isUnit($0) }
         let hasMeasure = main.words.contains { Recipe.measure($0) != nil }
         let hasVerb = mainWords.contains(where: Self.verbs.has)
         let opening = Folding.words(main.split(",")[0].split(":")[0].split(" - ")[0])
         let isShortAtFirst = opening.count <= 5 && !beginsWithVerb
         // “2 leeks, soaked for 10 minutes” is no step.
-        let telling = hasNumber && isShortAtFirst ? opening : mainWords
+        let opensWithIngredient =
+            hasNumber && isShortAtFirst && opening.contains(where: Self.isFood)
+        let telling = opensWithIngredient ? opening : mainWords
         let isOfCooking = main.contains("°") || telling.contains(where: Self.isOfCooking)
         let isPlain =
             !hasVerb && !isOfCooking && !isAside && !beginsWithVerb && !main.contains(": ")
         let facts: [(IngredientClue, Bool)] = [
             (.amount, isMeasured),
             (.leadingNumber, TypedNumber(text) != nil),
-            (.unit, isMeasured ? !ingredient.unit.isBlank : hasUnit || hasMeasure),
+            (
+                .unit,
+                isMeasured ? ingredient.said.amount?.unit.isEmpty == false : hasUnit || hasMeasure
+            ),
             (.vagueAmount, !isMeasured && isVague),
             (.grocery, mentionsGrocery),
             (.shortName, isPlain && !hasNumber && mainWords.count <= 3),
@@ -85,14 +116,15 @@ extension RecipeLine {
             (.label, !hasNumber && main.contains(": ") && !isLabelledThing),
             (.colon, endsInColon),
             (.leadingVerb, beginsWithVerb),
-            (.instruction, beginsWithVerb && main.hasSuffix(".")),
             (.verb, mainWords.dropFirst().contains(where: Self.verbs.has)),
             (.cookingWord, isOfCooking),
             (.aside, isAside),
-            (.amountWithin, !isMeasured && isShortAtFirst && AmountSearch.draft(of: text) != nil),
             (.manyNumbers, text.words.count { $0.first?.digit != nil } > 3),
             (.bullet, isMarked && !isNumbered),
-            (.numbered, isNumbered && !hasNumber),
+            (.sentenceWord, telling.contains(where: Self.sentenceWords.has)),
+            (.equation, isEquation),
+            (.leadingFood, mainWords.prefix(3).contains(where: Self.isFood) && !beginsWithVerb),
+            (.quoted, isQuoted),
         ]
         return facts.filter { $0.1 }.map { $0.0 }
     }

@@ -71,6 +71,15 @@ extension RecipeLine {
         return TypedNumber(text)?.isCount == true && !words.isEmpty && !isTime && !isAside
     }
 
+    /// “3-4”, or “6p” above a column of amounts.
+    var isBareCount: Bool {
+        guard let number = TypedNumber(text), !isNumbered, number.low > Amount.parts,
+            number.high <= 24 * Amount.parts
+        else { return false }
+        let isAlmostAlone = number.rest.first != " " && number.rest.count <= 2
+        return isAlmostAlone || words.count <= 2 && beginsWithCount
+    }
+
     /// RecipeMD has the yield above the ingredients, as in “**8 bagels**”.
     var countInBold: Int64? {
         guard !isMarked, headingLevel == .max, TypedNumber(text) != nil else { return nil }

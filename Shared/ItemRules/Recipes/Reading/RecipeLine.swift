@@ -2,7 +2,7 @@ internal import PlainText
 
 /// A line of a recipe's text, without its Markdown.
 final class RecipeLine {
-    private static let methodWords = WordList(folding: "recipes.method")
+    static let methodWords = WordList(folding: "recipes.method")
     private static let remarkWords = WordList(folding: "recipes.remarks")
     private static let needs = WordList(folding: "recipes.needs")
     static let partNames = WordList(folding: "recipes.partNames")
@@ -29,6 +29,7 @@ final class RecipeLine {
     var headingLevel: Int?
     var startsParagraph = false
     var indentation = 0
+    var isQuoted = false
     private(set) lazy var counts = YieldCount.all(in: text)
 
     init(_ source: Text) {
@@ -139,13 +140,16 @@ final class RecipeLine {
         if mayBeHeading, Self.needs.has(words.phrase) { return true }
         let beginsWithTitle = MarkedLine.titles.hasSimilar(to: words.first ?? "")
         let mayBeTitle = mayBeHeading || !isMarked && beginsWithTitle
-        guard mayBeTitle, words.count <= 8, words.count == 1 || !text.hasSuffix(".") else {
+        guard mayBeTitle, (1...8).contains(words.count), words.count == 1 || !text.hasSuffix(".")
+        else {
             return false
         }
         // “Nutrition of the ingredients”
         if !beginsWithTitle, words.contains(where: Self.remarkWords.has) { return false }
         if beginsWithTitle { return text.cut(at: ": ")?.tail.contains(",") != true }
-        return words.contains(where: MarkedLine.titles.has) && !beginsWithVerb && !endsWithVerb
+        // “3. Mix in the other ingredients”
+        let isInstruction = beginsWithVerb || endsWithVerb || Self.isVerb(words[0])
+        return words.contains(where: MarkedLine.titles.has) && !isInstruction
     }
 
     var beginsMethod: Bool {
@@ -153,10 +157,13 @@ final class RecipeLine {
         let isStepNumber = words.count == 1 && text.words.count == 2 && !text.contains(":")
         if isWhole, Recipe.firstNumber(in: text) == nil || isStepNumber { return true }
         if !isAside, endsWithMethodWord { return true }
-        guard !isAside, begins(with: Self.methodWords) else { return false }
+        // “Recipe for pancakes” is a name.
+        let isName = RecipeSource.nameLabels.has(words.first ?? "")
+        guard !isAside, !isName, begins(with: Self.methodWords) else { return false }
         guard headingLevel == nil else { return !beginsWithVerb }
         // Short words such as “prep” also begin other lines.
-        return isPlainHeading && (startsParagraph || words[0].count > 9)
+        let standsOut = startsParagraph && !Self.isFood(words.last ?? "")
+        return isPlainHeading && (standsOut || words[0].count > 9)
     }
 
     /// “## Rezept”, which heads the method if the ingredients stand above it.
@@ -178,7 +185,8 @@ final class RecipeLine {
     var beginsRemarks: Bool {
         if whole.contains("://") { return false }
         if headingLevel == nil {
-            return mayBeHeading && !isMarked && Self.remarkWords.has(words.phrase)
+            return mayBeHeading && !isMarked && !text.contains(": ")
+                && Self.remarkWords.has(words.phrase)
         }
         // “Cook's notes”
         let hasRemarkWordSecond =
@@ -197,6 +205,12 @@ final class RecipeLine {
         return !isMarked && (MarkedLine.parts.dropping(from: words.phrase) != nil || saysPurpose)
     }
 
+    /// Whether it only names the ingredients below it, and says nothing that a cook must do.
+    var mayNameGroup: Bool {
+        let isInstruction = beginsWithVerb || endsWithVerb && !saysPurpose
+        return wordCount <= 6 && !isInstruction && !isMeasured
+    }
+
     /// “Massa do bolo”, “Vorteig”
     var hasPartName: Bool {
         Self.partNames.has(words.first ?? "")
@@ -208,9 +222,17 @@ final class RecipeLine {
         wordCount <= 4 && Self.partOpenings.has(words.first ?? "") && !hasNumber
     }
 
+    /// “directions” for a key such as “directionsets”, and “preparation” for “preparation steps”.
+    static func heading(forKey key: Text) -> Text? {
+        let words = Folding.words(key)
+        let isOfMethod = words.count == 2 && words.allSatisfy(methodWords.has)
+        if isOfMethod, !words.contains(where: timeWords.has) { return words[1] }
+        return words.first?.before("ets").flatMap { methodWords.has($0) ? $0 : nil }
+    }
+
     /// Whether a key of a file's front matter says something that a recipe keeps.
     static func isKept(key: Text) -> Bool {
-        if RecipeSource.nameLabels.has(key) { return true }
+        if RecipeSource.nameLabels.has(key) || heading(forKey: key) != nil { return true }
         let line = RecipeLine(key + ":")
         return line.beginsIngredients || line.beginsMethod && line.words.count == 1
             || line.beginsRemarks

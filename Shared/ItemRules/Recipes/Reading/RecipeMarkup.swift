@@ -2,11 +2,9 @@ internal import PlainText
 
 /// Makes plain Markdown of what people and site generators mix into it.
 enum RecipeMarkup {
-    private static let blockTags: Vocabulary =
-        "table thead tbody tr td th div ul ol center details summary"
     private static let ornaments: [Unicode.Scalar] = ["-", "=", "~", ">", "*", "#", "_", "+"]
 
-    /// A row of an HTML table becomes one line, unless a cell has several.
+    /// A row of an HTML table becomes one line, unless its cells have lists of their own.
     static func withRowsJoined(_ text: Text) -> Text {
         let parts = text.split("<tr")
         return parts.dropFirst().reduce(parts[0]) { done, part in
@@ -14,9 +12,24 @@ enum RecipeMarkup {
             let cells = row.replacing("<th", with: "<td").split("<td").dropFirst().map {
                 ($0.cut(at: ">")?.tail ?? "").split("</t")[0].trimmed
             }
-            guard cells.allSatisfy({ $0.lines.count <= 1 }) else { return done + "<tr" + part }
-            return done + "\n| " + cells.joined(" | ") + " |" + rest
+            let isIngredient = cells.contains(where: RecipeLine.isAmount)
+            guard isIngredient || cells.allSatisfy({ $0.lines.count <= 1 }) else {
+                return done + "<tr" + part
+            }
+            return done + "\n| " + cells.joined(" | ").squeezed + " |" + rest
         }
+    }
+
+    static func isRule(_ line: Text) -> Bool {
+        line.count >= 3 && !line.contains { !["|", "-", "=", ":", " ", "*", "_"].contains($0) }
+    }
+
+    /// A copied list may have lost its line breaks: “• 2 eggs • 1 leek • salt”.
+    static func splitAtBullets(_ line: Text) -> [Text] {
+        guard let items = line.trimmed.after("•")?.split("•"), items.count > 1 else {
+            return [line]
+        }
+        return items.map { "• " + $0.trimming { $0.isSpace || $0 == "," } }
     }
 
     /// Repairs what is nearly Markdown: “#Title”, “1.Stir”, “--- Sauce ---”, HTML's headings and items.
@@ -24,9 +37,15 @@ enum RecipeMarkup {
         var rest = source
         let spaces = rest.pop { $0.isSpace }
         rest = (rest.after(any: ["<br>", "<br/>", "<br />"]) ?? rest).trimmed
-        rest = withoutIcons(withoutFootnoteMarks(withoutBlockTags(rest)))
-        if rest.hasPrefix("\\#") || rest.hasPrefix("\\-") { rest = rest.dropFirst() }
-        if let item = rest.after("<li")?.cut(at: ">")?.tail { return spaces + "- " + item }
+        rest = InlineMarkup.removed(from: rest)
+        if InlineMarkup.isInvisible(rest), !rest.hasPrefix("<img"), !rest.hasPrefix("<!--") {
+            return ""
+        }
+        if let step = rest.after("(@) ") { return spaces + "1. " + step }
+        if let item = rest.after("<li")?.cut(at: ">")?.tail ?? rest.after("\\item ") {
+            return spaces + "- " + item
+        }
+        if let title = titleOfBlock(rest) { return title + ":" }
         if let item = rest.after(any: ["- ", "* "]), item.hasPrefix("##") { return item }
         if let heading = heading(rest) { return heading }
         if let item = afterPicture(rest) { return spaces + item }
@@ -36,7 +55,32 @@ enum RecipeMarkup {
         if !number.isEmpty, let step, step.first?.isLetter == true || text.first == "\\" {
             return spaces + number + ". " + step
         }
+        if !number.isEmpty, number.count < 3, let step = Self.step(afterNumber: text) {
+            return spaces + number + ". " + step
+        }
         return spaces + rest
+    }
+
+    /// “1 - Stir” and “1 Stir it well”, but not “1 - egg” or “1 roast chicken”.
+    private static func step(afterNumber text: Text) -> Text? {
+        let afterDash = text.trimmed.after(any: ["- ", "– "])
+        guard let step = afterDash ?? text.after(" "), step.first?.isLetter == true else {
+            return nil
+        }
+        let line = RecipeLine(step)
+        let isSentence = line.isSentence && step.first != step.caseless.first
+        return line.beginsWithVerb && (afterDash != nil || isSentence) ? step : nil
+    }
+
+    /// A generator's block for the ingredients or the method: “::recipe-ingredients”, “{{< steps >}}”.
+    private static func titleOfBlock(_ line: Text) -> Text? {
+        guard let name = line.after(any: ["::", "{{<", "{{%", "\\begin{"]), !name.contains("/"),
+            name.words.count <= 2,
+            let title = Folding.words(name.replacing("-", with: " ")).last
+        else { return nil }
+        let heading = RecipeLine(title + ":")
+        return heading.beginsIngredients || heading.beginsMethod && !heading.saysRecipe
+            ? title : nil
     }
 
     private static func heading(_ line: Text) -> Text? {
@@ -54,9 +98,14 @@ enum RecipeMarkup {
         {
             return title + ":"
         }
+        // AsciiDoc
+        if let title = line.after("= "), !title.hasSuffix("=") { return "# " + title }
         var text = line
         let signs = text.pop(while: ornaments.contains)
         if signs.first == "#", !signs.contains(where: { $0 != "#" }) {
+            if let closed = text.before(signs), closed.last == " " {
+                return signs + " " + closed.trimmed
+            }
             let isTags = text.contains(" #")
             let isTitle = text.first?.isLetter == true || text.first == "*"
             return isTitle && !isTags && !text.contains("://") ? signs + " " + text : nil
@@ -64,7 +113,8 @@ enum RecipeMarkup {
         let title = text.trimming { $0.isSpace || ornaments.contains($0) }
         let isFramed = signs.first != "*" && signs.first != "_" && line.last == signs.first
         let isRuled = signs.count > 3 || signs == ">>" || signs == "=="
-        let isShort = title.first?.isLetter == true && title.words.count <= 6
+        let isShort =
+            title.first?.isLetter == true && title.words.count <= (isFramed && isRuled ? 12 : 6)
         guard !signs.isEmpty, !signs.hasPrefix("~~"), isFramed || isRuled, isShort else {
             return nil
         }
@@ -73,35 +123,9 @@ enum RecipeMarkup {
 
     /// “🍏 2 apples” has an emoji for a bullet.
     private static func afterPicture(_ line: Text) -> Text? {
-        var rest = line
+        var rest = line.after(any: ["- ", "* "]) ?? line
         let picture = rest.pop { $0.isLetter && !Folding.isLetter($0) }
         let isAmount = TypedNumber(rest.trimmed) != nil
         return !picture.isEmpty && isAmount ? "- " + rest.trimmed : nil
-    }
-
-    private static func withoutBlockTags(_ line: Text) -> Text {
-        let parts = line.split("<")
-        return parts.dropFirst().reduce(parts[0]) { done, part in
-            guard let (tag, rest) = part.cut(at: ">"),
-                blockTags.has(tag.trimming { $0 == "/" }.words.first ?? "")
-            else { return done + "<" + part }
-            return done + rest
-        }
-    }
-
-    /// “flour[^1]”. The footnote itself keeps its mark.
-    private static func withoutFootnoteMarks(_ line: Text) -> Text {
-        let parts = line.split("[^")
-        guard !parts[0].isEmpty else { return line }
-        return parts.dropFirst().reduce(parts[0]) { $0 + ($1.cut(at: "]")?.tail ?? "[^" + $1) }
-    }
-
-    /// “:fontawesome-square: 300 g”
-    private static func withoutIcons(_ line: Text) -> Text {
-        guard line.contains(" :") else { return line }
-        return line.split(" ").filter { word in
-            guard let name = word.after(":")?.before(":") else { return true }
-            return name.isEmpty || name.contains { !("a"..."z" ~= $0) && $0 != "-" && $0 != "_" }
-        }.joined(" ")
     }
 }

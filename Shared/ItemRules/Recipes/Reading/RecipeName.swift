@@ -13,15 +13,51 @@ struct RecipeName {
         self.isGuessed = isGuessed
     }
 
+    /// The name of the file confirms a line, finds a better one, or is the better name itself.
     /// - Parameter isNamed: whether a label or the front matter has given a name. Then only a title repeats it.
-    init?(in lines: [RecipeLine], isNamed: Bool) {
+    init?(in lines: [RecipeLine], isNamed: Bool, file: FileNameWords) {
+        let byLayout = Self(byLayoutOf: lines, isNamed: isNamed)
+        if let byLayout, file.isRepeated(by: lines[byLayout.index]) {
+            let line = lines[byLayout.index]
+            let hasMoreThanName = line.wordCount > 5 || line.text.contains("\\")
+            self.init(index: byLayout.index, isGuessed: byLayout.isGuessed && hasMoreThanName)
+            return
+        }
+        let repeating = Self.opening(of: lines).firstIndex { line in
+            line.mayRepeatFileName(isFirst: line === lines[0]) && file.isRepeated(by: line)
+        }
+        if let repeating, !isNamed, byLayout?.yields(to: repeating, in: lines) ?? true {
+            self.init(index: repeating, isGuessed: byLayout != nil)
+            return
+        }
+        guard let byLayout else { return nil }
+        let line = lines[byLayout.index]
+        let isPlain = line.headingLevel ?? .max == .max && !line.isBold
+        let isRemark = line.text.hasSuffix("!") || line.text.hasSuffix("?")
+        let isUnlikely = isPlain && !line.mentionsGrocery && (byLayout.isGuessed || isRemark)
+        if isUnlikely, file.namesDish(of: lines) { return nil }
+        self.init(index: byLayout.index, isGuessed: byLayout.isGuessed || isUnlikely)
+    }
+
+    /// Whether a line that repeats the file's name is the better one. A title above that line stays.
+    private func yields(to other: Int, in lines: [RecipeLine]) -> Bool {
+        guard let level = lines[index].headingLevel else { return isGuessed }
+        return level > 1 || index > other
+    }
+
+    /// The lines above the ingredients and the method.
+    private static func opening(of lines: [RecipeLine]) -> ArraySlice<RecipeLine> {
         let hasIngredientsHeading = lines.contains { $0.beginsIngredients }
-        let opening = lines.prefix(Self.openingLinesMax).prefix { line in
+        return lines.prefix(openingLinesMax).prefix { line in
             // “How to make pancakes”
             let mayNameDish = line === lines[0] && line.words.count > 2
             let beginsPart = line.beginsIngredients || line.beginsMethod && !mayNameDish
             return !beginsPart && (hasIngredientsHeading || !line.isMeasured)
         }
+    }
+
+    private init?(byLayoutOf lines: [RecipeLine], isNamed: Bool) {
+        let opening = Self.opening(of: lines)
         // “# Crumpets:”, above the heading of the ingredients
         if lines.count > 1, lines[0].headingLevel == 1, lines[0].endsInColon,
             lines[1].beginsIngredients || lines[1].isSentence, !opening.isEmpty
@@ -92,8 +128,12 @@ struct RecipeName {
         // Below “## Zutatten”, the amounts begin at once.
         let mayHeadIngredients =
             isHeading && !hasIngredientsHeading && next.isMeasured && !next.startsParagraph
+        let hasHigherHeading = opening.dropFirst(first + 1).contains {
+            $0.headingLevel ?? .max < line.headingLevel ?? .max && !$0.isHeadingOfPart
+        }
         isGuessed =
-            first > 0 || line.endsInColon || mayHeadIngredients
+            first > 0 || hasHigherHeading || line.text.contains(". ") || line.endsInColon
+            || mayHeadIngredients
             || !isHeading && (hasRival || isUnusual)
     }
 }
@@ -112,12 +152,19 @@ extension RecipeLine {
         return isKnown || (isTopLevel ? endsInColon : namesPart)
     }
 
+    fileprivate func mayRepeatFileName(isFirst: Bool) -> Bool {
+        let standsOut = isFirst || startsParagraph || headingLevel != nil
+        let isShort = wordCount <= (isSentence ? 5 : 8)
+        return standsOut && isShort && !isMarked && mayBeName && !isHeadingOfPart && !isGrocery
+    }
+
     fileprivate var mayBeName: Bool {
         // “Recipe from Madagascar: chicken in coconut milk”
         let isLabelled =
             headingLevel == nil && text.contains(": ") && !isBold
             && !begins(with: RecipeSource.nameLabels)
-        let beginsWithServings = hasNumber && servingsWithin != nil
+        let beginsWithServings =
+            (hasNumber || Self.servingWords.has(words.first ?? "")) && servingsWithin != nil
         let saysServings =
             servings != nil || beginsWithServings
             || beginsWithFiller && TypedNumber(text.cut(at: " ")?.tail ?? "") != nil

@@ -34,6 +34,8 @@ struct RecipeOutline {
         var margin = 0
         /// Whether no step stands between the ingredients and this line.
         var followsIngredients = false
+
+        var isUnderIngredients: Bool { part == .ingredients || part == .group }
     }
 
     /// More lines below one ingredient are text of their own.
@@ -48,6 +50,7 @@ struct RecipeOutline {
     private var level = Int.max
     private var isMethodAhead: Bool
     private let lastMethodHeading: RecipeLine?
+    private let nameWords: [Text]
 
     init(_ lines: [RecipeLine], nameIndex: Int?) {
         let others = lines.indices.filter { $0 != nameIndex }.map { lines[$0] }
@@ -56,8 +59,13 @@ struct RecipeOutline {
         hasMethodHeading =
             others.contains { $0.beginsMethod } || belowIngredients.contains { $0.saysRecipe }
         isMethodAhead = hasMethodHeading
+        nameWords = nameIndex.map { lines[$0].words } ?? []
         lastMethodHeading = others.last { $0.beginsMethod }
-        part = hasIngredientsHeading ? .introduction : hasMethodHeading ? .aboveMethod : .unknown
+        // “Optional ingredients” may be the first such heading, but not the first ingredients.
+        let aboveHeading = others.prefix { !$0.beginsIngredients }
+        let hasIntroduction =
+            hasIngredientsHeading && aboveHeading.count { $0.isMeasuredGrocery } < 3
+        part = hasIntroduction ? .introduction : hasMethodHeading ? .aboveMethod : .unknown
         for index in lines.indices {
             let following = Array(lines.dropFirst(index + 1).prefix(4))
             let role = index == nameIndex ? .name : role(of: lines[index], above: following)
@@ -68,7 +76,10 @@ struct RecipeOutline {
 
     private func role(of line: RecipeLine, above following: [RecipeLine]) -> Role {
         let amountsFollow = following.contains { $0.hasNumber && !$0.isSentence }
-        if line.beginsIngredients, part != .method || amountsFollow || line.words.count == 1 {
+        // “ingredients for a dip” may be one of the ingredients.
+        let isListed = line.headingLevel == nil && !line.startsParagraph && part == .ingredients
+        let mayBeOtherText = part == .method || isListed
+        if line.beginsIngredients, !mayBeOtherText || amountsFollow || line.words.count == 1 {
             return .ingredientsHeading
         }
         if line.servings != nil { return .servings }
@@ -95,16 +106,25 @@ struct RecipeOutline {
         guard let above = recent.last(where: { $0.role != .note }), above.role == .text,
             above.line.isMeasured, line.indentation > above.line.indentation, !line.startsParagraph
         else { return false }
-        return !line.hasNumber && !line.isNumbered && (line.wordCount > 5 || line.beginsWithVerb)
+        // “or 200 g frozen”, “and crushed”
+        let goesOn = Recipe.conjunctions.has(line.words.first ?? "")
+        return !line.hasNumber && !line.isNumbered
+            && (line.wordCount > 5 || line.beginsWithVerb || goesOn)
     }
 
     /// A heading that has no Markdown for it.
     private func headsGroup(_ line: RecipeLine, above following: [RecipeLine]) -> Bool {
         guard let next = following.first, next.headingLevel == nil,
             !line.hasNumber || line.isYieldAlone,
-            !line.isAside, part != .method, part != .remarks
+            !line.isAside, part != .remarks
         else {
             return false
+        }
+        // A frosting may follow the method of its cake.
+        guard part != .method else {
+            let headsAmounts = following.prefix(3).count { $0.isMeasuredGrocery } > 1
+            return headsAmounts && !line.isMarked && !line.isSentence && line.mayNameGroup
+                && !line.isGrocery
         }
         let isShort = line.wordCount <= 4 && !line.beginsWithVerb && !line.text.contains(": ")
         let hasChildren = next.indentation > line.indentation && !next.isSentence
@@ -126,6 +146,12 @@ struct RecipeOutline {
         // “Whipping cream”, above “2 cups whipping cream”
         let isAboveAmounts = line.startsParagraph && !next.startsParagraph && next.isMeasured
         if isShort, isAboveAmounts, next.words.phrase.hasSuffix(line.words.phrase) { return true }
+        // “Cupcakes”, in a recipe for lemon cupcakes
+        let repeatsName = nameWords.contains(line.words.last ?? "")
+        let isCapitalised = line.text != line.text.caseless
+        if line.wordCount <= 2, isAboveAmounts, repeatsName, isCapitalised, !line.isGrocery {
+            return true
+        }
         let standsOut = line.isInCapitals && !next.isInCapitals || line.isInItalics
         let isAboveBullets = next.isMarked && !next.isNumbered
         return isShort && !line.isSentence && (isAboveBullets || standsOut && next.hasNumber)
@@ -166,59 +192,19 @@ struct RecipeOutline {
     }
 
     private mutating func findIngredients() {
+        let context = ContextClues(entries, hasIngredientsHeading: hasIngredientsHeading)
         let places = entries.indices.filter { entries[$0].role == .text }
         let candidates = places.map { place in
-            let clues = entries[place].line.clues + clues(ofPlace: place)
+            let clues = entries[place].line.clues + context.clues(at: place)
             return IngredientFinder.Candidate(
-                points: clues.reduce(0) { $0 + $1.points }, boundary: boundary(above: place))
+                points: clues.reduce(0) { $0 + $1.points }, boundary: context.boundary(above: place)
+            )
         }
         for (place, margin) in zip(places, IngredientFinder.margins(of: candidates)) {
             entries[place].margin = margin
             if margin > 0, !Recipe.isLink(entries[place].line.text) {
                 entries[place].role = .ingredient
             }
-        }
-    }
-
-    /// What the lines around it say about a line.
-    private func clues(ofPlace place: Int) -> [IngredientClue] {
-        let entry = entries[place]
-        let line = entry.line
-        let before = place > 0 ? entries[place - 1].line : nil
-        // An unknown heading right after the ingredients may have more of them.
-        let isAmongIngredients = entry.part == .beside && entry.followsIngredients
-        let part = isAmongIngredients ? .aboveMethod : entry.part
-        let isPastIngredients = hasIngredientsHeading && [.method, .beside].contains(part)
-        let isLikeLineBefore = before?.isEmphasised == true && before?.isMeasured == true
-        let facts: [(IngredientClue, Bool)] = [
-            (.anyLine, true),
-            (.pastIngredients, isPastIngredients),
-            (.emphasis, line.isEmphasised && !line.hasNumber && !isLikeLineBefore),
-        ]
-        return facts.filter { $0.1 }.map { $0.0 } + [part.clue].compactMap { $0 }
-    }
-
-    private func boundary(above place: Int) -> IngredientFinder.Boundary {
-        guard place > 0, entries[place - 1].role == .text else { return .heading }
-        let line = entries[place].line
-        let before = entries[place - 1].line
-        let hasOtherMark = line.isMarked != before.isMarked || line.isNumbered != before.isNumbered
-        if hasOtherMark { return line.startsParagraph ? .otherMarkAndGap : .otherMark }
-        return line.startsParagraph ? .gap : .none
-    }
-}
-
-extension RecipeOutline.Part {
-    fileprivate var clue: IngredientClue? {
-        switch self {
-        case .unknown: nil
-        case .introduction: .inIntroduction
-        case .ingredients: .underIngredients
-        case .group: .inGroup
-        case .beside: .besideIngredients
-        case .aboveMethod: .aboveMethod
-        case .method: .underMethod
-        case .remarks: .inRemarks
         }
     }
 }

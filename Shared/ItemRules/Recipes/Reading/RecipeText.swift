@@ -4,9 +4,6 @@ package import PlainText
 package struct RecipeText {
     private typealias Entry = RecipeOutline.Entry
 
-    /// A line whose margin is smaller may belong to the other part.
-    private static let certainMargin = 20
-
     package private(set) var recipe = Recipe(name: nil)
     /// Whether it has servings, the headings of a recipe, or what only cooks measure.
     package private(set) var looksLikeRecipe = false
@@ -30,67 +27,22 @@ package struct RecipeText {
     private var remarks: [Text] = []
     private var hasRemarkAfterSteps = false
 
-    package init(_ text: Text) {
+    package init(_ text: Text, fileName: Text = "") {
         let source = RecipeSource(text)
-        let name = RecipeName(in: source.lines, isNamed: source.name != nil)
+        let name = RecipeName(
+            in: source.lines, isNamed: source.name != nil, file: FileNameWords(fileName))
         outline = RecipeOutline(source.lines, nameIndex: name?.index)
         leftOut = source.leftOut
+        doubts = LineCheck.doubts(in: outline.entries)
         recipe.name = source.name
         introduction = source.description.map { [$0] } ?? []
-        let servingsIndex = findServings()
-        for index in entries.indices { read(index, hasServings: index == servingsIndex) }
+        let servings = RecipeServings(in: entries, leftOut: leftOut)
+        recipe.servings = servings.count
+        unclearServings = servings.unclearLine
+        for index in entries.indices { read(index, hasServings: index == servings.index) }
         if name?.isGuessed == true { guessedName = recipe.name }
         recipe.setMethod(introduction: introduction, steps: steps, remarks: remarks)
         judge()
-    }
-
-    // MARK: Servings
-
-    /// Returns the place of the line that has them.
-    private mutating func findServings() -> Int? {
-        let firstIngredient = entries.firstIndex { $0.role == .ingredient } ?? 0
-        let outsideSteps = entries.indices.filter { index in
-            let entry = entries[index]
-            let isInstruction = entry.line.isNumbered || entry.line.beginsWithVerb
-            let isStep = entry.part == .method || index > firstIngredient && isInstruction
-            return entry.role != .ingredient && !isStep
-        }
-        let above = outsideSteps.filter { $0 < firstIngredient }
-        let short = above.filter {
-            entries[$0].line.wordCount <= 6 || entries[$0].line.beginsWithFiller
-                || entries[$0].role == .name
-        }
-        if let index = takeServings(from: Array(entries.indices), { $0.servings })
-            ?? takeServings(from: outsideSteps, { $0.servingsWithin })
-            ?? takeServings(from: above, { $0.countInBold })
-        {
-            if entries[index].line.isSentence { unclearServings = entries[index].line.text }
-            return index
-        }
-        let texts = entries.indices.filter { entries[$0].role == .text }
-        let index =
-            takeServings(from: short) { $0.yield }
-            ?? takeServings(from: above) { $0.forNumberAlone }
-            ?? takeServings(from: texts) { $0.servingsInSentence }
-        let hint =
-            index ?? outsideSteps.first { entries[$0].line.mayGiveServings }
-            ?? above.first { entries[$0].line.beginsWithCount }
-            ?? short.first { entries[$0].line.beginsWithFiller && !entries[$0].line.counts.isEmpty }
-            ?? texts.first { entries[$0].line.mayGiveServingsInStep }
-        unclearServings = hint.map { entries[$0].line.text }
-        return index
-    }
-
-    private mutating func takeServings(from places: [Int], _ count: (RecipeLine) -> Int64?) -> Int?
-    {
-        for place in places {
-            let line = entries[place].line
-            guard let servings = count(line), servings > 1 || servings == 1 && line.isForOnePerson
-            else { continue }
-            recipe.servings = servings
-            return place
-        }
-        return nil
     }
 
     // MARK: Lines
@@ -101,10 +53,7 @@ package struct RecipeText {
         let headsIngredients = index + 1 < entries.count && entries[index + 1].role == .ingredient
         switch entry.role {
         case .name:
-            // “Pancakes (serves 2)”
-            let head =
-                hasServings && line.text.hasSuffix(")") ? line.text.cut(atLast: "(")?.head : nil
-            recipe.name = recipe.name ?? head?.trimmed.nonEmpty ?? line.text
+            takeName(from: line, hasServings: hasServings)
         case .servings:
             if !hasServings || line.words.count > 2 { keep(entry) }
         case .ingredientsHeading:
@@ -114,17 +63,26 @@ package struct RecipeText {
             section = nil
             if !steps.isEmpty || line.words.count > 3 { keep(entry) }
         case .otherHeading
-        where headsIngredients && line.wordCount <= 6 && !line.beginsWithVerb && !line.isMeasured:
+        where headsIngredients && line.mayNameGroup:
             section = (line.text.before(":") ?? line.text).string
-        case .otherHeading, .remarksHeading: keep(entry)
+        case .otherHeading, .remarksHeading, .text: keep(entry)
         case .ingredient: add(entry)
         case .note: addNote(at: index)
-        case .text:
-            if entry.margin > -Self.certainMargin || line.mayBeIngredient {
-                doubts.append(line.text)
-            }
-            keep(entry)
         }
+    }
+
+    /// Leaves the servings of “Pancakes (serves 2)” out of the name, and keeps an address as the source.
+    private mutating func takeName(from line: RecipeLine, hasServings: Bool) {
+        var name = line.text
+        if hasServings, let head = name.before(")")?.cut(atLast: "(")?.head { name = head }
+        if let link = name.words.last?.trimming({ $0 == "(" || $0 == ")" }), Recipe.isLink(link) {
+            remarks.append(link)
+            name = name.cut(atLast: link)?.head ?? name
+        }
+        if name != line.text {
+            name = name.trimming { $0.isSpace || ["(", "-", "–", ":"].contains($0) }
+        }
+        recipe.name = recipe.name ?? name.nonEmpty ?? line.text
     }
 
     private mutating func add(_ entry: Entry) {
@@ -132,9 +90,7 @@ package struct RecipeText {
         var draft = Recipe.ingredient(RecipeLine.withoutListMark(line.text))
         draft.category = section
         recipe.ingredients.append(draft)
-        if entry.margin < Self.certainMargin || line.mayBeRemark || endsInRepetition {
-            doubts.append(line.text)
-        }
+        if endsInRepetition { doubts.append(line.text) }
         let unit = draft.storedUnit
         let isPrepared = line.isMeasured && Sameness.bare(draft.said.name) != draft.said.name
         if unit.isKitchenMeasure || isPrepared || unit.one == "ml" && Recipe.isTapWater(draft) {
@@ -159,7 +115,6 @@ package struct RecipeText {
         guard above?.role == .ingredient, let last = recipe.ingredients.indices.last else {
             return keep(entries[index])
         }
-        if line.mentionsGrocery { doubts.append(line.text) }
         // A note with the amount in other units is scaled only if it has nothing else.
         guard Recipe.measure(Text(recipe.ingredients[last].note ?? "")) == nil else {
             return remarks.append(line.whole)
@@ -222,9 +177,9 @@ package struct RecipeText {
         } else if outline.hasIngredientsHeading {
             isWholeRecipe = hasSteps || isCooked || recipe.name != nil
         } else if recipe.ingredients.contains(where: { $0.said.amount != nil }) {
-            isWholeRecipe = hasSteps && (isAnnounced || isCooked)
+            isWholeRecipe = hasSteps && (isAnnounced || isCooked || cooksGroceries)
         } else {
-            isWholeRecipe = hasSteps && isClearWithoutAmounts
+            isWholeRecipe = hasSteps && (isClearWithoutAmounts || cooksGroceries)
         }
         looksLikeRecipe = looksLikeRecipe || isAnnounced
     }
@@ -240,6 +195,17 @@ package struct RecipeText {
         let isMostlyWeighed = 2 * weighed >= recipe.ingredients.count
         if isMostlyWeighed, weighed > (mentionsCooking ? 1 : 2) { return true }
         return steps.count(where: MarkedLine.isNumbered) > 2 || instructionCount > 1
+    }
+
+    /// Whether groceries are followed by something that only a cook does.
+    private var cooksGroceries: Bool {
+        let listed = entries.filter { $0.role == .ingredient }
+        let groceries = listed.count { $0.line.mentionsGrocery }
+        let below = entries.drop { $0.role != .ingredient }.filter { $0.role == .text }
+        let hasInstruction = below.contains { entry in
+            entry.line.words.prefix(2).contains(where: RecipeLine.isVerb) && !entry.line.isGrocery
+        }
+        return groceries > 1 && 2 * groceries > listed.count && (hasInstruction || mentionsCooking)
     }
 
     private var isClearWithoutAmounts: Bool {

@@ -14,14 +14,16 @@ struct WrittenAmount {
     var isLength: Bool { ItemUnit.named(amount.unit)?.dimension == "cm" }
 
     init?(_ text: Text) {
-        let bare = AmountSpelling.withoutRoughly(text)
+        let bare = AmountSpelling.withSpelledFraction(AmountSpelling.withoutRoughly(text))
         isInDigits = TypedNumber(bare) != nil
         guard let number = TypedNumber(bare) ?? TypedNumber(words: bare), number.low > 0,
             isInDigits || !AmountSpelling.isIndefinite(number.rest)
         else { return nil }
         amount = Amount(number, nil)
         // “1/4th cup”, “6+ tomatoes”, “12-ounces”
-        rest = number.rest.after(any: ["th ", "rd ", "e ", "ish ", "+ ", "- ", "-"]) ?? number.rest
+        rest =
+            number.rest.after(any: ["th ", "rd ", "e ", "ish ", "x ", " x ", "+ ", "- ", "-"])
+            ?? number.rest
         let isApart = rest != number.rest || rest.first?.isLetter != true
         rest = rest.trimming { $0.isSpace || $0 == "-" }
         takeOrMore()
@@ -55,7 +57,11 @@ struct WrittenAmount {
             return true
         }
         guard first.isLetter else { return [",", ";", "(", "+", "-", "–"].contains(first) }
-        if AmountSpelling.isCountedName(rest) { return true }
+        // The Polish “por” is a leek, and the Portuguese one a preposition.
+        let isTypistsGood = Language.typist?.catalogue.find(whole: word) != nil
+        if AmountSpelling.isCountedName(rest) || isTypistsGood && Language.typingWords != nil {
+            return true
+        }
         let isOfCooking = RecipeLine.isOfCooking(Folding.words(word).phrase)
         return !ItemWords.saysWhich(word) && !ItemWords.endsUnit(word) && !isOfCooking
     }

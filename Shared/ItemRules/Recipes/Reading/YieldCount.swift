@@ -3,6 +3,7 @@ internal import PlainText
 /// A number in a line that may say for how many a recipe is. A weight, a time, a size or a number of trays is none.
 struct YieldCount {
     private static let vessels = WordList(folding: "recipes.vessels")
+    private static let periods = WordList(folding: "recipes.periods")
     private static let clauseEnds: [Unicode.Scalar] = [",", ".", ";", ":", "|", "(", ")", "/", "!"]
 
     /// A larger number in brackets is more often one of calories.
@@ -59,7 +60,7 @@ struct YieldCount {
     }
 
     private init?(_ number: TypedNumber, after before: [Text]) {
-        var rest = number.rest.after(any: ["ish", "+"]) ?? number.rest
+        var rest = number.rest.after(any: ["ish", "+", "-tal"]) ?? number.rest
         var parts = number.low
         let unit = ItemUnit.first(in: rest.trimmed)
         if let unit, unit.unit.dimension == "pcs", unit.unit.size > 1 {
@@ -77,7 +78,7 @@ struct YieldCount {
         let things = clause.words.compactMap { Folding.words($0).last }
         let isOfVessels = things.prefix(3).contains(where: Self.vessels.has)
         guard parts > 0, parts % Amount.parts == 0, !isSize,
-            !RecipeLine.isOfCooking(things.first ?? "")
+            !RecipeLine.isOfCooking(things.first ?? ""), !Self.periods.has(things.first ?? "")
         else { return nil }
         // In “Prep 10 Servings: 4”, the word belongs to the next number.
         let labelsNext = TypedNumber(rest.after(":")?.trimmed ?? "") != nil

@@ -1,0 +1,85 @@
+internal import PlainText
+
+/// Brings front matter into one form: YAML with one value a line.
+enum BlockYAML {
+    static let blockSigns: [Text] = ["|", ">", "|-", ">-"]
+
+    static func lines(of source: [Text]) -> [Text] {
+        var rest = source.joined("\n")
+        if rest.trimmed.hasPrefix("{"), let members = FlowValue.first(in: rest)?.value.members {
+            return members.flatMap { Self.lines(key: $0.0, value: $0.1, indentation: "") }
+        }
+        var lines: [Text] = []
+        // After a bracket that is not closed, no further one is looked for, since each would read to the end.
+        var readsBrackets = true
+        while !rest.isEmpty {
+            let fromLine = rest
+            let line = rest.popLine() ?? ""
+            let assignment = line.cut(at: " = ").flatMap { $0.head.words.count == 1 ? $0 : nil }
+            guard let (head, value) = assignment ?? line.cut(at: ":"), head.words.count == 1 else {
+                lines.append(line)
+                continue
+            }
+            let key = head.trimmed
+            let indentation = assignment == nil ? head.cut(at: key)?.head ?? "" : ""
+            var below = rest
+            _ = below.pop { $0.isSpace }
+            let opening = (value.trimmed.nonEmpty ?? below).first
+            let isLink = value.contains("[[") || value.contains("](")
+            if readsBrackets, opening == "[" || opening == "{", !isLink {
+                if let found = FlowValue.first(in: fromLine.dropFirst(line.count - value.count)) {
+                    lines += Self.lines(key: key, value: found.value, indentation: indentation)
+                    rest = found.rest
+                    _ = rest.popLine()
+                    continue
+                }
+                readsBrackets = false
+            }
+            lines.append(assignment == nil ? line : key + ": " + value)
+        }
+        return unfolded(lines)
+    }
+
+    private static func lines(key: Text, value: JSON, indentation: Text) -> [Text] {
+        let single = value.elements?.count == 1 ? value.elements?[0].text : nil
+        if let text = value.text ?? single,
+            single == nil || !RecipeLine(key + ":").beginsIngredients
+        {
+            return [indentation + key + ": " + text]
+        }
+        return [indentation + key + ":"] + lines(in: value, indentation: indentation + "  ")
+    }
+
+    private static func lines(in value: JSON, indentation: Text) -> [Text] {
+        if let members = value.members {
+            return members.flatMap { lines(key: $0.0, value: $0.1, indentation: indentation) }
+        }
+        return (value.elements ?? []).flatMap { element -> [Text] in
+            if let text = element.text { return [indentation + "- " + text] }
+            var item = lines(in: element, indentation: indentation + "  ")
+            if element.members != nil, !item.isEmpty {
+                item[0] = indentation + "- " + item[0].trimmed
+            }
+            return item
+        }
+    }
+
+    /// A long value goes on in lines that are indented further.
+    private static func unfolded(_ yaml: [Text]) -> [Text] {
+        var lines: [Text] = []
+        var mayGoOn = false
+        for line in yaml {
+            let bare = line.trimmed
+            let hasKey = bare.words.first?.hasSuffix(":") == true
+            let beginsEntry = hasKey || bare.hasPrefix("- ")
+            if mayGoOn, !beginsEntry, !bare.isEmpty, line.first?.isSpace == true {
+                lines[lines.count - 1] += " " + bare
+                continue
+            }
+            lines.append(line)
+            let opensBlock = blockSigns.contains(bare.words.last ?? "") || bare.hasSuffix(":")
+            mayGoOn = beginsEntry && !opensBlock
+        }
+        return lines
+    }
+}

@@ -1,0 +1,70 @@
+internal import PlainText
+
+/// A count that is followed by a size: “1, 15 oz can”, “2 * 8 oz cans”, “one 3-inch cinnamon stick”.
+enum SizedAmount {
+    static let inches = WordList("recipes.inch")
+    private static let separators: [Text] = [
+        ", ", "* ", "*", "x ", "x", "× ", "×", "- ", "-", "– ",
+    ]
+    private static let countMax: Int64 = 24
+    /// The upper end of a range is at most so many times the lower one.
+    private static let rangeFactorMax: Int64 = 5
+
+    /// The line with its size in brackets, as a list reads it.
+    static func bracketed(_ line: Text) -> Text? {
+        guard let (count, rest) = count(in: line) else { return nil }
+        let separated = rest.trimmed.after(any: separators)
+        guard let sized = separated ?? rest.after(" "), let size = TypedNumber(sized),
+            size.low >= Amount.parts
+        else { return nil }
+        let name: Text?
+        switch separated == nil ? " " : rest.trimmed.first {
+        case " ":
+            name = TypedItem(line) == nil ? afterInches(size.rest) : nil
+        case "-", "–":
+            // “1-2 lb” is a range, and “2-16 oz cans” are two cans.
+            let factor = rest.hasPrefix("- ") ? 2 : rangeFactorMax
+            guard size.low > factor * count * Amount.parts else { return nil }
+            name = afterInches(size.rest) ?? package(size.rest) ?? afterOunces(size.rest)
+        case "x", "×":
+            // “7x5 inch” is the size of a dish.
+            name = package(size.rest)
+        default:
+            name = afterInches(size.rest) ?? package(size.rest)
+        }
+        guard let name else { return nil }
+        let written = sized.dropLast(name.count).trimmed
+        return [Text(number: count), "(" + written + ")", name].phrase
+    }
+
+    private static func count(in line: Text) -> (count: Int64, rest: Text)? {
+        var rest = line
+        if let count = rest.pop(while: { $0.digit != nil }).integer {
+            return (1...countMax).contains(count) ? (count, rest) : nil
+        }
+        guard let number = TypedNumber(words: line), number.isCount else { return nil }
+        return (number.low / Amount.parts, number.rest)
+    }
+
+    /// What follows the word or sign for inches with which the text begins.
+    static func afterInches(_ text: Text) -> Text? {
+        guard let (word, rest) = text.trimmed.cut(at: " "), inches.has(word.after("-") ?? word)
+        else { return nil }
+        return rest
+    }
+
+    private static func afterOunces(_ text: Text) -> Text? {
+        guard let (unit, rest) = ItemUnit.first(in: text.trimmed), unit.one == "oz" else {
+            return nil
+        }
+        return rest.trimmed
+    }
+
+    /// “oz can beans” has the package “can beans”.
+    private static func package(_ text: Text) -> Text? {
+        guard let (unit, rest) = ItemUnit.first(in: (text.after("-") ?? text).trimmed),
+            unit.kind != .package, ItemUnit.first(in: rest.trimmed)?.unit.kind == .package
+        else { return nil }
+        return rest.trimmed
+    }
+}
