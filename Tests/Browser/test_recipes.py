@@ -183,6 +183,14 @@ def test_a_misread_recipe_is_corrected_before_it_is_imported(device, person):
     assert (stored["servings"], stored["note"]) == (6, "1 whisk\nBoil it.")
 
 
+def test_several_lines_in_doubt_share_one_sentence(device):
+    dialog = open_import(device)
+    lines = ["1 leek, 2 carrots", "1 salmon fillet each"]
+    dialog.locator("textarea").fill("# Pie\n## Ingredients\n- " + "\n- ".join(lines) + "\n## Method\nBake it.")
+    expect(dialog.locator(".import-doubts li")).to_have_text(lines)
+    expect(dialog.get_by_text("Please check whether")).to_have_count(1)
+
+
 def test_an_archived_recipe_is_found_and_shopped_for_on_a_new_list(device, person):
     keep(person, "Lemon cake", CAKE)
     soup = keep(person, "Leek soup", SOUP)
