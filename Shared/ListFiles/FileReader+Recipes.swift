@@ -13,9 +13,12 @@ extension FileReader {
         list.settings = recipe.settings
         list.picture = picture
         for part in recipe.missingParts { notice(.partLeftOut, part) }
+        let named = notices.filter { $0.code == .ingredientInDoubt }.map { Text($0.value ?? "") }
         for draft in recipe.ingredients {
             list.wishes.append(try wish(draft, row: nil))
-            if Recipe.hasUnreadAmount(draft) { notice(.ingredientInDoubt, Text(draft.name)) }
+            let line = [draft.said.amount?.words ?? "", draft.said.name].phrase
+            let isNamed = named.contains { $0.contains(draft.said.name) }
+            if Recipe.hasUnreadAmount(draft), !isNamed { notice(.ingredientInDoubt, line) }
         }
         _ = try wish(ItemDraft(name: list.name ?? "", note: list.settings.note), row: nil)
         lists.append(list)
@@ -32,6 +35,8 @@ extension FileReader {
         guard isSure || text.lines.count <= Self.guessedRecipeLinesMax else { return false }
         let read = RecipeText(text, fileName: name)
         guard isSure ? !read.recipe.ingredients.isEmpty : read.isWholeRecipe else { return false }
+        // Who has chosen another kind gets a recipe only if its headings say so.
+        guard isSure || options.kind == nil || read.hasHeadings else { return false }
         for line in read.leftOut { notice(.partLeftOut, line) }
         for line in read.doubts { notice(.ingredientInDoubt, line) }
         if let name = read.guessedName { notice(.nameGuessed, name) }

@@ -85,6 +85,7 @@ struct RecipeTests {
             ("juice of 1 lemon", 4, "juice of 2 lemons"), ("1 tomato", 4, "2 tomatoes"),
             ("bones from 1 chicken", 6, "bones from 3 chicken"), ("2 cups peas", 1, "1 cup peas"),
             ("1 dip for carrot", 4, "2 dip for carrot"),
+            ("2 eggs, plus 1 for brushing", 4, "4 eggs, plus 2 for brushing"),
         ] as [(String, Int64, String)])
     func plural(line: String, servings: Int64, expected: String) {
         let scaled = recipe("Serves 2\nIngredients\n- " + line).ingredients(for: servings)
@@ -98,13 +99,26 @@ struct RecipeTests {
             ("2 tbsp oil, plus 2 tsp", "16 tsp oil"), ("2 tbsp plus 1 cup flour", "36 tbsp flour"),
             ("½ cup (1 stick) plus 2 tbsp butter", "20 tbsp butter"),
             ("whites of 3 leeks", "6 leeks"), ("pinch of salt", "2 pinches salt"),
-            ("flour, 1,000 g", "2 kg flour"),
+            ("flour, 1,000 g", "2 kg flour"), ("2 eggs, plus 1 for brushing", "6 eggs"),
+            ("2 and a half limes", "5 limes"), ("one and a half cups stock", "3 cups stock"),
+            ("1 bun per guest", "4 bun"), ("80 g rice/person", "320 g rice"),
+            ("100 g Nudeln p. P.", "400 g Nudeln"), ("pro Person 1 Lachsfilet", "4 Lachsfilet"),
+            ("anderthalb Gurken", "3 Gurken"),
+            ("2 cups cake or bread flour", "4 cups cake or bread flour"),
         ])
     func wholeNeed(line: String, doubled: String) {
         let dish = recipe("Serves 2\nIngredients\n- " + line)
         let bought = PastedItems(dish, servings: 4, for: .shopping).drafts
         #expect(
             bought.map { [$0.said.amount?.words ?? "", $0.said.name].phrase.string } == [doubled])
+    }
+
+    @Test(
+        "A quantity that cannot be scaled gets the factor as a note",
+        arguments: ["a couple of tomatoes", "mango, one, sliced"])
+    func factor(line: String) {
+        let dish = recipe("Serves 2\nIngredients\n- 1 egg\n- " + line)
+        #expect(dish.ingredients(for: 4).map(\.note) == [nil, "× 2"])
     }
 
     @Test("An amount that is not understood is bought for each recipe")

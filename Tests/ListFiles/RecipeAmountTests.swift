@@ -82,6 +82,8 @@ struct RecipeAmountTests {
             ),
             ("pl", "płaska łyżka majeranku", "1 tbsp | majeranku (płaska)"),
             ("de", "Bei Bedarf noch 2 EL Rum", "2 EL | Rum (Bei Bedarf noch)"),
+            ("fr", "1 oignon et demi", "1½ | oignon"),
+            ("fr", "1 litre 1/2 de lait", "1.5 l | lait"),
             ("es", "Pechuga de pollo 2", "2 | Pechuga de pollo"),
             ("pl", "ok.950ml wody", "950 ml | wody"), ("de", "2 P. Hefe", "2 Pck | Hefe"),
         ])
@@ -105,7 +107,7 @@ struct RecipeAmountTests {
         arguments: [
             "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
             "shrimp (2 per roll)", "1 cup oil - 2 tsp vanilla", "1 leek, 2 carrots",
-            "50 g butter, melted, plus 20 g softened",
+            "50 g butter, melted, plus 2 tbsp softened", "1 salmon fillet each",
         ])
     func doubt(line: String) {
         #expect(file(line).notices.map(\.code) == [.ingredientInDoubt])

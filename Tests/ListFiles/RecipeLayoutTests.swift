@@ -86,7 +86,8 @@ struct RecipeLayoutTests {
             ("Cook time 15 minutes, makes 6-8 servings.", 6), ("Serves: 5 dozen cookies", 60),
             ("**3 trays** / **90 cookies**", 90), ("For 2 trays (4 pizzas)", 4),
             ("Prep 140 min Yield 20 servings", 20), ("4 servings / 12 pieces", 4),
-            ("Ingredients for one person", 1),
+            ("Ingredients for one person", 1), ("Makes 12 rolls (serves 4)", 4),
+            ("Makes 12 rolls\nServes 4", 4), ("Serves 4.5", 4),
         ] as [(String, Int64)])
     func servings(line: String, expected: Int64) throws {
         let cake = try recipe("# Cake\n\(line)\n- 200 g flour\n- 2 eggs\n## Method\nBake.")

@@ -26,6 +26,7 @@ struct RecipeMarkupTests {
         arguments: [
             "## Ingredients\n<li><label><input type=\"checkbox\">2 leeks</label></li>\n<li>1 tbsp oil</li>",
             "## Ingredients\n- 2 [leeks][1] <!-- big -->\n- 1 tbsp [[oil]]{: .link }\n\n[1]: leeks.md",
+            "## Ingredients\n- 2 leeks\n- Tip: young leeks\n- 1 tbsp oil",
             "::recipe-ingredients\n- 2 leeks\n- 1 tbsp oil\n::",
             "## Ingredients\n• 2 leeks , • 1 tbsp oil",
             "## Ingredients\nleeks\n2\nleeks\noil\n1 tbsp\nof oil",
@@ -90,6 +91,37 @@ struct RecipeMarkupTests {
             read(Array("flour\neggs\nmilk\n\n\(remark)".utf8), "a.txt").lists.map(\.settings.kind)
         }
         #expect(kinds == [.recipe, .unspecified])
+    }
+
+    @Test("A frosting counts also if it has as many eggs as its cake")
+    func frosting() throws {
+        let text =
+            "# Cake\nIngredients\n2 eggs\nMethod\nBake it.\nFor the frosting:\n2 eggs\n9 g sugar"
+        #expect(lines(try recipe(text)) == ["2 eggs", "2 eggs", "9 g sugar"])
+    }
+
+    @Test(
+        "A shopping list keeps the things whose names begin with a verb",
+        arguments: [
+            "1. milk\n2. 2 cups noodles\n3. roast chicken\n4. bake at home rolls",
+            "BBQ for 8 people\n16 sausages\n2 kg chicken\nGrill cleaner\nBring the cool box.",
+        ])
+    func shoppingList(text: String) {
+        #expect(read(Array(text.utf8), "a.txt").lists.map(\.settings.kind) == [.unspecified])
+        #expect(!RecipeText(Text(text)).looksLikeRecipe)
+    }
+
+    @Test("A text without a recipe's headings is read as the kind that the person has chosen")
+    func chosenKind() {
+        let text = "2 tsp cumin\n1 cup rice\n\nroast chicken with lemon"
+        let list = read(Array(text.utf8), "a.txt") { $0.kind = .shopping }.lists.first
+        #expect(list?.drafts.map(\.name) == ["cumin", "rice", "roast chicken with lemon"])
+    }
+
+    @Test("A line with two reasons for doubt is named once, with its amount")
+    func namedOnce() {
+        let text = "# Pie\n## Ingredients\n- 1 leek, 2 carrots\n> 1 red and 1 green pepper"
+        #expect(doubts(text) == ["1 red and 1 green pepper", "1 leek, 2 carrots"])
     }
 
     @Test("Each line in doubt is named, also if it was left in the method")

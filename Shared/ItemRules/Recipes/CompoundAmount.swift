@@ -11,7 +11,7 @@ enum CompoundAmount {
         let words = AmountSpelling.withoutRoughly([amount?.words ?? "", name].phrase)
         return Language.typing(in: Language.named(line.language.words) ?? .typist) {
             guard
-                let plain = withTwoUnits(words) ?? withSum(words) ?? withLaterAddition(words)
+                let plain = withTwoUnits(words) ?? withSum(words)
                     ?? withThreeDigits(words) ?? withWholeGrams(words),
                 let typed = TypedItem(plain), typed.isStorable
             else { return line }
@@ -50,10 +50,7 @@ enum CompoundAmount {
             let (other, name) = ItemUnit.first(in: second.rest.trimmed), unit.factor == 1,
             other.factor == 1
         else { return nil }
-        let sum =
-            sum(first.low, unit, and: second.low, other)
-            ?? sum(second.low, other, and: first.low, unit)
-        return sum.map { $0.words + name }
+        return sum(first.low, unit, and: second.low, other).map { $0.words + name }
     }
 
     /// Skips the brackets of “½ cup (1 stick) plus 2 tbsp”, which say nothing of the sum.
@@ -61,7 +58,15 @@ enum CompoundAmount {
         (text.trimmed.after("(")?.cut(at: ")")?.tail ?? text).trimmed
     }
 
-    private static func sum(_ large: Int64, _ coarse: ItemUnit, and small: Int64, _ fine: ItemUnit)
+    /// In the finer of the two units. Nil if they measure in different ways.
+    static func sum(_ one: Int64, _ unit: ItemUnit, and other: Int64, _ otherUnit: ItemUnit)
+        -> Amount?
+    {
+        sum(large: one, unit, small: other, otherUnit)
+            ?? sum(large: other, otherUnit, small: one, unit)
+    }
+
+    private static func sum(large: Int64, _ coarse: ItemUnit, small: Int64, _ fine: ItemUnit)
         -> Amount?
     {
         let isCupAndSpoon = coarse.dimension == "cup" && fine.dimension == "tsp"
@@ -71,14 +76,6 @@ enum CompoundAmount {
         }
         let sum = large.times(size / fine.size).plus(small)
         return Amount(low: sum, high: sum, unit: fine.many)
-    }
-
-    /// “2 tbsp oil, plus 2 tsp”
-    private static func withLaterAddition(_ text: Text) -> Text? {
-        guard let (head, addition) = text.cut(at: ", plus ") ?? text.cut(at: " plus "),
-            Recipe.measure(addition) != nil, let typed = TypedItem(head)
-        else { return nil }
-        return withSum([typed.amount.words, "plus", addition, typed.name].phrase)
     }
 
     /// “217.75 g” has too many milligrams for an item, and is rounded up.

@@ -4,7 +4,8 @@ internal import PlainText
 /// A recipe's amounts for other servings. One that does not say its servings counts as one.
 extension Recipe {
     static let conjunctions = WordList("recipes.conjunctions")
-    private static let perPerson = WordList(folding: "recipes.perPerson")
+    private static let severals = WordList(folding: "recipes.severals")
+    static let perPerson = WordList(folding: "recipes.perPerson")
     static let one = WordList("recipes.one")
 
     /// The lines to cook from, rounded up to what can be measured.
@@ -21,7 +22,7 @@ extension Recipe {
     /// counted keep their fractions, since their row rounds up the sum of all recipes.
     func purchases(for wanted: Int64?) -> [ItemDraft] {
         ingredients.map { written in
-            let line = CompoundAmount.resolved(in: written)
+            let line = Self.withAddedAmount(CompoundAmount.resolved(in: written))
             var draft = line
             let (name, amount) = (IngredientPart(line)?.whole ?? line).said
             draft.say(Sameness.bare(Self.restated(in: line)?.name ?? name), amount)
@@ -36,6 +37,16 @@ extension Recipe {
         }
     }
 
+    /// “3 eggs” for “2 eggs, plus 1 for brushing”
+    static func withAddedAmount(_ line: ItemDraft) -> ItemDraft {
+        guard let first = line.said.amount, let added = AddedAmount(in: line),
+            let sum = added.sum(with: first)
+        else { return line }
+        var draft = line
+        draft.say(added.name, sum)
+        return draft
+    }
+
     /// Whether scaling finds an amount in the line.
     static func hasAmount(_ line: ItemDraft) -> Bool {
         CompoundAmount.resolved(in: line).said.amount != nil || IngredientPart(line) != nil
@@ -44,7 +55,17 @@ extension Recipe {
     /// “rice” for “rice per person”, and nil for a name that does not say so.
     private static func withoutPerPerson(_ line: ItemDraft) -> Text? {
         Language.typing(in: Language.named(line.language.words) ?? .typist) {
-            withoutPerPerson(line.said.name.words)
+            withoutPerPerson(withSlashesSpelled(line.said.name.words))
+        }
+    }
+
+    /// “rice per person” for “rice/person”
+    private static func withSlashesSpelled(_ words: [Text]) -> [Text] {
+        words.flatMap { word -> [Text] in
+            guard let (name, whom) = word.cut(at: "/"), RecipeLine.servingWords.has(whom) else {
+                return [word]
+            }
+            return [name, "per", "person"]
         }
     }
 
@@ -102,11 +123,20 @@ extension Recipe {
         } else if let part = IngredientPart(given), let amount = part.whole.said.amount {
             let name = agreeing(part.whole.said.name, with: amount)
             draft.name = [part.name, scaled(amount).words, name].phrase.string
-        } else if Self.firstNumber(in: Text(given.name)) != nil {
+        } else if Self.saysHowMany(given) {
             let factor = Amount(1, nil).scaled(by: wanted, over: own, isToBuy: false)
             draft.note = ["×", factor.words, Text(given.note ?? "")].phrase.string
         }
         return draft
+    }
+
+    /// Whether a line that has no amount still has a number, or words such as “a couple”.
+    private static func saysHowMany(_ line: ItemDraft) -> Bool {
+        Language.typing(in: Language.named(line.language.words) ?? .typist) {
+            let name = Text(line.name)
+            return firstNumber(in: name) != nil || hasUnreadAmount(line)
+                || Folding.words(name).prefix(3).contains(where: severals.has)
+        }
     }
 
     /// The name of a line such as “2 eggs + 1 yolk” has an amount too.
@@ -115,6 +145,7 @@ extension Recipe {
             if let (name, amount) = restated(in: line) {
                 return name + " (" + scale(amount).words + ")"
             }
+            if let added = AddedAmount(in: line) { return added.name(with: scale(added.amount)) }
             let words = line.said.name.words
             for index in words.indices.dropFirst(2) where words[index].first?.isLetter == false {
                 guard words[index - 1] == "+" || conjunctions.has(words[index - 1]) else {

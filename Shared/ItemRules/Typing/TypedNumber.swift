@@ -14,7 +14,7 @@ struct TypedNumber {
     ]
     static let until = WordList("amounts.rangeTo")
     static let and = WordList("amounts.andFraction")
-    private static let andAHalf = WordList("amounts.andAHalf")
+    static let andAHalf = WordList("amounts.andAHalf")
     private static let counts = WordList("amounts.oneToTwelve")
     private static let fractions = WordList("amounts.halfThirdQuarter")
 

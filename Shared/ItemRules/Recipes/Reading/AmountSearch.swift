@@ -35,6 +35,7 @@ enum AmountSearch {
         let words = Folding.words(label)
         let isLeadIn =
             RecipeLine.withoutBrackets(label).isEmpty || leadIns.has(words.phrase)
+            || Recipe.perPerson.has(words.phrase)
             || words.allSatisfy(qualifiesAmount)
             || leadIns.has(words.last ?? "") && leadIns.has(Array(words.dropLast()).phrase)
             || head.hasSuffix(":") && !mentionsGrocery(label) && mentionsGrocery(found.rest)

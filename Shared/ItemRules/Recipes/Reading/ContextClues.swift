@@ -73,6 +73,8 @@ private struct History {
     private var stemsBelowStep: [Text] = []
     private var stepIndentation: Int?
     private var isBelowProse = false
+    /// “For the frosting:”
+    private var isUnderPartName = false
 
     /// Returns the clues that the earlier lines give for this one.
     mutating func read(_ entry: RecipeOutline.Entry) -> [IngredientClue] {
@@ -85,7 +87,7 @@ private struct History {
         let isRepeated = !stems.isEmpty && stems.allSatisfy(stemsAboveStep.contains)
         let isUnderStep = stepIndentation.map { line.indentation > $0 } == true
         let facts: [(IngredientClue, Bool)] = [
-            (.repeatsIngredient, isRepeated && !entry.isUnderIngredients),
+            (.repeatsIngredient, isRepeated && !entry.isUnderIngredients && !isUnderPartName),
             (.underStep, isUnderStep),
             (.bulletUnderIngredients, entry.isUnderIngredients && line.isMarked && !isBelowProse),
             (.belowProse, isBelowProse && entry.isUnderIngredients),
@@ -101,6 +103,7 @@ private struct History {
         if !isUnderStep {
             stepIndentation = line.isNumbered && !line.hasNumber ? line.indentation : nil
         }
+        if entry.role != .text || isStep { isUnderPartName = line.namesPart && !line.isMarked }
         let isProse = isStep && line.startsParagraph && line.wordCount >= Self.proseWordsMin
         isBelowProse = entry.role == .text && (isBelowProse || isProse && !stemsAboveStep.isEmpty)
         return facts.filter { $0.1 }.map { $0.0 }

@@ -3,6 +3,8 @@ package import PlainText
 
 /// Reads a line that is known to be an ingredient.
 extension Recipe {
+    private static let each = WordList("recipes.each")
+
     package static func ingredient(_ line: Text) -> ItemDraft {
         let draft = ingredient(withPlainAmount: line)
         if hasAmount(draft) { return withFirstAmount(draft, of: line) ?? draft }
@@ -56,6 +58,7 @@ extension Recipe {
     /// The same amount in other units, as in “1 cup (240 ml) milk”, becomes its note.
     private static func read(_ line: Text) -> ItemDraft {
         var draft = ItemDraft(line: line)
+        takeKitchenMeasure(&draft)
         let name = draft.said.name
         guard let word = name.words.first, let front = line.cut(at: " " + word)?.head else {
             return draft
@@ -85,6 +88,16 @@ extension Recipe {
         }
     }
 
+    /// On a list, “2 cup cakes” are cakes. In a recipe, “2 cups cake or bread flour” are cups.
+    private static func takeKitchenMeasure(_ draft: inout ItemDraft) {
+        guard let count = draft.said.amount, count.unit.isEmpty,
+            let (unit, rest) = ItemUnit.first(in: draft.said.name), unit.kind != .package,
+            rest.words.count > 1, ItemWords.isCompound(draft.said.name)
+        else { return }
+        let amount = Amount(low: count.low, high: count.high, unit: unit.spelled(for: count.high))
+        if amount.whole != nil { draft.say(rest.trimmed, amount) }
+    }
+
     /// “70% chocolate”, “85 percent lean beef”, “80/20 beef”
     private static func beginsWithShare(_ name: Text) -> Bool {
         var rest = name
@@ -95,13 +108,15 @@ extension Recipe {
 
     /// Whether it seems to have an amount that was not understood: “flour x1/4”, “bay, one leaf”.
     package static func hasUnreadAmount(_ draft: ItemDraft) -> Bool {
-        let name = CompoundAmount.resolved(in: draft).said.name
+        let name = withAddedAmount(CompoundAmount.resolved(in: draft)).said.name
         if hasAmount(draft) {
             // “4 6-ounce fillets” is clear, and “450 500 ml milk” is not.
             let isFewThings = draft.unit.isBlank && draft.target ?? 0 <= 24
             let rest = TypedNumber.until.dropping(from: name) ?? name
             let hasSecondNumber = !isFewThings && rest.first?.digit != nil && !beginsWithShare(rest)
-            return hasSecondNumber || hasFurtherAmount(name)
+            // “1 fillet each” may be for each person.
+            let mayBeForEach = each.has(name.words.last ?? "") && firstNumber(in: name) == nil
+            return hasSecondNumber || mayBeForEach || hasFurtherAmount(name)
         }
         let main = RecipeLine.withoutBrackets(name)
         let hasDigits =

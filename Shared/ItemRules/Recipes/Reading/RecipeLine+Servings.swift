@@ -30,7 +30,8 @@ extension RecipeLine {
             !isSentence
             && (ingredient.unit.isBlank || words.prefix(2).contains(where: Self.pieces.has))
         let found =
-            counts.filter { $0.isOfPeople } + counts.filter { $0.isLabelled }
+            counts.filter { $0.isOfPeople } + counts.filter { $0.isLabelled && !$0.isYield }
+            + counts.filter { $0.isLabelled }
             + counts.filter { $0.isOfPieces && mayCountPieces }
         // “Makes one cake, 8 servings”
         return (found.first { $0.value > 1 } ?? found.first)?.value

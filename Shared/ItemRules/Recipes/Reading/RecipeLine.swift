@@ -182,6 +182,12 @@ final class RecipeLine {
             && Recipe.firstNumber(in: text) == nil
     }
 
+    /// “Tip: use a cold bowl”
+    var isLabelledRemark: Bool {
+        guard let label = text.cut(at: ": ")?.head else { return false }
+        return Self.remarkWords.has(Folding.words(label).phrase)
+    }
+
     var beginsRemarks: Bool {
         if whole.contains("://") { return false }
         if headingLevel == nil {

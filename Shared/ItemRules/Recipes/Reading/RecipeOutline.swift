@@ -202,7 +202,8 @@ struct RecipeOutline {
         }
         for (place, margin) in zip(places, IngredientFinder.margins(of: candidates)) {
             entries[place].margin = margin
-            if margin > 0, !Recipe.isLink(entries[place].line.text) {
+            let line = entries[place].line
+            if margin > 0, !Recipe.isLink(line.text), !line.isLabelledRemark {
                 entries[place].role = .ingredient
             }
         }

@@ -31,14 +31,20 @@ struct RecipeServings {
             return entry.role != .ingredient && !isStep
         }
         let above = outsideSteps.filter { $0 < firstIngredient }
+        // “Serves 4” goes before “Makes 12 rolls”.
+        let ofPeople = places.filter { !entries[$0].line.counts.allSatisfy { $0.isYield } }
         let isClear =
-            take(from: places) { $0.servings } || take(from: outsideSteps) { $0.servingsWithin }
+            take(from: ofPeople) { $0.servings } || take(from: places) { $0.servings }
+            || take(from: outsideSteps) { $0.servingsWithin }
             || take(from: above) { $0.countInBold }
         guard isClear, let index else {
             guess(outsideSteps: outsideSteps, above: above, leftOut: leftOut)
             return
         }
-        if entries[index].line.isSentence { unclearLine = entries[index].line.text }
+        let line = entries[index].line
+        if line.isSentence || line.counts.contains(where: { $0.isRoundedDown }) {
+            unclearLine = line.text
+        }
     }
 
     private mutating func guess(outsideSteps: [Int], above: [Int], leftOut: [Text]) {

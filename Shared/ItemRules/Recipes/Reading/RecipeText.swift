@@ -27,6 +27,9 @@ package struct RecipeText {
     private var remarks: [Text] = []
     private var hasRemarkAfterSteps = false
 
+    /// For its ingredients or its method.
+    package var hasHeadings: Bool { outline.hasIngredientsHeading || outline.hasMethodHeading }
+
     package init(_ text: Text, fileName: Text = "") {
         let source = RecipeSource(text)
         let name = RecipeName(
@@ -168,8 +171,11 @@ package struct RecipeText {
     // MARK: Whether it is a recipe
 
     private mutating func judge() {
-        let isAnnounced =
-            outline.hasIngredientsHeading || outline.hasMethodHeading || recipe.servings != nil
+        guard !isShoppingList else {
+            looksLikeRecipe = false
+            return
+        }
+        let isAnnounced = hasHeadings || recipe.servings != nil
         let isCooked = looksLikeRecipe || hasSignsOfCooking
         let hasSteps = !steps.isEmpty
         if recipe.ingredients.isEmpty {
@@ -182,6 +188,22 @@ package struct RecipeText {
             isWholeRecipe = hasSteps && (isClearWithoutAmounts || cooksGroceries)
         }
         looksLikeRecipe = looksLikeRecipe || isAnnounced
+    }
+
+    /// One run of lines without a recipe's headings, of which some look like steps: “roast chicken”, “Grill cleaner”.
+    private var isShoppingList: Bool {
+        guard !hasHeadings else { return false }
+        let lines = entries.drop { $0.role != .ingredient }
+        let others = lines.filter { $0.role == .text }.map { $0.line }
+        guard let first = lines.first?.line, !others.isEmpty else { return false }
+        let isOneRun = lines.dropFirst().allSatisfy { entry in
+            let line = entry.line
+            return !line.startsParagraph && line.headingLevel == nil
+                && line.isMarked == first.isMarked && line.isNumbered == first.isNumbered
+        }
+        let spooned = recipe.ingredients.count { $0.storedUnit.isKitchenMeasure }
+        let areShort = others.allSatisfy { $0.wordCount <= 5 }
+        return isOneRun && areShort && spooned < 2 && others.count <= 3 && !mentionsCooking
     }
 
     private var textLines: [RecipeLine] { entries.filter { $0.role == .text }.map { $0.line } }

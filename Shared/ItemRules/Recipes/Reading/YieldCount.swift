@@ -3,6 +3,7 @@ internal import PlainText
 /// A number in a line that may say for how many a recipe is. A weight, a time, a size or a number of trays is none.
 struct YieldCount {
     private static let vessels = WordList(folding: "recipes.vessels")
+    private static let yields = WordList(folding: "recipes.yields")
     private static let periods = WordList(folding: "recipes.periods")
     private static let clauseEnds: [Unicode.Scalar] = [",", ".", ";", ":", "|", "(", ")", "/", "!"]
 
@@ -11,12 +12,16 @@ struct YieldCount {
 
     /// Of a range, the lower end.
     let value: Int64
+    /// “Serves 4.5”
+    let isRoundedDown: Bool
     /// “4 people”
     let isOfPeople: Bool
     /// “12 pieces”
     let isOfPieces: Bool
     /// “Serves 4”, “makes about 12 muffins”
     let isLabelled: Bool
+    /// “Makes 12 rolls”, which may serve four.
+    let isYield: Bool
     /// “for 6 pizzas”, “(22 dumplings)”
     let isAnnounced: Bool
     /// “a meal for two.”
@@ -77,7 +82,7 @@ struct YieldCount {
         let clause = rest.pop { !Self.clauseEnds.contains($0) }
         let things = clause.words.compactMap { Folding.words($0).last }
         let isOfVessels = things.prefix(3).contains(where: Self.vessels.has)
-        guard parts > 0, parts % Amount.parts == 0, !isSize,
+        guard parts >= Amount.parts, !isSize,
             !RecipeLine.isOfCooking(things.first ?? ""), !Self.periods.has(things.first ?? "")
         else { return nil }
         // In “Prep 10 Servings: 4”, the word belongs to the next number.
@@ -100,8 +105,13 @@ struct YieldCount {
         // “Serve 2 on each plate”
         let labels = Folding.words(label ?? "").filter { !RecipeLine.verbs.has($0) }
         isLabelled = labels.contains(where: RecipeLine.servingWords.has) && !endsSentence
+        isYield = !isOfPeople && (isOfPieces || labels.contains(where: Self.yields.has))
         isAnnounced = isFiller || previous == "(" && value <= Self.bracketedMax
         let followsFor = before.suffix(2).contains { RecipeLine.partOpenings.has($0.folded) }
         isForNumberAlone = isFiller && followsFor && clause.trimmed.isEmpty
+        isRoundedDown = parts % Amount.parts != 0
+        guard !isRoundedDown || value > 1 && (isOfPeople || isLabelled && !isYield) else {
+            return nil
+        }
     }
 }
