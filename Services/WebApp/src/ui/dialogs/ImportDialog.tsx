@@ -81,7 +81,7 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
         </>}>
             <div className="stack">
                 {failure}
-                <FileDrop file={nameOf(source)} onFile={(content) => content && setSource({ content, options: {} })} />
+                {!recipeText && <FileDrop file={nameOf(source)} onFile={(content) => content && setSource({ content, options: {} })} />}
                 <label className="field">
                     <span>{t("import.paste")}</span>
                     <textarea className="input" rows={nameOf(source) ? 1 : 4} dir={text ? "auto" : undefined} value={text}
