@@ -13,7 +13,8 @@ struct AddCommand: AsyncParsableCommand {
         discussion: """
             Amounts and dates may be typed with the names: larder add Groceries "2 kg apples" "eggs 12" "cake tomorrow". \
             A list of tasks reads dates, times and @people, and the other kinds read amounts. \
-            An argument with several lines is read as a pasted recipe. Amounts add up with what is on the list. A name \
+            On a list of the kind shopping or recipe, an argument with several lines may be a pasted recipe. \
+            Amounts add up with what is on the list. A name \
             without one is listed once, beside any amount of it, and what was checked off is open again.
             """)
     @OptionGroup var options: ListOptions

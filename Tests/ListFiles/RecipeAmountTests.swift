@@ -84,6 +84,8 @@ struct RecipeAmountTests {
             ("de", "Bei Bedarf noch 2 EL Rum", "2 EL | Rum (Bei Bedarf noch)"),
             ("fr", "1 oignon et demi", "1½ | oignon"),
             ("fr", "1 litre 1/2 de lait", "1.5 l | lait"),
+            ("es", "kilo y medio de tomates", "1.5 kg | tomates"),
+            ("de", "2 m.-große Kartoffel(n)", "2 | mittelgroße Kartoffel(n)"),
             ("es", "Pechuga de pollo 2", "2 | Pechuga de pollo"),
             ("pl", "ok.950ml wody", "950 ml | wody"), ("de", "2 P. Hefe", "2 Pck | Hefe"),
         ])
@@ -108,6 +110,7 @@ struct RecipeAmountTests {
             "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
             "shrimp (2 per roll)", "1 cup oil - 2 tsp vanilla", "1 leek, 2 carrots",
             "50 g butter, melted, plus 2 tbsp softened", "1 salmon fillet each",
+            "100 g each butter and sugar", "je 200 g Karotten und Sellerie",
         ])
     func doubt(line: String) {
         #expect(file(line).notices.map(\.code) == [.ingredientInDoubt])

@@ -27,14 +27,12 @@ struct AddedAmount {
         else { return nil }
         let measured = ItemUnit.first(in: number.rest.trimmed)
         after = (measured?.rest ?? number.rest).trimmed
-        let next = Folding.words(after).prefix(2)
-        // “plus 1 yolk” is another thing, and so is any counted word that says no purpose.
-        let saysPurpose = next.first.map(RecipeLine.partOpenings.has) ?? true
-        guard saysPurpose || measured != nil && !next.contains(where: RecipeLine.isFood) else {
-            return nil
-        }
-        amount = Amount(number, measured?.unit)
         name = Array(words[..<joint]).phrase.trimming { $0 == "," }
+        // “plus 1 yolk” is another thing. “plus 1 for brushing” and “plus 2 tbsp softened” are not.
+        let saysPurpose = Folding.words(after).first.map(RecipeLine.partOpenings.has) ?? true
+        let saysPreparation = Sameness.bare(name + ", " + after) == Sameness.bare(name)
+        guard saysPurpose || saysPreparation else { return nil }
+        amount = Amount(number, measured?.unit)
         before = Array(words[...joint]).phrase
     }
 

@@ -11,10 +11,9 @@ enum CountedName {
         let isPlural = count.high > Amount.parts
         guard count.unit.isEmpty, isPlural != (old.high > Amount.parts) else { return name }
         let clause = name.split(",")[0].split(" (")[0]
-        let english = Language.builtIn[0]
-        let catalogue = (language ?? english).catalogue
+        let catalogue = (language ?? .english).catalogue
         let hasAdjectives = clause.words.count > 1
-        guard let noun = clause.words.last, !hasAdjectives || language ?? english == english,
+        guard let noun = clause.words.last, !hasAdjectives || language ?? .english == .english,
             !clause.words.contains(where: ItemWords.beforeNoAmount.has),
             !clause.words.contains(where: Recipe.conjunctions.has),
             !clause.contains(where: { $0.digit != nil }),

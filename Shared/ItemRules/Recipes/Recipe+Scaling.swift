@@ -147,11 +147,14 @@ extension Recipe {
             }
             if let added = AddedAmount(in: line) { return added.name(with: scale(added.amount)) }
             let words = line.said.name.words
-            for index in words.indices.dropFirst(2) where words[index].first?.isLetter == false {
-                guard words[index - 1] == "+" || conjunctions.has(words[index - 1]) else {
-                    continue
-                }
-                let (name, amount) = ItemDraft(line: Array(words[index...]).phrase).said
+            for index in words.indices.dropFirst() where words[index].first?.isLetter == false {
+                let joint = words[index - 1]
+                let isJoined = index > 1 && (joint == "+" || conjunctions.has(joint))
+                guard isJoined || joint.hasSuffix(",") else { continue }
+                let further = Array(words[index...]).phrase
+                // After a comma, a number may be a size or a temperature.
+                guard isJoined || RecipeLine(further).isMeasuredGrocery else { continue }
+                let (name, amount) = ItemDraft(line: further).said
                 guard let amount else { continue }
                 return (Array(words[..<index]) + [scale(amount).words, name]).phrase
             }

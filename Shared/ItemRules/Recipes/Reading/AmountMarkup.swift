@@ -4,7 +4,8 @@ internal import PlainText
 enum AmountMarkup {
     private static let replacements: [(old: Text, new: Text)] = [
         ("ℓ", "l"), ("- ounce", "-ounce"), (" -> ", ": "), ("‑", "-"), ("\u{200B}", ""),
-        (" TO ", " to "), ("cup-ish", "cup"), ("g+ ", "g "), ("table spoon", "tablespoon"),
+        (" TO ", " to "), ("cup-ish", "cup"), ("g+ ", "g "), ("m.-groß", "mittelgroß"),
+        ("table spoon", "tablespoon"),
         ("tea spoon", "teaspoon"),
     ]
 

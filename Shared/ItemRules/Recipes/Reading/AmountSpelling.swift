@@ -15,7 +15,8 @@ package enum AmountSpelling {
     /// Corrects what a list would read as another amount.
     static func corrected(_ line: Text) -> Text {
         let steps: [(Text) -> Text] = [
-            AmountMarkup.removed, HalfAmount.joined, { SizedAmount.bracketed($0) ?? $0 },
+            AmountMarkup.removed, HalfAmount.joined, SizedAmount.movedToFront,
+            { SizedAmount.bracketed($0) ?? $0 },
             withoutFactorOfOne,
             withShortUnit, withSpelledFraction, withSum, withTwoMeasures, withMixedNumber,
             withTightRange,

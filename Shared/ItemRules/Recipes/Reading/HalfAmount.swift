@@ -9,6 +9,10 @@ enum HalfAmount {
     static func joined(_ line: Text) -> Text {
         guard let (first, rest) = line.cut(at: " ") else { return line }
         if oneAndAHalf.has(first) { return "1½ " + rest }
+        // “kilo y medio de tomates”
+        if ItemUnit.typed(first) != nil, let name = afterHalf(rest) {
+            return ["1½", first, name].phrase
+        }
         guard let number = TypedNumber(line) ?? TypedNumber(words: line), number.isCount else {
             return line
         }

@@ -114,8 +114,9 @@ extension Recipe {
             let isFewThings = draft.unit.isBlank && draft.target ?? 0 <= 24
             let rest = TypedNumber.until.dropping(from: name) ?? name
             let hasSecondNumber = !isFewThings && rest.first?.digit != nil && !beginsWithShare(rest)
-            // “1 fillet each” may be for each person.
-            let mayBeForEach = each.has(name.words.last ?? "") && firstNumber(in: name) == nil
+            // “1 fillet each” may be for each person, and “1 tsp each salt and pepper” is two things.
+            let ends = [name.words.first, name.words.last].compactMap { $0 }.flatMap(Folding.words)
+            let mayBeForEach = ends.contains(where: each.has) && firstNumber(in: name) == nil
             return hasSecondNumber || mayBeForEach || hasFurtherAmount(name)
         }
         let main = RecipeLine.withoutBrackets(name)

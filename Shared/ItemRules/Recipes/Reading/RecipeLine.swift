@@ -52,7 +52,9 @@ final class RecipeLine {
         let marker = isMarked ? written.dropLast(line.text.count) : ""
         whole = line.isHeading ? text + ":" : ([marker + inline.text] + links).phrase
         ingredient = Recipe.ingredient(withPlainAmount: Self.withoutListMark(text))
-        isMeasured = ingredient.said.amount != nil
+        // “1.000 g” is an amount only in a recipe.
+        let isCompound = text.first?.digit != nil && Recipe.hasAmount(ingredient)
+        isMeasured = ingredient.said.amount != nil || isCompound
     }
 
     static func withoutListMark(_ text: Text) -> Text {

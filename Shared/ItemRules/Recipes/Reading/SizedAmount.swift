@@ -37,6 +37,23 @@ enum SizedAmount {
         return [Text(number: count), "(" + written + ")", name].phrase
     }
 
+    /// “2 x 200 g feta” for “feta, 2 x 200 g”. Behind the name, only the size would be read.
+    static func movedToFront(_ line: Text) -> Text {
+        let words = line.replacing("×", with: " x ").words
+        guard let start = words.firstIndex(where: { $0.first?.digit != nil }), start > 0,
+            let (_, rest) = count(in: Array(words[start...]).phrase),
+            let sized = rest.trimmed.after("x")?.trimmed, let size = TypedNumber(sized),
+            let (unit, afterUnit) = ItemUnit.first(in: size.rest.trimmed), unit.dimension != "cm",
+            !words[..<start].contains(where: { $0.contains("(") })
+        else { return line }
+        let word = afterUnit.trimmed.split(",")[0].words.first ?? ""
+        let isPackage = ItemUnit.typed(word)?.kind == .package
+        let remark = isPackage ? afterUnit.trimmed.dropFirst(word.count) : afterUnit
+        let amount = Array(words[start...]).phrase.dropLast(remark.count)
+        let name = Array(words[..<start]).phrase.trimming { [" ", ",", ":", "-"].contains($0) }
+        return amount + " " + name + remark
+    }
+
     private static func count(in line: Text) -> (count: Int64, rest: Text)? {
         var rest = line
         if let count = rest.pop(while: { $0.digit != nil }).integer {
