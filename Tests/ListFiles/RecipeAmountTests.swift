@@ -93,6 +93,11 @@ struct RecipeAmountTests {
         #expect(try said(line, in: language) == expected)
     }
 
+    @Test("A food behind an apostrophe is recognised, and so gets no notice")
+    func elision() {
+        #expect(file("un peu d'huile d'olive", in: "fr").notices.isEmpty)
+    }
+
     @Test(
         "A size, a kind or a part of the amount is not taken for the amount",
         arguments: [

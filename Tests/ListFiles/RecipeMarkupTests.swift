@@ -46,6 +46,7 @@ struct RecipeMarkupTests {
             "ingredients:\n  [\n    { name: 'leeks', qty: 2 },\n    { name: 'oil', qty: '1 tbsp' },\n  ]\nsteps: ['Fry them, and simmer.']",
             "ingredients: {\n  \"soup\": [\"2 leeks\", \"1 tbsp oil\"],\n}\nsteps:\n  - Fry them, and\n    simmer.",
             "ingredients:\n  - qty: 2\n    name: leeks\n  - qty: 1 tbsp\n    name: oil\npreparationSteps:\n  - step: Fry them, and simmer.",
+            "ingredients0: [2 leeks]\ningredients1:\n  - 1 tbsp oil\n  - name: ''\n    amount: 0\nsteps: ['Fry them, and simmer.']",
             "ingredients: [2 leeks, 1 tbsp oil]\nparts:\n- name: Soup\n  steps:\n  - Fry them, and simmer.",
         ])
     func frontMatter(fields: String) throws {
@@ -60,6 +61,7 @@ struct RecipeMarkupTests {
             ("Hello!\nThis is how I make it on cold days, when nothing else is in the house.", nil),
             ("Leek soup, the real one.", "Leek soup, the real one."),
             ("## From my aunt\n\n## Leek soup", "Leek soup"),
+            ("## background\n- from my aunt", nil),
             ("# Winter warmer\n\nLeek soup", "Winter warmer"),
             ("# Leek soup - (https://soup.example)", "Leek soup"),
         ] as [(String, String?)])

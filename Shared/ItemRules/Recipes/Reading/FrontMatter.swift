@@ -47,9 +47,9 @@ struct FrontMatter {
         lines += [""] + body
     }
 
-    /// Splits “recipeYield” and “prep_time”.
+    /// Splits “recipeYield” and “prep_time”, and drops the number of “ingredients2”.
     private static func words(ofKey key: Text) -> Text {
-        var rest = key.replacing("_", with: " ")
+        var rest = key.replacing("_", with: " ").trimming { $0.digit != nil }
         let first = rest.pop { !("A"..."Z" ~= $0) }
         return first.isEmpty ? rest : [first, rest.caseless].phrase
     }

@@ -87,7 +87,9 @@ struct FrontMatterItems {
         let others = values.filter { !isAmount($0) }
         let units = others.filter(Amount.isUnit)
         let words = others.filter { !Amount.isUnit($0) }.joined(", ")
-        lines.append((["  -"] + amounts + units + [words]).phrase)
+        // A form may leave items without a name and with the amount 0.
+        let isBlank = values.allSatisfy { $0 == "0" }
+        if !isBlank { lines.append((["  -"] + amounts + units + [words]).phrase) }
         fields = []
     }
 }

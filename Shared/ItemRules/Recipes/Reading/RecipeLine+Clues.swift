@@ -18,7 +18,9 @@ extension RecipeLine {
     }
 
     static func isVerb(_ word: Text) -> Bool {
-        verbs.has(word) || word.count > 5 && verbEndings.hasEnding(of: word) && !isFood(word)
+        if verbs.has(word) { return true }
+        let endsLikeVerb = word.count > 5 && verbEndings.hasEnding(of: word)
+        return endsLikeVerb && !isFood(word) && !vagueAmounts.has(word)
     }
 
     /// As German and Dutch steps do.
@@ -40,7 +42,10 @@ extension RecipeLine {
         guard words.count <= Self.groceryWordsMax else {
             return isMeasured && words.prefix(Self.groceryWordsMax).contains(where: Self.isFood)
         }
-        return words.contains(where: Self.isFood) || Catalogue.first { $0.find(text) } != nil
+        // “d'huile”
+        let elided = text.replacing("’", with: "'").split("'").dropFirst()
+        let all = words + elided.compactMap { Folding.words($0).first }
+        return all.contains(where: Self.isFood) || Catalogue.first { $0.find(text) } != nil
     }
 
     /// The catalogue has what households buy often. Recipes have more.

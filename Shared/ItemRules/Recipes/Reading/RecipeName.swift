@@ -34,7 +34,11 @@ struct RecipeName {
         let line = lines[byLayout.index]
         let isPlain = line.headingLevel ?? .max == .max && !line.isBold
         let isRemark = line.text.hasSuffix("!") || line.text.hasSuffix("?")
-        let isUnlikely = isPlain && !line.mentionsGrocery && (byLayout.isGuessed || isRemark)
+        // “## details” heads a part, though it stands first.
+        let mayHeadPart =
+            line.headingLevel != 1 && line.words.count == 1 && line.text == line.text.caseless
+        let isDoubted = mayHeadPart || isPlain && (byLayout.isGuessed || isRemark)
+        let isUnlikely = isDoubted && !line.mentionsGrocery
         if isUnlikely, file.namesDish(of: lines) { return nil }
         self.init(index: byLayout.index, isGuessed: byLayout.isGuessed || isUnlikely)
     }
