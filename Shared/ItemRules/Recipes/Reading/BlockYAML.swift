@@ -43,7 +43,7 @@ enum BlockYAML {
     private static func lines(key: Text, value: JSON, indentation: Text) -> [Text] {
         let single = value.elements?.count == 1 ? value.elements?[0].text : nil
         if let text = value.text ?? single,
-            single == nil || !RecipeLine(key + ":").beginsIngredients
+            single == nil || !RecipeLine(FrontMatter.words(ofKey: key) + ":").beginsIngredients
         {
             return [indentation + key + ": " + text]
         }

@@ -48,7 +48,7 @@ struct FrontMatter {
     }
 
     /// Splits “recipeYield” and “prep_time”, and drops the number of “ingredients2”.
-    private static func words(ofKey key: Text) -> Text {
+    static func words(ofKey key: Text) -> Text {
         var rest = key.replacing("_", with: " ").trimming { $0.digit != nil }
         let first = rest.pop { !("A"..."Z" ~= $0) }
         return first.isEmpty ? rest : [first, rest.caseless].phrase
