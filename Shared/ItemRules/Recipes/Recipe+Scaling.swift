@@ -24,7 +24,9 @@ extension Recipe {
         ingredients.map { written in
             let line = Self.withAddedAmount(CompoundAmount.resolved(in: written))
             var draft = line
-            let (name, amount) = (IngredientPart(line)?.whole ?? line).said
+            let bought = IngredientPart(line)?.whole ?? line
+            let name = bought.said.name
+            let amount = bought.said.amount
             draft.say(Sameness.bare(Self.restated(in: line)?.name ?? name), amount)
             if Self.measure(Text(line.note ?? "")) != nil { draft.note = nil }
             if amount == nil, TypedNumber(name) != nil { return counted(draft, for: wanted) }

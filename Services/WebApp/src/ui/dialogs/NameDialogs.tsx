@@ -56,7 +56,8 @@ function NameDialog({ title, name: initial, action, before, instead, children, o
                 {before}
                 {instead || (
                     <Field label={t("create.name")} placeholder={placeholder} hint={hint} value={name} error={error}
-                        maxLength={nameCharactersMax} autoComplete="off" data-autofocus onPaste={onPaste} onFocus={(event) => event.target.select()}
+                        maxLength={nameCharactersMax} autoComplete="off" data-autofocus onPaste={onPaste}
+                        onFocus={(event) => event.target.select()}
                         onChange={(event) => { setName(event.target.value); setError(null); }} />
                 )}
                 {children}
