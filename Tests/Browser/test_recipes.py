@@ -186,7 +186,8 @@ def test_a_misread_recipe_is_corrected_before_it_is_imported(device, person):
 def test_several_lines_in_doubt_share_one_sentence(device):
     dialog = open_import(device)
     lines = ["1 leek, 2 carrots", "1 salmon fillet each"]
-    dialog.locator("textarea").fill("# Pie\n## Ingredients\n- " + "\n- ".join(lines) + "\n## Method\nBake it.")
+    bullets = "".join(f"- {line}\n" for line in lines)
+    dialog.locator("textarea").fill(f"# Pie\n## Ingredients\n{bullets}## Method\nBake it.")
     expect(dialog.locator(".import-doubts li")).to_have_text(lines)
     expect(dialog.get_by_text("Please check whether")).to_have_count(1)
 
