@@ -22,7 +22,8 @@ package struct Counted: Sendable {
     /// 1.5 l for 1500 ml, unless that takes more than two decimals. `scale` of the stored unit make
     /// one of the spoken.
     package var spoken: (number: Text, unit: String?, scale: Int64) {
-        guard target >= 1_000, target % 10 == 0, let large else {
+        // “2.5 g” is stored in milligrams, but whole grams are not.
+        guard target >= 1_000, target % 10 == 0, let large = unit == "mg" ? "g" : large else {
             return (Text(number: target), unit, 1)
         }
         return (Self.decimal(hundredths: target / 10), large.string, 1_000)
