@@ -192,6 +192,17 @@ def test_several_lines_in_doubt_share_one_sentence(device):
     expect(dialog.get_by_text("Please check whether")).to_have_count(1)
 
 
+def test_an_export_as_csv_says_that_it_leaves_the_method_out(device, person):
+    cake = keep(person, "Lemon cake", CAKE)
+    dialog = device.open(f"/list/{cake}").page.get_by_role("dialog")
+    device.choose("Export")
+    warning = dialog.get_by_text("CSV has no place for a recipe")
+    expect(dialog.get_by_label("Markdown")).to_be_visible()
+    expect(warning).to_have_count(0)
+    dialog.get_by_label("CSV").check()
+    expect(warning).to_be_visible()
+
+
 def test_an_archived_recipe_is_found_and_shopped_for_on_a_new_list(device, person):
     keep(person, "Lemon cake", CAKE)
     soup = keep(person, "Leek soup", SOUP)
@@ -214,7 +225,7 @@ def test_an_archived_recipe_is_found_and_shopped_for_on_a_new_list(device, perso
 def test_a_recipe_that_is_pasted_as_the_name_of_a_new_one_is_read(device, person):
     page = device.open("/?show=recipes").page
     press(device, "New recipe")
-    page.get_by_label("Name of the list").evaluate(PASTE, CAKE)
+    page.get_by_label("Name of the recipe").evaluate(PASTE, CAKE)
     button(page.get_by_role("dialog")).click()
     equals(lambda: list(person.lists()), ["Lemon cake"], "it has its own name")
     cake = person.lists()["Lemon cake"]

@@ -50,6 +50,12 @@ extension Integration.OnSharedStack {
                     to: json, atomically: false, encoding: .utf8)
                 try await run("import", json.path)
                 #expect(try await run("export", status: 75).contains("1 photo of “Album” left out"))
+
+                try await run("new", "Soup", "--kind", "recipe")
+                try await run("add", "Soup", "Serves 2\n2 leeks\nMethod\nFry the leeks.")
+                #expect(try await run("export", "Soup").contains("Fry the leeks."))
+                let table = try await run("export", "Soup", "--format", "csv")
+                #expect(table.contains("CSV leaves out the recipe's method"))
             }
         }
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import ItemRules
 import ListCRDT
 import ListFiles
 import PlainText
@@ -72,7 +73,10 @@ struct ExportCommand: AsyncParsableCommand {
         guard !options.device.json, format != .json else {
             return try JSONText.write(await withPhotos(FileList(id, whole: document)).json)
         }
-        return FileWriter.commandLine.write([FileList(id, document.list)], as: format ?? .text)
-            .string
+        let file = FileList(id, document.list)
+        if format == .csv, file.settings.kind == .recipe, file.settings.note?.isEmpty == false {
+            Terminal.err("larder: CSV leaves out the recipe's method. The other formats keep it.")
+        }
+        return FileWriter.commandLine.write([file], as: format ?? .text).string
     }
 }

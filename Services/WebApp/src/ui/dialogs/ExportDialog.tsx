@@ -29,6 +29,7 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
     const memories = useMemories(model, summaries.map(({ id }) => id), format === "json");
     const isReady = files !== null && memories !== null && summaries.length > 0;
     const missing = [...memories?.values() ?? []].reduce((sum, { missing }) => sum + missing, 0);
+    const losesMethod = format === "csv" && summaries.some(({ id, kind }) => kind === "recipe" && Boolean(model.peek(id)?.note));
     const write = async (carryOut: (text: string) => Promise<boolean>) => {
         if (!files || !isReady) return;
         const lists = summaries.flatMap((summary) => {
@@ -58,6 +59,7 @@ export function ExportDialog({ model, list }: { model: Model; list?: ID }) {
             {failure}
             {absent > 0 && <Notice icon="alert" kind="warning">{t("export.listsMissing", { count: absent })}</Notice>}
             {missing > 0 && <Notice icon="alert" kind="warning">{t("export.photosMissing", { count: missing })}</Notice>}
+            {losesMethod && <Notice icon="alert" kind="warning">{t("export.methodsMissing")}</Notice>}
             <fieldset className="options">
                 <legend>{t("export.format")}</legend>
                 {formats.map((choice) => (

@@ -15,6 +15,7 @@ import { Checkbox, Field, Select } from "../kit/Field";
 import { Icon } from "../kit/Icon";
 import { Notice, Progress } from "../kit/Show";
 import { useStore } from "../kit/store";
+import { textFor } from "../kinds/words";
 import { closeOverlay } from "../overlay";
 import { navigate } from "../router";
 import { withPhotos } from "../recipes/pictures";
@@ -107,7 +108,10 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
                     <Select label={t("kind.title")} value={source.options.kind ?? single?.kind ?? "none"} onChange={(kind) => choose({ kind: kind as Options["kind"] })}
                         options={[...kinds, "none"].map((value) => ({ value, label: t(`kind.${value}`) }))} />
                 )}
-                {single && !into && <Field label={t("create.name")} value={name} placeholder={single.name} onChange={(event) => setName(event.target.value)} />}
+                {single && !into && (
+                    <Field label={textFor(single, "create.name")} value={name} placeholder={single.name}
+                        onChange={(event) => setName(event.target.value)} />
+                )}
                 {found.length > 0 && !into && sharing.fields}
             </div>
         </Dialog>

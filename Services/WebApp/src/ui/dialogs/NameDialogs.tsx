@@ -22,6 +22,7 @@ interface NameDialogProps {
     title: string;
     name: string;
     action: string;
+    label?: string;
     placeholder?: string;
     hint?: string;
     /** Shown above the name. */
@@ -38,7 +39,7 @@ interface NameDialogProps {
 }
 
 function NameDialog({ title, name: initial, action, before, instead, children, onName, ...rest }: NameDialogProps) {
-    const { placeholder = t("create.example"), hint, onPaste } = rest;
+    const { label = t("create.name"), placeholder = t("create.example"), hint, onPaste } = rest;
     const [name, setName] = useState(initial);
     const [error, setError] = useState<string | null>(null);
     const submit = async () => {
@@ -55,7 +56,7 @@ function NameDialog({ title, name: initial, action, before, instead, children, o
             <div className="stack">
                 {before}
                 {instead || (
-                    <Field label={t("create.name")} placeholder={placeholder} hint={hint} value={name} error={error}
+                    <Field label={label} placeholder={placeholder} hint={hint} value={name} error={error}
                         maxLength={nameCharactersMax} autoComplete="off" data-autofocus onPaste={onPaste}
                         onFocus={(event) => event.target.select()}
                         onChange={(event) => { setName(event.target.value); setError(null); }} />
@@ -86,6 +87,7 @@ export function CreateDialog({ model, template: initial, isRecipe }: { model: Mo
     };
     return (
         <NameDialog title={t(template ? "create.template" : isRecipe ? "create.recipe" : "create.title")} name="" action={t("create.action")}
+            label={isRecipe ? t("create.name.recipe") : undefined}
             placeholder={isRecipe ? "" : undefined} hint={isRecipe ? t("create.recipeHint") : undefined}
             onPaste={isRecipe ? importWholeRecipe : undefined} onName={create}>
             {!from && !isRecipe && <KindChoice value={kind} onChange={setKind} />}
