@@ -33,7 +33,11 @@ extension FileReader {
         }
         guard isSure || options.kind?.has(.sections) != true else { return false }
         guard isSure || text.lines.count <= Self.guessedRecipeLinesMax else { return false }
+        let isChecklist = Self.isChecklist(text)
+        // A recipe would lose the ticks.
+        guard !isChecklist || !text.contains("[x] ") else { return false }
         let read = RecipeText(text, fileName: name)
+        guard !isChecklist || read.hasBothHeadings else { return false }
         guard isSure ? !read.recipe.ingredients.isEmpty : read.isWholeRecipe else { return false }
         // Who has chosen another kind gets a recipe only if its headings say so.
         guard isSure || options.kind == nil || read.hasHeadings else { return false }
@@ -44,6 +48,14 @@ extension FileReader {
         if let step = read.guessedStep { notice(.methodGuessed, step) }
         try self.read(read.recipe)
         return true
+    }
+
+    /// Whether it has only headings, and checkboxes with their notes, as our own exports do.
+    private static func isChecklist(_ text: Text) -> Bool {
+        let boxes: [Text] = ["- [ ] ", "- [x] ", "[ ] ", "[x] "]
+        let lines = text.split("\n").filter { !$0.trimmed.isEmpty }
+        return lines.contains { $0.after(any: boxes) != nil }
+            && lines.dropFirst().allSatisfy { $0.after(any: boxes + ["#", "  "]) != nil }
     }
 
     /// Returns false unless the page or the JSON-LD has a recipe. Its language is that of its ingredients.

@@ -164,17 +164,9 @@ package struct FileReader: Sendable {
         {
             return try read(lines: text, named: name.folded)
         }
-        let mayBeRecipe = options.layout == nil && !isTable && !Self.isChecklist(text)
+        let mayBeRecipe = options.layout == nil && !isTable
         if mayBeRecipe, try read(recipeText: text, named: name) { return }
         try read(plain: text, named: name.folded, isTable: isTable)
-    }
-
-    /// Whether it has only headings, and checkboxes with their notes, as our own exports do.
-    private static func isChecklist(_ text: Text) -> Bool {
-        let boxes: [Text] = ["- [ ] ", "- [x] ", "[ ] ", "[x] "]
-        let lines = text.split("\n").filter { !$0.trimmed.isEmpty }
-        return lines.contains { $0.after(any: boxes) != nil }
-            && lines.dropFirst().allSatisfy { $0.after(any: boxes + ["#", "  "]) != nil }
     }
 
     private static func isJSON(_ text: Text) -> Bool {

@@ -30,7 +30,10 @@ struct RecipeAmountTests {
             ("(optional) 2 tbsp rum", "2 tbsp | rum (optional)"),
             ("Scant 2 cups broth", "2 cups | broth (Scant)"),
             ("Toffees (400g, two bags)", "400 g | Toffees (two bags)"),
-            ("(250 g chicken)", "250 g | (chicken)"),
+            ("(250 g chicken)", "250 g | (chicken)"), ("[1 tbsp honey]", "1 tbsp | (honey)"),
+            ("Thyme (dried, 2tsp)", "2 tsp | Thyme (dried)"), ("(230 g) feta", "230 g | feta"),
+            ("Thighs x2 (or breasts)", "2 | Thighs (or breasts)"), ("6, apples", "6 | apples"),
+            ("Sift 2 cups flour", "2 cups | flour (Sift)"), ("8/10 apples", "8–10 | apples"),
         ])
     func places(line: String, expected: String) throws {
         #expect(try said(line) == expected)
@@ -57,6 +60,7 @@ struct RecipeAmountTests {
         "A count is told from the size behind it, and a fraction from a range",
         arguments: [
             ("2-16 oz can beans", "2 cans | beans (16 oz)"), ("1-2 lb beef", "1–2 lb | beef"),
+            ("4-8 oz packages cream cheese", "4 packages | cream cheese (8 oz)"),
             ("1, 15 oz can corn", "1 can | corn (15 oz)"),
             ("2 * 8 oz cans soup", "2 cans | soup (8 oz)"),
             ("One 3-inch cinnamon stick", "1 | cinnamon stick (3-inch)"),
@@ -114,8 +118,8 @@ struct RecipeAmountTests {
         arguments: [
             "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
             "shrimp (2 per roll)", "1 cup oil - 2 tsp vanilla", "1 leek, 2 carrots",
-            "50 g butter, melted, plus 2 tbsp softened", "1 salmon fillet each",
-            "100 g each butter and sugar", "je 200 g Karotten und Sellerie",
+            "1 salmon fillet each", "2 each eggs", "1 red and 1 green pepper",
+            "1 tsp salt + 1 tsp amchoor",
         ])
     func doubt(line: String) {
         #expect(file(line).notices.map(\.code) == [.ingredientInDoubt])

@@ -44,6 +44,9 @@ struct RecipeLayoutTests {
             "---\ntitle: Soup\nsize: one pot (4 people)\n---\n> [!tip]\n\n[Ingredients]\n2;;leeks\n1;tbsp;oil",
             "# Soup\nServes 4\n## Ingredients\n- 2 leeks\n### Assembly\n- 1 tbsp oil\n## Method",
             "# Soup\nServes 4\n\n- 2 leeks\n- 1 tbsp oil\n## Equipment\n- a pot\n\n---",
+            "## Soup\n<!--\nName: a cook\n-->\nServes 4\nIngredients: 2 leeks\n1 tbsp oil",
+            "# Soup\nServes 4\n## Ingredients\n- BASE\n-2 leeks\n- 1 tbsp {% include link.html name=\"oil\" %}",
+            "# Soup\nServes 4\n## Ingredients\n- 2 leeks\n## Method\nWash them.\n## Simple dressing\n- 1 tbsp oil\n## Method",
         ])
     func layouts(opening: String) throws {
         let soup = try recipe(opening + "\n\n1. Fry the leeks.\n2. Simmer for 20 minutes.")
@@ -180,5 +183,56 @@ struct RecipeLayoutTests {
         ])
     func repeated(lines: String) {
         #expect(notices("# Pie\n## Ingredients\n" + lines) == ["ingredient_in_doubt"])
+    }
+
+    @Test(
+        "An ingredient without an amount is no heading",
+        arguments: [
+            "---\ntitle: Soup\ningredients:\n  - item: salt\n    amount: \"\"\n  - item: leeks\n    amount: 2\n---",
+            "# Soup\n## Ingredients\n- **salt**\n- **2** **leeks**\n## Method",
+        ])
+    func withoutAmount(opening: String) throws {
+        #expect(
+            try recipe(opening + "\n1. Fry the leeks.").drafts.map(said) == ["salt", "2 leeks"])
+    }
+
+    @Test("Amounts that stand below their names stay with them")
+    func belowNames() throws {
+        let text = "Risotto\n\nIngredients\nrice\n250 g\nonion\n1\nwine\n10 cl\n\nMethod\nStir it."
+        #expect(try recipe(text).drafts.map(said) == ["250 g rice", "1 onion", "10 cl wine"])
+    }
+
+    @Test("Each part of a dish may have a table of its own, below the steps of another")
+    func tables() throws {
+        let table = "| Ingredient | Amount | Remark |\n|--|--|--|\n"
+        let text = """
+            # Bars
+            \(table)| sugar | 100 g | |
+
+            **Method:**
+            1. Boil it.
+
+            \(table)| milk | 75 g | keeps it moist. |
+
+            **Method:**
+            1. Stir it in.
+            """
+        #expect(try recipe(text).drafts.map(\.target) == [100, 75])
+    }
+
+    @Test("A checklist with a recipe's headings is a recipe, unless something is ticked")
+    func checklist() throws {
+        let text =
+            "# Cake\n## Ingredients\n- [ ] 2 eggs\n- [ ] 100 g flour\n## Method\n- [ ] Bake it"
+        #expect(try recipe(text).drafts.map(said) == ["2 eggs", "100 g flour"])
+        let ticked = read(Array((text + "\n- [x] Heat the oven").utf8), "a.md")
+        #expect(ticked.lists.first?.drafts.map(\.checked) == [false, false, false, true])
+    }
+
+    @Test("A title that has nothing in common with the dish of the file's name is asked about")
+    func otherTitle() {
+        let text = Array("# Roux\n## Ingredients\n- 2 tbsp flour\n## Method\nStir it.".utf8)
+        #expect(read(text, "chicken stew.md").notices.map(\.code) == [.nameGuessed])
+        #expect(read(text, "notes.md").notices.isEmpty)
     }
 }

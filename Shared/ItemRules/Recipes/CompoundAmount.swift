@@ -7,9 +7,8 @@ enum CompoundAmount {
 
     /// The line with one number and one unit, or the line itself if it has no such amount.
     static func resolved(in line: ItemDraft) -> ItemDraft {
-        let (name, amount) = line.said
-        let words = AmountSpelling.withoutRoughly([amount?.words ?? "", name].phrase)
-        return Language.typing(in: Language.named(line.language.words) ?? .typist) {
+        let words = words(of: line)
+        return line.inItsLanguage {
             guard
                 let plain = withTwoUnits(words) ?? withSum(words)
                     ?? withThreeDigits(words) ?? withWholeGrams(words),
@@ -40,17 +39,33 @@ enum CompoundAmount {
         return amount.words + (named?.rest ?? second.rest)
     }
 
-    /// “150 g + 300 g sugar” and “½ cup plus 1 tbsp sugar”
+    /// “3 cups + 6 tbsp flour” is easier to measure than its sum. Nil unless the line begins with a sum.
+    static func withEachTerm(of line: ItemDraft, scaledBy scale: (Amount) -> Amount) -> Text? {
+        let words = words(of: line)
+        let found = line.inItsLanguage { withTwoUnits(words) == nil ? terms(in: words) : nil }
+        guard let (first, second, name) = found else { return nil }
+        return scale(first).words + " + " + scale(second).words + name
+    }
+
+    private static func words(of line: ItemDraft) -> Text {
+        let (name, amount) = line.said
+        return AmountSpelling.withoutRoughly([amount?.words ?? "", name].phrase)
+    }
+
     private static func withSum(_ text: Text) -> Text? {
-        guard let first = TypedNumber(text), first.low == first.high,
+        guard let (first, second, name) = terms(in: text) else { return nil }
+        return sum(first, second).map { $0.words + name }
+    }
+
+    /// “150 g + 300 g sugar” and “½ cup plus 1 tbsp sugar”
+    private static func terms(in text: Text) -> (first: Amount, second: Amount, name: Text)? {
+        guard let first = TypedNumber(text),
             let (unit, afterUnit) = ItemUnit.first(in: withoutAside(first.rest)),
             let rest = withoutAside(afterUnit).after(any: ["+", "plus ", "and "])?.trimmed,
             let second = TypedNumber(AmountSpelling.withoutRoughly(rest)),
-            second.low == second.high,
-            let (other, name) = ItemUnit.first(in: second.rest.trimmed), unit.factor == 1,
-            other.factor == 1
+            let (other, name) = ItemUnit.first(in: second.rest.trimmed)
         else { return nil }
-        return sum(first.low, unit, and: second.low, other).map { $0.words + name }
+        return (Amount(first, unit), Amount(second, other), name)
     }
 
     /// Skips the brackets of “½ cup (1 stick) plus 2 tbsp”, which say nothing of the sum.
@@ -59,11 +74,17 @@ enum CompoundAmount {
     }
 
     /// In the finer of the two units. Nil if they measure in different ways.
-    static func sum(_ one: Int64, _ unit: ItemUnit, and other: Int64, _ otherUnit: ItemUnit)
-        -> Amount?
-    {
-        sum(large: one, unit, small: other, otherUnit)
-            ?? sum(large: other, otherUnit, small: one, unit)
+    static func sum(_ one: Amount, _ other: Amount) -> Amount? {
+        guard one.low == one.high, other.low == other.high else { return nil }
+        if one.unit.isEmpty, other.unit.isEmpty {
+            let total = one.low.plus(other.low)
+            return Amount(low: total, high: total, unit: "")
+        }
+        guard let unit = ItemUnit.named(one.unit), let otherUnit = ItemUnit.named(other.unit) else {
+            return nil
+        }
+        return sum(large: one.low, unit, small: other.low, otherUnit)
+            ?? sum(large: other.low, otherUnit, small: one.low, unit)
     }
 
     private static func sum(large: Int64, _ coarse: ItemUnit, small: Int64, _ fine: ItemUnit)

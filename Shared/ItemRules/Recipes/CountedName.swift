@@ -15,7 +15,7 @@ enum CountedName {
         let hasAdjectives = clause.words.count > 1
         guard let noun = clause.words.last, !hasAdjectives || language ?? .english == .english,
             !clause.words.contains(where: ItemWords.beforeNoAmount.has),
-            !clause.words.contains(where: Recipe.conjunctions.has),
+            !clause.words.contains(where: Conjunctions.has),
             !clause.contains(where: { $0.digit != nil }),
             let plural = catalogue.find(whole: noun)?.name.caseless
         else { return name }

@@ -3,7 +3,7 @@ internal import PlainText
 
 /// An ingredient that is a part of something: “juice of 1 lemon”, “bones from 2 chickens”.
 struct IngredientPart {
-    private static let fruitParts = WordList("recipes.fruitParts")
+    static let fruitParts = WordList("recipes.fruitParts")
     private static let besideFruitParts = WordList("recipes.besideFruitParts")
     private static let from = WordList("recipes.from")
     private static let half = WordList("recipes.half")
@@ -17,7 +17,7 @@ struct IngredientPart {
     init?(_ line: ItemDraft) {
         guard line.said.amount == nil else { return nil }
         let words = Text(line.name).replacing("’1", with: "'1").replacing("d'1", with: "de 1").words
-        let found = Language.typing(in: Language.named(line.language.words) ?? .typist) {
+        let found = line.inItsLanguage {
             Self.ofFruit(words) ?? Self.beforeNumber(words)
         }
         guard let found else { return nil }

@@ -66,6 +66,11 @@ package struct Recipe: Sendable {
 }
 
 extension ItemDraft {
+    /// Within `body`, text is read in the language of this line, or else in the typist's.
+    func inItsLanguage<Result>(_ body: () -> Result) -> Result {
+        Language.typing(in: Language.named(language.words) ?? .typist, body)
+    }
+
     /// Equal for the items of one recipe.
     package var recipeKey: Text? {
         recipe.isBlank ? nil : recipeID.map { Text($0.hex) } ?? recipe.words

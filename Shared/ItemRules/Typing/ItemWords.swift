@@ -23,8 +23,10 @@ enum ItemWords {
 
     /// A word before such a text is no unit.
     static func endsUnit(_ text: Text) -> Bool {
-        endsCompound(text) || sums.has(text.words.first ?? "")
+        endsCompound(text) || beginsSum(text)
     }
+
+    static func beginsSum(_ text: Text) -> Bool { sums.has(text.words.first ?? "") }
 
     private static let sums = WordList("amounts.plus")
 

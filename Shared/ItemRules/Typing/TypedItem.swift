@@ -80,6 +80,8 @@ struct TypedItem {
             unit.kind != .package || !unit.isSingular || number.high <= Amount.parts
                 || !details.isEmpty
         else { return nil }
+        // No name begins with a plural: there are “cup cakes”, but “2 cups cake flour”.
+        let isPlural = unit.one != unit.many && rest.dropLast(after.count).caseless == unit.many
         rest = after.trimmed
         if unit.kind != .package {
             rest = withoutEquivalent(rest)
@@ -93,8 +95,9 @@ struct TypedItem {
             (rest, details) = (after, details + [word])
         }
         let name = ItemWords.linking.dropping(from: rest) ?? rest
+        let endsUnit = isPlural ? ItemWords.beginsSum(rest) : ItemWords.endsUnit(rest)
         // “1 lb 4 oz beef” is more than its first amount.
-        guard !ItemWords.endsUnit(rest), measure(name) == nil,
+        guard !endsUnit, measure(name) == nil,
             name.first != "/", name.first != "+", !name.hasPrefix("mais "),
             unit.kind == .symbol || !text.dropLast(after.count).hasSuffix(",")
         else { return nil }

@@ -12,7 +12,35 @@ enum AmountMarkup {
     static func removed(from line: Text) -> Text {
         let unquoted = line.after("\"")?.before("\"").flatMap { $0.contains("\"") ? nil : $0 }
         let replaced = replacements.reduce(unquoted ?? line) { $0.replacing($1.old, with: $1.new) }
-        return withOneDash(withoutQuestionMark(withPlainFraction(withoutBars(replaced))))
+        let steps: [(Text) -> Text] = [
+            withoutBars, withPlainFraction, withoutQuestionMark, withOneDash,
+            withoutOpeningBrackets, withoutSignAfterCount,
+        ]
+        return steps.reduce(replaced) { $1($0) }
+    }
+
+    /// “(230 g) feta”. Brackets around the whole line stay, since they say that it is optional.
+    private static func withoutOpeningBrackets(_ line: Text) -> Text {
+        if let inside = line.after("[")?.before("]"), !inside.contains("]"),
+            TypedItem(inside) != nil
+        {
+            return "(" + inside + ")"
+        }
+        guard let (inside, rest) = line.after("(")?.cut(at: ") "),
+            TypedItem(inside + " " + rest)?.amount.unit.isEmpty == false
+        else { return line }
+        return inside + " " + rest
+    }
+
+    /// “6, chicken thighs” and “2 * 200 g fish”
+    private static func withoutSignAfterCount(_ line: Text) -> Text {
+        if let (count, name) = line.cut(at: ", "), count.integer != nil,
+            name.first?.isLetter == true
+        {
+            return count + " " + name
+        }
+        guard let (count, rest) = line.cut(at: " * "), count.integer != nil else { return line }
+        return count + " x " + rest
     }
 
     /// “2 | cloves | garlic”

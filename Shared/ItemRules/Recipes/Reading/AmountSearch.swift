@@ -5,7 +5,6 @@ internal import PlainText
 /// Only a line that is known to be an ingredient can be read so freely. No word of it is dropped.
 enum AmountSearch {
     private static let leadIns = WordList(folding: "recipes.beforeAmount")
-    private static let shares = WordList(folding: "recipes.per")
     /// A larger number beside a name is its kind: “flour 405”.
     private static let countMax: Int64 = 99
     private static let wordsMax = 12
@@ -35,8 +34,10 @@ enum AmountSearch {
         let words = Folding.words(label)
         let isLeadIn =
             RecipeLine.withoutBrackets(label).isEmpty || leadIns.has(words.phrase)
-            || Recipe.perPerson.has(words.phrase)
+            || AmountForEach.perPerson.has(words.phrase)
             || words.allSatisfy(qualifiesAmount)
+            || words.count == 1 && RecipeLine.verbs.has(words[0]) && !mentionsGrocery(label)
+                && mentionsGrocery(found.rest)
             || leadIns.has(words.last ?? "") && leadIns.has(Array(words.dropLast()).phrase)
             || head.hasSuffix(":") && !mentionsGrocery(label) && mentionsGrocery(found.rest)
         guard isLeadIn else { return draft(name: label, found, isSeparated: label != head) }
@@ -85,6 +86,13 @@ enum AmountSearch {
             before += head
             guard !before.isEmpty, Recipe.firstNumber(in: before) == nil else { return nil }
             if let found = WrittenAmount(inside) { return draft(before, bracketed: found, after) }
+            // “thyme (dried, 2 tsp)”
+            if let (remark, tail) = inside.replacing(";", with: ",").cut(atLast: ", "),
+                Recipe.measure(tail) != nil,
+                let found = WrittenAmount(tail), Recipe.firstNumber(in: remark) == nil
+            {
+                return draft(before + "(" + remark + ")", bracketed: found, after)
+            }
             before += "(" + inside + ")"
             rest = after
         }
@@ -98,7 +106,7 @@ enum AmountSearch {
         // “eggs (3 eggs)”
         let repeatsName = Folding.words(found.rest) == Folding.words(head)
         if repeatsName { return draft((head.trimmed + after).trimmed, remarks: [], found.amount) }
-        let isShare = shares.has(Folding.words(found.rest).first ?? "")
+        let isShare = AmountForEach.per.has(Folding.words(found.rest).first ?? "")
         // “egg wash (1 egg beaten with water)” has no amount of its own.
         let isShort = found.rest.words.count <= 2 || found.rest.first?.isLetter != true
         let isFew = found.amount.high <= countMax * Amount.parts

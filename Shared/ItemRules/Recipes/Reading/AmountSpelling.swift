@@ -4,7 +4,7 @@ package import PlainText
 /// Spellings of an amount that are clear in an ingredient. On a list, “one onion” or “1 St Ei” may be a name.
 package enum AmountSpelling {
     private static let tablespoons = WordList("recipes.tablespoon")
-    private static let approximately = WordList(folding: "recipes.approximately")
+    static let approximately = WordList(folding: "recipes.approximately")
     private static let fractions = WordList("recipes.halfThirdQuarter")
     private static let indefinite = WordList(folding: "recipes.indefinite")
     private static let packets = WordList("recipes.packet")
@@ -146,7 +146,8 @@ package enum AmountSpelling {
         if let (above, below) = number.cut(at: "/"), let low = above.integer,
             let high = below.integer
         {
-            let isCounted = low > 3 && high == low + 1 && ItemUnit.first(in: rest) == nil
+            let isCounted =
+                low > 3 && (1...2).contains(high - low) && ItemUnit.first(in: rest) == nil
             let isRange = isCounted || low >= 20 && high > low
             return isRange ? above + "-" + below + " " + rest : line
         }

@@ -16,11 +16,17 @@ struct FileNameWords {
         }
     }
 
-    /// Whether the line has at least half of the words. A name such as “peasoup” has lost its spaces.
+    /// Whether the line has at least half of the words.
     func isRepeated(by line: RecipeLine) -> Bool {
+        !words.isEmpty && 2 * count(in: line) >= words.count
+    }
+
+    func sharesWord(with line: RecipeLine) -> Bool { count(in: line) > 0 }
+
+    /// A name such as “peasoup” has lost its spaces.
+    private func count(in line: RecipeLine) -> Int {
         let letters = line.words.joined("")
-        let found = words.count { letters.contains(Text(bytes: $0.bytes.prefix(Self.stemBytes))) }
-        return !words.isEmpty && 2 * found >= words.count
+        return words.count { letters.contains(Text(bytes: $0.bytes.prefix(Self.stemBytes))) }
     }
 
     /// Whether it seems to name a dish, as “guacamole” does and “notes” does not.

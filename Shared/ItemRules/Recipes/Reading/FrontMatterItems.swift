@@ -31,7 +31,10 @@ struct FrontMatterItems {
                 finishItem()
                 return lines.append(line)
             }
-            guard field.value.isEmpty, next.trimmed.hasPrefix("- ") else {
+            let isAboveOwnList =
+                next.trimmed.hasPrefix("- ")
+                && RecipeSource.indentation(of: next) >= RecipeSource.indentation(of: line)
+            guard field.value.isEmpty, isAboveOwnList else {
                 return fields.append(field)
             }
             finishHeading()

@@ -47,7 +47,7 @@ struct LineCheck {
             return true
         }
         // “or 200 g frozen”
-        if Recipe.conjunctions.has(line.words.first ?? ""), !line.hasNumber { return true }
+        if Conjunctions.has(line.words.first ?? ""), !line.hasNumber { return true }
         // “4-cup loaf: 75 minutes”
         let hasTime = line.text.contains(": ") && line.words.contains(where: RecipeLine.isOfCooking)
         guard !line.hasNumber else { return hasTime }
@@ -60,7 +60,7 @@ struct LineCheck {
         let line = entries[place].line
         let isAboveAmount = place + 1 < entries.count && entries[place + 1].line.isMeasured
         let endsInPart = RecipeLine.partNames.hasEnding(of: line.words.last ?? "")
-        if !line.isMarked, line.words.count == 1, endsInPart { return true }
+        if line.words.count == 1, endsInPart { return true }
         let isFirst = line.startsParagraph || place > 0 && entries[place - 1].role != .ingredient
         return isAboveAmount && isFirst && (!line.isMarked || endsInPart) && !line.isVague
     }
@@ -75,6 +75,10 @@ struct LineCheck {
         }
         if entry.margin > -Self.certainMargin { return true }
         guard !line.isNumbered, !line.isAside else { return false }
+        // “Optional: add peppers”
+        if line.text.contains(": "), line.begins(with: RecipeLine.vagueAmounts), hasNewFood(line) {
+            return true
+        }
         if entry.isUnderIngredients, line.isMarked, line.measuresFood, !line.beginsWithVerb {
             return true
         }

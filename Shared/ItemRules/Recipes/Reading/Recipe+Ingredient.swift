@@ -3,16 +3,25 @@ package import PlainText
 
 /// Reads a line that is known to be an ingredient.
 extension Recipe {
-    private static let each = WordList("recipes.each")
-
     package static func ingredient(_ line: Text) -> ItemDraft {
         let draft = ingredient(withPlainAmount: line)
         if hasAmount(draft) { return withFirstAmount(draft, of: line) ?? draft }
         let corrected = AmountSpelling.corrected(line.squeezed)
         if let found = AmountSearch.draft(of: corrected) { return found }
         if let found = withThousands(behindNameIn: corrected) { return found }
+        if let found = withAmountBeforeRemark(corrected) { return found }
         let implied = AmountSpelling.withOneUnitImplied(corrected).map(read)
         return implied.flatMap { $0.said.amount == nil ? nil : $0 } ?? draft
+    }
+
+    /// “thighs x2 (or breasts)”
+    private static func withAmountBeforeRemark(_ line: Text) -> ItemDraft? {
+        guard let (head, remark) = line.before(")")?.cut(at: " (") else { return nil }
+        var draft = read(head)
+        let (name, amount) = draft.said
+        guard amount != nil else { return nil }
+        draft.say(name + " (" + remark + ")", amount)
+        return draft
     }
 
     /// “flour, 1,000 g”. Only before its name is such an amount found again.
@@ -58,7 +67,6 @@ extension Recipe {
     /// The same amount in other units, as in “1 cup (240 ml) milk”, becomes its note.
     private static func read(_ line: Text) -> ItemDraft {
         var draft = ItemDraft(line: line)
-        takeKitchenMeasure(&draft)
         let name = draft.said.name
         guard let word = name.words.first, let front = line.cut(at: " " + word)?.head else {
             return draft
@@ -73,31 +81,6 @@ extension Recipe {
         return draft
     }
 
-    /// “oil - 2 tsp vanilla” and “butter, plus 2 tbsp softened” need more than their first amount says.
-    /// “or 2 tbsp oil” does not.
-    private static func hasFurtherAmount(_ name: Text) -> Bool {
-        let words = RecipeLine.withoutBrackets(name).words
-        return words.indices.dropFirst().prefix(12).contains { index in
-            let joint = words[index - 1]
-            let isAdded = conjunctions.has(joint) && !TypedNumber.until.has(joint)
-            guard isAdded || joint == "+" || joint == "-" || joint.hasSuffix(","),
-                words[index].first?.isLetter == false
-            else { return false }
-            let further = RecipeLine(Array(words[index...]).phrase)
-            return further.isMeasuredGrocery || (isAdded || joint == "+") && further.measuresFood
-        }
-    }
-
-    /// On a list, “2 cup cakes” are cakes. In a recipe, “2 cups cake or bread flour” are cups.
-    private static func takeKitchenMeasure(_ draft: inout ItemDraft) {
-        guard let count = draft.said.amount, count.unit.isEmpty,
-            let (unit, rest) = ItemUnit.first(in: draft.said.name), unit.kind != .package,
-            rest.words.count > 1, ItemWords.isCompound(draft.said.name)
-        else { return }
-        let amount = Amount(low: count.low, high: count.high, unit: unit.spelled(for: count.high))
-        if amount.whole != nil { draft.say(rest.trimmed, amount) }
-    }
-
     /// “70% chocolate”, “85 percent lean beef”, “80/20 beef”
     private static func beginsWithShare(_ name: Text) -> Bool {
         var rest = name
@@ -108,16 +91,15 @@ extension Recipe {
 
     /// Whether it seems to have an amount that was not understood: “flour x1/4”, “bay, one leaf”.
     package static func hasUnreadAmount(_ draft: ItemDraft) -> Bool {
-        let name = withAddedAmount(CompoundAmount.resolved(in: draft)).said.name
+        let resolved = CompoundAmount.resolved(in: draft)
+        let name = resolved.said.name
         if hasAmount(draft) {
             // “4 6-ounce fillets” is clear, and “450 500 ml milk” is not.
             let isFewThings = draft.unit.isBlank && draft.target ?? 0 <= 24
             let rest = TypedNumber.until.dropping(from: name) ?? name
             let hasSecondNumber = !isFewThings && rest.first?.digit != nil && !beginsWithShare(rest)
-            // “1 fillet each” may be for each person, and “1 tsp each salt and pepper” is two things.
-            let ends = [name.words.first, name.words.last].compactMap { $0 }.flatMap(Folding.words)
-            let mayBeForEach = ends.contains(where: each.has) && firstNumber(in: name) == nil
-            return hasSecondNumber || mayBeForEach || hasFurtherAmount(name)
+            return hasSecondNumber || AmountForEach.isGuessed(resolved)
+                || FurtherAmounts(in: resolved).isGuessed
         }
         let main = RecipeLine.withoutBrackets(name)
         let hasDigits =

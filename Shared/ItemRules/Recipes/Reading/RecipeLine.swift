@@ -43,7 +43,8 @@ final class RecipeLine {
         isMarked = line.mark != .none && !line.isHeading
         isNumbered = MarkedLine.isNumbered(written)
         endsInColon = written.hasSuffix(":") || inline.text.hasSuffix(":")
-        isBold = (isMarked ? line.text : written) == "**" + inline.text + "**"
+        let emphasised = (isMarked ? line.text : written).replacing("** **", with: " ")
+        isBold = emphasised == "**" + inline.text + "**"
         isInItalics = ["*" + inline.text + "*", "_" + inline.text + "_"].contains(written)
         if case .heading(let level) = line.mark {
             headingLevel = written.hasPrefix("#") ? level : .max

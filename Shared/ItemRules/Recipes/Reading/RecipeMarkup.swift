@@ -20,6 +20,18 @@ enum RecipeMarkup {
         }
     }
 
+    /// A comment of several lines becomes one line, which is then left out.
+    static func withCommentsJoined(_ text: Text) -> Text {
+        let parts = text.split("<!--")
+        var joined = parts[0]
+        for part in parts.dropFirst() {
+            let (comment, rest) =
+                part.cut(at: "-->").map { ($0.head.squeezed + " -->", $0.tail) } ?? ("", part)
+            joined += "<!-- " + comment + rest
+        }
+        return joined
+    }
+
     static func isRule(_ line: Text) -> Bool {
         line.count >= 3 && !line.contains { !["|", "-", "=", ":", " ", "*", "_"].contains($0) }
     }
@@ -43,6 +55,11 @@ enum RecipeMarkup {
         }
         if let step = rest.after("(@) ") { return spaces + "1. " + step }
         if let item = rest.after("<li")?.cut(at: ">")?.tail ?? rest.after("\\item ") {
+            return spaces + "- " + item
+        }
+        // “-1 can tomatoes”
+        if let item = rest.after("-"), item.first?.digit != nil, RecipeLine(item).isMeasuredGrocery
+        {
             return spaces + "- " + item
         }
         if let title = titleOfBlock(rest) { return title + ":" }

@@ -40,7 +40,10 @@ struct RecipeName {
         let isDoubted = mayHeadPart || isPlain && (byLayout.isGuessed || isRemark)
         let isUnlikely = isDoubted && !line.mentionsGrocery
         if isUnlikely, file.namesDish(of: lines) { return nil }
-        self.init(index: byLayout.index, isGuessed: byLayout.isGuessed || isUnlikely)
+        // “Roux”, in the file “gumbo”
+        let isContradicted = !isNamed && file.namesDish(of: lines) && !file.sharesWord(with: line)
+        self.init(
+            index: byLayout.index, isGuessed: byLayout.isGuessed || isUnlikely || isContradicted)
     }
 
     /// Whether a line that repeats the file's name is the better one. A title above that line stays.

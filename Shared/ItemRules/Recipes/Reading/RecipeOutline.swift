@@ -107,7 +107,7 @@ struct RecipeOutline {
             above.line.isMeasured, line.indentation > above.line.indentation, !line.startsParagraph
         else { return false }
         // “or 200 g frozen”, “and crushed”
-        let goesOn = Recipe.conjunctions.has(line.words.first ?? "")
+        let goesOn = Conjunctions.has(line.words.first ?? "")
         return !line.hasNumber && !line.isNumbered
             && (line.wordCount > 5 || line.beginsWithVerb || goesOn)
     }
@@ -130,7 +130,10 @@ struct RecipeOutline {
         let hasChildren = next.indentation > line.indentation && !next.isSentence
         if line.isMarked {
             if isShort, line.isYieldAlone { return true }
-            let isEmphasised = line.isBold && !next.isBold
+            let isInCapitals =
+                line.isInCapitals && !next.isInCapitals && next.hasNumber
+                && (!line.isGrocery || line.namesPart)
+            let isEmphasised = line.isBold && !next.isBold || isInCapitals
             let children = following.prefix(while: { $0.indentation > line.indentation })
             let headsSeveral =
                 children.count > 1 && children.contains { $0.hasNumber && !$0.isSentence }
@@ -180,8 +183,13 @@ struct RecipeOutline {
         default: break
         }
         let isStep = part == .method || role == .text && (line.isSentence || line.beginsWithVerb)
+        // “Optional glaze”, below the method
+        let headsPart =
+            role == .otherHeading && line.mayNameGroup
+            && RecipeLine.partNames.has(line.words.last ?? "")
         let followsIngredients =
-            role == .ingredientsHeading || entries.last?.followsIngredients == true && !isStep
+            role == .ingredientsHeading || headsPart
+            || entries.last?.followsIngredients == true && !isStep
         entries.append(
             Entry(line: line, role: role, part: part, followsIngredients: followsIngredients))
     }
@@ -203,7 +211,8 @@ struct RecipeOutline {
         for (place, margin) in zip(places, IngredientFinder.margins(of: candidates)) {
             entries[place].margin = margin
             let line = entries[place].line
-            if margin > 0, !Recipe.isLink(line.text), !line.isLabelledRemark {
+            let hasLetters = line.text.contains { $0.isLetter }
+            if margin > 0, hasLetters, !Recipe.isLink(line.text), !line.isLabelledRemark {
                 entries[place].role = .ingredient
             }
         }

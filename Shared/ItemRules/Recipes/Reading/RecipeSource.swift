@@ -20,13 +20,14 @@ struct RecipeSource {
     private(set) var leftOut: [Text] = []
     private var isAfterGap = true
     private var indentation = 0
-    private var hasIngredientsHeading = false
+    /// Whether the last line that was continued had its amount below it: “rice”, and then “250 g”.
+    private var hasAmountsBelowNames = false
+    private var isUnderIngredients = false
 
     init(_ text: Text) {
-        let file = RecipeMarkup.withRowsJoined(text.replacing("\u{FEFF}", with: ""))
-            .decodingEntities.lines.drop {
-                $0.trimmed.isEmpty
-            }
+        let joined = RecipeMarkup.withRowsJoined(RecipeMarkup.withCommentsJoined(text))
+        let plain = joined.replacing("\u{FEFF}", with: "").decodingEntities
+        let file = plain.lines.drop { $0.trimmed.isEmpty }
         let frontMatter = FrontMatter(in: Array(file))
         leftOut = frontMatter.leftOut
         description = frontMatter.description
@@ -39,7 +40,7 @@ struct RecipeSource {
             let line = source[index].trimmed
             let next = index + 1 < source.count ? source[index + 1].trimmed : ""
             indentation = Self.indentation(of: source[index])
-            if let rows = table.lines(for: line, above: next, needsTitle: !hasIngredientsHeading) {
+            if let rows = table.lines(for: line, above: next, needsTitle: !isUnderIngredients) {
                 indentation = 0
                 for row in rows { add(row) }
             } else if isCaption(above: line, and: next) {
@@ -49,7 +50,9 @@ struct RecipeSource {
                 add(line + " " + next)
                 joinedIndex = index + 1
             } else if continuations < Self.continuationsMax, continuesLastLine(line) {
-                extendLastLine(by: line)
+                let isAmount = RecipeLine.isAmount(line)
+                extendLastLine(by: isAmount && line.integer != nil ? "x" + line : line)
+                hasAmountsBelowNames = isAmount
                 continuations += 1
             } else if let joined = Self.joined(line, with: next) {
                 add(joined)
@@ -62,7 +65,7 @@ struct RecipeSource {
         }
     }
 
-    private static func indentation(of line: Text) -> Int {
+    static func indentation(of line: Text) -> Int {
         var rest = line
         return rest.pop { $0.isSpace }.replacing("\t", with: "    ").count
     }
@@ -97,9 +100,9 @@ struct RecipeSource {
         let isOpen = last.text.split("(").count > last.text.split(")").count
         let closes = line.split(")").count > line.split("(").count
         if isOpen, closes, last.headingLevel == nil { return true }
-        if Recipe.measure(line) != nil, !last.hasNumber, last.headingLevel == nil, !last.isSentence
-        {
-            return last.mentionsGrocery
+        if !last.hasNumber, last.headingLevel == nil, !last.isSentence {
+            if hasAmountsBelowNames, RecipeLine.isAmount(line) { return true }
+            if Recipe.measure(line) != nil { return last.mentionsGrocery }
         }
         let isNextIngredient = last.isMeasured && RecipeLine(line).isMeasuredGrocery
         return last.isMarked && indentation > last.indentation
@@ -144,7 +147,7 @@ struct RecipeSource {
             read.isQuoted = quoted != nil
             lines.append(read)
             isAfterGap = false
-            hasIngredientsHeading = hasIngredientsHeading || read.beginsIngredients
+            isUnderIngredients = read.beginsIngredients || isUnderIngredients && !read.beginsMethod
         }
     }
 
@@ -167,11 +170,14 @@ struct RecipeSource {
         }
         guard label.words.count == 1 else { return nil }
         // “Ingredient: rice, amount: 200 g”, below the heading
-        if heading.beginsIngredients, hasIngredientsHeading, rest.contains(": ") {
+        if heading.beginsIngredients, isUnderIngredients, rest.contains(": ") {
             return ["- " + rest]
         }
         if heading.beginsIngredients, rest.contains(", "), !rest.contains("(") {
             return [label + ":"] + (rest.before(".") ?? rest).split(", ").map { "- " + $0 }
+        }
+        if heading.beginsIngredients, RecipeLine(rest).isMeasuredGrocery {
+            return [label + ":", rest]
         }
         let isTime = rest.words.prefix(3).contains { $0.first?.digit != nil }
         return heading.beginsMethod && rest.words.count > 4 && !isTime ? [label + ":", rest] : nil

@@ -8,7 +8,7 @@ struct RecipeTable {
     private var hasAmountColumn = false
 
     /// Nil unless the line belongs to a table.
-    /// - Parameter needsTitle: whether no heading of the ingredients has come yet.
+    /// - Parameter needsTitle: whether the table stands under no heading of ingredients.
     mutating func lines(for line: Text, above next: Text, needsTitle: Bool) -> [Text]? {
         guard let row = row(in: line, above: next) else {
             columnNames = []

@@ -29,6 +29,7 @@ package struct RecipeText {
 
     /// For its ingredients or its method.
     package var hasHeadings: Bool { outline.hasIngredientsHeading || outline.hasMethodHeading }
+    package var hasBothHeadings: Bool { outline.hasIngredientsHeading && outline.hasMethodHeading }
 
     package init(_ text: Text, fileName: Text = "") {
         let source = RecipeSource(text)

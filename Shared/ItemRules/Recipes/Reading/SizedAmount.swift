@@ -24,7 +24,12 @@ enum SizedAmount {
         case "-", "–":
             // “1-2 lb” is a range, and “2-16 oz cans” are two cans.
             let factor = rest.hasPrefix("- ") ? 2 : rangeFactorMax
-            guard size.low > factor * count * Amount.parts else { return nil }
+            // “4-8 oz packages”. A range of sizes would be that of one package.
+            let isOfSeveral = afterOunces(size.rest).flatMap(ItemUnit.first).map {
+                $0.unit.kind == .package && !$0.unit.isSingular
+            }
+            guard size.low > factor * count * Amount.parts || isOfSeveral == true && count <= 6
+            else { return nil }
             name = afterInches(size.rest) ?? package(size.rest) ?? afterOunces(size.rest)
         case "x", "×":
             // “7x5 inch” is the size of a dish.

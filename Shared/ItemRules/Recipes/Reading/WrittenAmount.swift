@@ -89,8 +89,8 @@ struct WrittenAmount {
 
     /// “1 tasse et demi”, “1 cucchiaio e ½”
     private mutating func takeHalf() {
-        guard let (joint, after) = rest.cut(at: " "), Recipe.conjunctions.has(joint),
-            !TypedNumber.until.has(joint), amount.low == amount.high,
+        guard let (joint, after) = rest.cut(at: " "), Conjunctions.adds(joint),
+            amount.low == amount.high,
             let half = TypedNumber(after) ?? TypedNumber(words: after),
             half.high == Amount.parts / 2, ItemUnit.first(in: half.rest.trimmed) == nil
         else { return }
