@@ -110,12 +110,20 @@ struct RemoveCommand: AsyncParsableCommand {
         if let recipe {
             return try await items.run(
                 "removed", ListCommand.remove, orRefuse: "Nothing is open for “\(recipe)”.",
-                narrowing: Self.ofOneRecipe
-            ) { item, _ in
-                !item.checked && item.recipe.map { Text($0).caseless } == Text(recipe).caseless
-            }
+                narrowing: { try Self.wishes(among: $0, ofRecipe: recipe, for: $1) }
+            ) { item, _ in !item.checked }
         }
         try await items.run("removed", to: .destroy) { .remove($0) }
+    }
+
+    /// A recipe that was renamed has wishes with its old name too.
+    private static func wishes(among all: [Wish], ofRecipe name: String, for user: UserID) throws
+        -> [Wish]
+    {
+        let named = all.filter { $0.draft.recipe.map { Text($0).caseless } == Text(name).caseless }
+        let meant = try ofOneRecipe(named, for: user)
+        let ids = Set(meant.compactMap(\.draft.recipeID))
+        return meant + all.filter { $0.draft.recipeID.map(ids.contains) == true }
     }
 
     /// Of several recipes with one name, a person means their own.

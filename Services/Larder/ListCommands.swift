@@ -96,8 +96,7 @@ struct ShowCommand: AsyncParsableCommand {
         guard let view = try await copy.store.document(id)?.list else { return }
         if let servings {
             let scaled = try Self.scaled(view, for: servings)
-            let text = FileWriter(.app, today: .today).write([scaled], as: .text)
-            return try await copy.write(scaled.json, TerminalText(lines: text.trimmed.string))
+            return try await copy.write(scaled.json, ListPicture.draw(recipe: scaled))
         }
         let trouble = try await copy.store.status().troubles.first { $0.list == id }
         let note = trouble.map { "\n" + Terminal.yellow(TroubleWords.whole($0)) } ?? ""

@@ -34,6 +34,23 @@ enum ListPicture {
         return lines.joined(separator: "\n")
     }
 
+    /// A recipe to cook from, with its amounts as people say them.
+    static func draw(recipe: FileList) -> TerminalText {
+        let servings = recipe.settings.servings.map { "  serves \($0)" } ?? ""
+        var lines = [Terminal.bold(recipe.name ?? "") + Terminal.dim(servings)]
+        var section: String?
+        for draft in recipe.drafts {
+            if let heading = draft.category, heading != section {
+                lines.append(Terminal.dim(heading))
+            }
+            section = draft.category
+            let words = [draft.said.amount?.words ?? "", draft.said.name].phrase.string
+            lines.append("  \(words + (draft.note.map { " – " + $0 } ?? ""))")
+        }
+        lines += Text(recipe.settings.note ?? "").lines.map { "\($0.string)" }
+        return lines.joined(separator: "\n")
+    }
+
     /// A row of several wishes says below who wanted what.
     private static func lines(_ row: ItemRow, in list: ListView, versions: Int) -> [TerminalText] {
         var draft = row.summed[0].draft

@@ -56,6 +56,14 @@ extension Integration.OnSharedStack {
                 #expect(try await run("export", "Soup").contains("Fry the leeks."))
                 let table = try await run("export", "Soup", "--format", "csv")
                 #expect(table.contains("CSV leaves out the recipe's method"))
+                #expect(try await run("show", "Soup", "--servings", "3").contains("\n  3 leeks\n"))
+
+                try await run("new", "Week", "--kind", "shopping")
+                try await run("add", "Week", "--recipe", "Soup")
+                try await run("rename", "Soup", "Broth")
+                try await run("add", "Week", "--recipe", "Broth")
+                try await run("rm", "Week", "--recipe", "Broth")
+                #expect(try await !run("show", "Week").contains("leeks"))
             }
         }
 

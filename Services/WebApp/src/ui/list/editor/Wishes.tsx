@@ -16,11 +16,12 @@ export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) =
                 const { name, amount } = rules.said(wish);
                 // Beside an amount, only a wording that says more than the row: "onions, chopped".
                 const words = amount && name.length <= item.name.length ? "" : cut(name);
-                const [who, what] = [by ?? t("list.somebody"), [amount && formatSaid(amount), words].filter(Boolean).join(" ")];
+                const who = wish.recipe ? cut(wish.recipe) : by ?? t("list.somebody");
+                const what = [amount && formatSaid(amount), words].filter(Boolean).join(" ");
                 return (
                     <li key={wish.id}>
                         <Avatar name={by ?? "?"} size={28} />
-                        <span className="wish-by"><bdi>{wish.recipe ? cut(wish.recipe) : who}</bdi></span>
+                        <span className="wish-by"><bdi>{who}</bdi></span>
                         {amount && identities.indexOf(identities[index]) < index && <small>{t("list.countedOnce")}</small>}
                         <bdi className="wish-amount">{what}</bdi>
                         {onRemove && (
