@@ -52,6 +52,14 @@ struct IngredientLineTests {
             ),
             ("1½ cups cake or bread flour", "4½ cups cake or bread flour"),
             ("2.5 g yeast", "7.5 g yeast"),
+            ("8 sausages (2 per person)", "24 sausages (2 per person)"),
+            ("300 g pasta, about 75 g per person", "900 g pasta, about 75 g per person"),
+            ("2 steaks, 1 per 2 people", "6 steaks, 1 per 2 people"),
+            ("butter 40 g + 20 g for the tin", "120 g butter + 60 g for the tin"),
+            ("2 onions (about 300 g)", "6 onions (about 900 g)"),
+            ("2 steaks (about 200 g)", "6 steaks (about 200 g)"),
+            ("2 onions (1 sliced, 1 grated)", "6 onions (3 sliced, 3 grated)"),
+            ("2 stock cubes in 500 ml water", "6 stock cubes in 1.5 l water"),
         ])
     func cooking(line: String, expected: String) {
         #expect(cooked(line) == [expected])
@@ -70,6 +78,14 @@ struct IngredientLineTests {
             ("je 1 rote und gelbe Paprika", ["3 rote Paprika", "3 gelbe Paprika"]),
             ("1 salmon fillet each", ["6 salmon fillet"]),
             ("2 lemons, 1 juiced and 1 sliced", ["6 lemons"]),
+            ("4 eggs (1 per serving)", ["12 eggs (1 per serving)"]),
+            ("100 g rice (dry, per person)", ["600 g rice (dry)"]),
+            ("sugar: 100 g + 2 tbsp", ["300 g sugar", "6 tbsp sugar"]),
+            ("300 g + 5 tbsp flour", ["900 g flour", "15 tbsp flour"]),
+            ("1 cup + 2 tbsp yogurt", ["3 cups yogurt", "6 tbsp yogurt"]),
+            ("100 ml cream, plus 2 tbsp to serve", ["300 ml cream", "6 tbsp cream"]),
+            ("100 g butter, cut into 1 cm cubes", ["300 g butter"]),
+            ("1 cup soaked, rinsed and sliced enoki", ["3 cups soaked, rinsed and sliced enoki"]),
             ("2 cups flour, 250 g", ["6 cups flour"]),
             ("500 g flour (about 4 cups), sifted", ["1.5 kg flour"]),
             ("3 tbsp butter or 2 tbsp oil", ["9 tbsp butter or 6 tbsp oil"]),
@@ -78,6 +94,13 @@ struct IngredientLineTests {
         ])
     func shopping(line: String, expected: [String]) {
         #expect(bought(line).map(said) == expected)
+    }
+
+    @Test("A further amount keeps the unit of its language")
+    func ownUnit() {
+        let line = "50 g de beurre ou 2 c. à soupe d'huile"
+        let shown = Language.typing(in: Language.named("fr")) { cooked(line) }
+        #expect(shown == ["150 g beurre ou 6 c. à soupe d'huile"])
     }
 
     @Test(

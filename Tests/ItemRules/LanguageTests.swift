@@ -132,6 +132,7 @@ struct LanguageTests {
                 && sort("butter", nil, beside: [lait]).category == lait.category)
         #expect(sort("beurre", nil, beside: [milk]).category == nil)
         #expect(sort("beurre", nil, beside: [lait]).language == "fr")
+        #expect(sort("crème à 30 %", "fr").category == lait.category)
         #expect(ListKind(proposedFor: [lait, sort("beurre", "fr")], named: "") == .shopping)
         #expect(sort("Milch", nil, beside: [milk]).language == "de")
     }

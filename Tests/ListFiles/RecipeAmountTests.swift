@@ -68,7 +68,6 @@ struct RecipeAmountTests {
             ("11/4 cups milk", "1¼ cups | milk"), ("1.333 cups milk", "1⅓ cups | milk"),
             ("limes (1-2)", "1–2 | limes"), ("oil (quarter cup)", "¼ cup | oil"),
             ("Handful of mint", "1 handful | mint"), ("45--50 ml milk", "45–50 ml | milk"),
-            ("300 g + 5 tbsp flour", "300 g | flour + 5 tbsp flour"),
         ])
     func counts(line: String, expected: String) throws {
         #expect(try said(line) == expected)

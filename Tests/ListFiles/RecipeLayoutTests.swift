@@ -235,4 +235,24 @@ struct RecipeLayoutTests {
         #expect(read(text, "chicken stew.md").notices.map(\.code) == [.nameGuessed])
         #expect(read(text, "notes.md").notices.isEmpty)
     }
+
+    @Test("An Arabic heading is known with its article")
+    func arabicHeading() throws {
+        let dish = try recipe(
+            "كبسة\nالمكونات:\n- 2 بصل\n- 1 كوب أرز\nطريقة التحضير:\n1. اقلي البصل.")
+        #expect(dish.drafts.count == 2)
+        #expect(dish.settings.note == "1. اقلي البصل.")
+    }
+
+    @Test(
+        "Equipment among the ingredients goes to the method, and a copied summary gives the servings"
+    )
+    func equipment() throws {
+        let text =
+            "# Rolls\n- 20 m 8 servings 158 cals\n## Ingredients\n- rice paper\n- paper towels\n- 2 carrots"
+        let rolls = try recipe(text + "\n## Method\nRoll them.")
+        #expect(rolls.drafts.map(said) == ["rice paper", "2 carrots"])
+        #expect(rolls.settings.servings == 8)
+        #expect(rolls.settings.note?.contains("paper towels") == true)
+    }
 }

@@ -148,8 +148,13 @@ package final class Catalogue: @unchecked Sendable {  // guard: only `init` chan
         return good(look(alone, words) ?? phrase(in: words) ?? ending(of: words.last ?? ""))
     }
 
-    /// “bin bags” for “bin bags 30 l”.
+    /// “bin bags” for “bin bags 30 l”, and “crème” for “crème à 30 %”.
     private static func unsized(_ name: Text) -> Text {
+        if name.hasSuffix("%"), let (head, share) = name.cut(atLast: " à "),
+            share.first?.digit != nil
+        {
+            return head
+        }
         guard let (head, unit) = name.cut(atLast: " "), head.last?.digit != nil, Amount.isUnit(unit)
         else { return name }
         return head

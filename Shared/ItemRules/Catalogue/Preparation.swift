@@ -12,7 +12,12 @@ enum Preparation {
         return !(words.contains { has(mincing, $0) } && name.words.contains(where: meats.has))
     }
 
-    private static func isStep(_ word: Text) -> Bool { has(steps, word) || has(mincing, word) }
+    /// Whether one of its first words is a preparation, whatever follows: “each cut into 4”.
+    static func begins(_ remark: Text, of name: Text) -> Bool {
+        remark.words.prefix(2).contains { isOne($0, of: name) }
+    }
+
+    static func isStep(_ word: Text) -> Bool { has(steps, word) || has(mincing, word) }
 
     /// Portuguese participles are listed in the masculine singular, Arabic ones also without “و”.
     private static func has(_ known: Vocabulary, _ word: Text) -> Bool {

@@ -95,6 +95,10 @@ final class WordTable: Sendable {
                     let rank = index * Self.stringWordsMax + words.count
                     ranks.add(word, rank: rank)
                     if addsPlainSpellings { ranks.add(Folding.folded(word), rank: rank) }
+                    // A line's words lose their Arabic article.
+                    if addsPlainSpellings, word.hasArabicLetters {
+                        ranks.add(Folding.words(word).phrase, rank: rank)
+                    }
                     words.append(word)
                 }
             }

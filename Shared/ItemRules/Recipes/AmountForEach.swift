@@ -27,6 +27,14 @@ enum AmountForEach {
         }
     }
 
+    /// “150 g each”, “2 per roll”, “75 g a head”. Such an amount is the same for any servings.
+    static func isSaid(in text: Text) -> Bool {
+        let all = Folding.words(text)
+        // “for” is in both lists: “1 for brushing”.
+        let isShare = all.contains { per.has($0) && !RecipeLine.partOpenings.has($0) }
+        return isShare || all.contains(where: words.has) || place(ofPerPersonIn: text.words) != nil
+    }
+
     /// Whether it says “each”, but not of what: “1 fillet each”, “2 each eggs”.
     static func isGuessed(_ line: ItemDraft) -> Bool {
         guard let rest = withoutEach(line.said.name) else { return false }
@@ -84,13 +92,27 @@ enum AmountForEach {
         }
     }
 
+    /// In “8 sausages (2 per person)”, the words belong to the second number.
     private static func withoutPerPerson(_ words: [Text]) -> Text? {
+        guard let place = place(ofPerPersonIn: words) else { return nil }
+        let before = Array(words[..<place.lowerBound]).phrase
+        let clause = before.split("(").last?.split(", ").last ?? ""
+        let isNumberApart =
+            clause != before
+            && (Recipe.firstNumber(in: clause) != nil || TypedNumber(words: clause + " x") != nil)
+        let hasOwnNumber = isNumberApart || TypedNumber(before.words.last ?? "") != nil
+        guard !hasOwnNumber else { return nil }
+        let rest = [before, Array(words[place.upperBound...]).phrase].phrase.trimming { $0 == "," }
+        let isOpen = rest.split("(").count > rest.split(")").count
+        return (isOpen ? rest + ")" : rest).nonEmpty
+    }
+
+    private static func place(ofPerPersonIn words: [Text]) -> Range<Int>? {
         for start in words.indices {
             for end in (start + 1)...min(start + 2, words.count) {
-                let phrase = Folding.words(Array(words[start..<end]).phrase).phrase
-                guard perPerson.has(phrase) else { continue }
-                let rest = (Array(words[..<start]) + words[end...]).phrase
-                return (rest.before(",") ?? rest).nonEmpty
+                if perPerson.has(Folding.words(Array(words[start..<end]).phrase).phrase) {
+                    return start..<end
+                }
             }
         }
         return nil

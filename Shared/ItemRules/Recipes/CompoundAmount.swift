@@ -3,8 +3,6 @@ internal import PlainText
 /// Amounts that are in doubt on a list, but clear in a recipe: “1 kg 500”, “1 lb 2 oz”, “1.000 g” and “1.125 kg”.
 /// The recipe keeps them as written. They are read when it is scaled or shopped for.
 enum CompoundAmount {
-    private static let teaspoonsInCup: Int64 = 48
-
     /// The line with one number and one unit, or the line itself if it has no such amount.
     static func resolved(in line: ItemDraft) -> ItemDraft {
         let words = words(of: line)
@@ -54,7 +52,9 @@ enum CompoundAmount {
 
     private static func withSum(_ text: Text) -> Text? {
         guard let (first, second, name) = terms(in: text) else { return nil }
-        return sum(first, second).map { $0.words + name }
+        // Cups and spoons stay two amounts, as on any list.
+        return sum(first, second).map { $0.words + name } ?? first.words + name + " + "
+            + second.words
     }
 
     /// “150 g + 300 g sugar” and “½ cup plus 1 tbsp sugar”
@@ -90,12 +90,8 @@ enum CompoundAmount {
     private static func sum(large: Int64, _ coarse: ItemUnit, small: Int64, _ fine: ItemUnit)
         -> Amount?
     {
-        let isCupAndSpoon = coarse.dimension == "cup" && fine.dimension == "tsp"
-        let size = isCupAndSpoon ? teaspoonsInCup : coarse.size
-        guard isCupAndSpoon || coarse.dimension == fine.dimension, size % fine.size == 0 else {
-            return nil
-        }
-        let sum = large.times(size / fine.size).plus(small)
+        guard coarse.dimension == fine.dimension, coarse.size % fine.size == 0 else { return nil }
+        let sum = large.times(coarse.size / fine.size).plus(small)
         return Amount(low: sum, high: sum, unit: fine.many)
     }
 

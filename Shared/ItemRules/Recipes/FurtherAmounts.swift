@@ -13,6 +13,8 @@ struct FurtherAmounts {
         case alternative
         /// “2 lemons, 1 juiced and 1 sliced”, “2 cups flour, 250 g”
         case partOfFirst
+        /// “1 stock cube in 500 ml water”, “2 onions, about 300 g”
+        case remark
         /// It is added, but to what is not known.
         case unclear
     }
@@ -20,7 +22,10 @@ struct FurtherAmounts {
     /// “, plus 1 for brushing”
     private struct Clause {
         let joint: Text
-        var amount: Amount
+        /// As written, from the number on.
+        var text: Text
+        let amount: Amount
+        /// Without the amount.
         var name: Text
         let meaning: Meaning
 
@@ -29,11 +34,15 @@ struct FurtherAmounts {
             meaning == .unclear || meaning == .otherThing && Joint(joint) == .pause
         }
 
-        var words: Text { joint + " " + [amount.words, name].phrase }
+        func words(scaledBy scale: (Amount) -> Amount) -> Text {
+            guard let leading = LeadingAmount(text) else { return joint + " " + text }
+            let rest = BracketedAmounts(name: leading.rest, first: amount).scaled(by: scale)
+            return joint + " " + leading.words(for: scale(leading.amount)) + rest
+        }
     }
 
     private enum Joint {
-        case pause, and, plus, or
+        case pause, and, plus, or, preposition
 
         init?(_ text: Text) {
             let word = text.words.last ?? ""
@@ -45,6 +54,10 @@ struct FurtherAmounts {
                 self = .or
             } else if word == "-" || word.last.map(FurtherAmounts.isPunctuation) == true {
                 self = .pause
+            } else if ItemWords.beforeNoAmount.has(word)
+                || AmountSpelling.approximately.has(Folding.words(word).phrase)
+            {
+                self = .preposition
             } else {
                 return nil
             }
@@ -78,14 +91,8 @@ struct FurtherAmounts {
     func name(scaledBy scale: (Amount) -> Amount) -> Text {
         guard let first = line.said.amount else { return name }
         return line.inItsLanguage {
-            var scaled = BracketedAmounts.scaled(in: name, after: first, by: scale)
-            for var clause in clauses {
-                clause.name = BracketedAmounts.scaled(
-                    in: clause.name, after: clause.amount, by: scale)
-                clause.amount = scale(clause.amount)
-                scaled += clause.words
-            }
-            return scaled
+            BracketedAmounts(name: name, first: first).scaled(by: scale)
+                + clauses.map { $0.words(scaledBy: scale) }.joined("")
         }
     }
 
@@ -97,7 +104,8 @@ struct FurtherAmounts {
             let last = things.count - 1
             switch clause.meaning {
             case .partOfFirst: break
-            case .alternative, .unclear: things[last].name += clause.words
+            case .alternative, .remark, .unclear:
+                things[last].name += clause.joint + " " + clause.text
             case .otherThing: things.append((clause.name, clause.amount))
             case .more:
                 if let sum = CompoundAmount.sum(things[last].amount, clause.amount) {
@@ -149,8 +157,10 @@ struct FurtherAmounts {
         if let (amount, rest) = Self.amount(in: text),
             let meaning = meaning(of: amount, rest, after: joint, first: first)
         {
-            clauses.append(Clause(joint: joint, amount: amount, name: rest, meaning: meaning))
+            clauses.append(
+                Clause(joint: joint, text: text, amount: amount, name: rest, meaning: meaning))
         } else if let last = clauses.indices.last {
+            clauses[last].text += joint + " " + text
             clauses[last].name = (clauses[last].name + joint + " " + text).trimmed
         } else {
             name += joint + " " + text
@@ -179,11 +189,14 @@ struct FurtherAmounts {
     {
         let kind = Joint(joint)
         let meanings = clauses.map { $0.meaning }
+        let words = ClauseWords(rest, after: name)
+        guard !AmountForEach.isSaid(in: rest) else { return nil }
+        if kind == .preposition {
+            return isRemark(amount, words, after: joint, first: first) ? .remark : nil
+        }
         if kind == .or || meanings.contains(.alternative) {
             return kind == .pause ? nil : .alternative
         }
-        let words = Words(rest, after: name)
-        guard !words.sayEach else { return nil }
         // “miso, or else: 1 tbsp yeast”
         if joint == ":", words.nameOtherFood { return .alternative }
         // “2 eggs: 1 whole plus 1 yolk”
@@ -209,39 +222,21 @@ struct FurtherAmounts {
         return isPart ? .partOfFirst : nil
     }
 
+    private func isRemark(_ amount: Amount, _ words: ClauseWords, after joint: Text, first: Amount)
+        -> Bool
+    {
+        guard !amount.unit.isEmpty else { return false }
+        let isRough = AmountSpelling.approximately.has(Folding.words(joint).phrase)
+        let isOfAll =
+            Self.isPart(amount, of: first)
+            || first.unit.isEmpty && BracketedAmounts.isWeighedTogether(name)
+        return isRough ? isOfAll : words.nameFood && ItemUnit(stored: amount.unit).kind != .package
+    }
+
     /// After a count, a weight is the size of each: “2 steaks, 200 g”.
     private static func isPart(_ amount: Amount, of first: Amount) -> Bool {
         guard ItemUnit(stored: first.unit).isBoughtWhole else { return !amount.unit.isEmpty }
         let isSameUnit = ItemUnit(stored: amount.unit).counts(as: ItemUnit(stored: first.unit))
         return isSameUnit && amount.high < first.high
-    }
-}
-
-/// What the words behind a further amount say, up to those that tell its purpose.
-private struct Words {
-    private static let extra = WordList(folding: "recipes.extra")
-
-    let sayEach: Bool
-    let nameFood: Bool
-    let nameFruitPart: Bool
-    let nameOtherFood: Bool
-    /// “for brushing”, “softened”, “extra”, or no words at all
-    let areOfSameThing: Bool
-
-    /// - Parameter name: of the line's first thing.
-    init(_ text: Text, after name: Text) {
-        let words = Folding.words(RecipeLine.withoutBrackets(text))
-        let opening = words.prefix { !RecipeLine.partOpenings.has($0) && !Self.extra.has($0) }
-        let foods = opening.filter(RecipeLine.isFood)
-        let named = ContextClues.stems(Folding.words(name))
-        let saysPreparation = Sameness.bare(name + ", " + text) == Sameness.bare(name)
-        sayEach = words.contains(where: AmountForEach.words.has)
-        nameFood = !foods.isEmpty
-        nameFruitPart = foods.contains(where: IngredientPart.fruitParts.has)
-        nameOtherFood = foods.contains { food in
-            !IngredientPart.fruitParts.has(food)
-                && !ContextClues.stems([food]).allSatisfy(named.contains)
-        }
-        areOfSameThing = saysPreparation || opening.allSatisfy(RecipeLine.vagueAmounts.has)
     }
 }

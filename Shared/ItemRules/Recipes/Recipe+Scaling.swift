@@ -30,9 +30,11 @@ extension Recipe {
             let name = bought.said.name
             let amount = bought.said.amount
             let shorter = amount.map { first in
-                line.inItsLanguage { BracketedAmounts.withoutRestatements(name, after: first) }
+                line.inItsLanguage {
+                    BracketedAmounts(name: name, first: first).withoutRestatements
+                }
             }
-            draft.say(Sameness.bare(shorter ?? name), amount)
+            draft.say(line.inItsLanguage { Self.withoutPreparation(shorter ?? name) }, amount)
             if Self.measure(Text(line.note ?? "")) != nil { draft.note = nil }
             if amount == nil, TypedNumber(name) != nil { return counted(draft, for: wanted) }
             guard let amount, let bare = AmountForEach.nameIfPerPerson(draft) else {
@@ -47,6 +49,20 @@ extension Recipe {
     /// “3 eggs” for “2 eggs, plus 1 for brushing”, and two lines for “1 leek, 2 carrots”.
     static func things(in line: ItemDraft) -> [ItemDraft] {
         FurtherAmounts(in: CompoundAmount.resolved(in: line)).things.flatMap(AmountForEach.things)
+    }
+
+    /// Also leaves out what only begins as a preparation: “butter, cut into 1 cm cubes”.
+    private static func withoutPreparation(_ name: Text) -> Text {
+        let bare = Sameness.bare(name)
+        guard let (head, remark) = bare.cut(atLast: ", "), !remark.contains(")"),
+            Preparation.begins(remark, of: head), RecipeLine(head).mentionsGrocery
+        else { return bare }
+        let words = Folding.words(remark)
+        let saysMore = words.contains {
+            RecipeLine.isFood($0) || Conjunctions.or.has($0) || Conjunctions.plus.has($0)
+        }
+        return saysMore || AmountForEach.nameIfPerPerson(ItemDraft(name: bare.string)) != nil
+            ? bare : Sameness.bare(head)
     }
 
     /// Whether scaling finds an amount in the line.

@@ -18,20 +18,27 @@ package enum AmountSpelling {
             AmountMarkup.removed, HalfAmount.joined, SizedAmount.movedToFront,
             { SizedAmount.bracketed($0) ?? $0 },
             withoutFactorOfOne,
-            withShortUnit, withSpelledFraction, withSum, withTwoMeasures, withMixedNumber,
+            withShortUnit, withSpelledFraction, withSum, withFirstAmountInFront, withMixedNumber,
             withTightRange,
             withoutDash, withCupsApart, withFraction, { withOneUnit(inRange: $0) ?? $0 },
         ]
         return steps.reduce(line) { $1($0) }
     }
 
-    /// “300 g + 5 tbsp flour” cannot be added up, and becomes “300 g flour + 5 tbsp flour”.
-    private static func withTwoMeasures(_ line: Text) -> Text {
-        guard let (first, second) = line.cut(at: " + ") ?? line.cut(at: " plus "),
-            Recipe.measure(first) != nil, let name = TypedItem(second)?.name,
-            !Recipe.hasAmount(ItemDraft(line: line))
+    /// “40 g butter + 20 g for the tin” for “butter 40 g + 20 g for the tin”, of which only the last amount would be read.
+    private static func withFirstAmountInFront(_ line: Text) -> Text {
+        let words = line.words
+        guard let start = words.firstIndex(where: { TypedNumber($0) != nil }), start > 0,
+            let first = LeadingAmount(Array(words[start...]).phrase),
+            let (joint, further) = first.rest.trimming({ $0.isSpace || $0 == "," }).cut(at: " "),
+            joint == "+" || Conjunctions.has(joint), TypedNumber(further) != nil
         else { return line }
-        return [first, name, "+", second].phrase
+        let name = Array(words[..<start]).phrase.trimming { [" ", ",", ":", "-"].contains($0) }
+        guard RecipeLine(name).mentionsGrocery, !name.contains("("),
+            !ItemWords.beforeNoAmount.has(name.words.last ?? "")
+        else { return line }
+        let written = Array(words[start...]).phrase.dropLast(first.rest.count)
+        return [written, name, joint, further].phrase
     }
 
     /// “1 - 1/2 cups”, “3/2 cups” and “11/2 cups”

@@ -25,7 +25,9 @@ struct FrontMatter {
             if line.first?.isLetter == true, let (written, value) = line.cut(at: ":") {
                 let key = Self.words(ofKey: written)
                 let said = RecipeLine(Self.text(of: value))
-                let isCount = RecipeLine.servingFillers.has(key) && said.text.first?.digit != nil
+                let isCount =
+                    RecipeLine.servingFillers.has(key)
+                    && (said.text.first?.digit != nil || said.isYieldAlone)
                 let isForPeople = key != "description" && said.counts.contains { $0.isOfPeople }
                 let saysServings = said.servings != nil || isCount || isForPeople
                 let isRepeated = bodyHasIngredients && RecipeLine(key + ":").beginsIngredients

@@ -55,6 +55,15 @@ extension RecipeLine {
 
     var mentionsEquipment: Bool { words.contains(where: Self.equipment.has) }
 
+    /// “10 inch cast iron skillet”, but not “rice paper” or “200 g rack of lamb”.
+    var isEquipment: Bool {
+        let isWeighed =
+            ingredient.said.amount?.unit.isEmpty == false && ingredient.storedUnit.kind == .symbol
+        let isShort = wordCount <= 5 && !text.contains(",")
+        return isShort && mentionsEquipment && !isWeighed
+            && !words.contains { Self.isFood($0) && !Self.equipment.has($0) }
+    }
+
     var isInstruction: Bool { !isMeasured && (isSentence || beginsWithVerb) }
 
     /// Whether a number with a unit or a food stands anywhere in it.

@@ -19,7 +19,14 @@ extension RecipeLine {
         let hasOnlyCounts =
             telling.count > 1
             && telling.allSatisfy { Self.servingWords.has($0) || Self.pieces.has($0) }
-        guard isAlone || isPiecesAlone || hasOnlyCounts, !beginsWithVerb || telling.count == 1
+        // “20 m 8 servings 158 cals”
+        let isSummary =
+            counts.contains { $0.isOfPeople } && words.count > 1
+            && words.allSatisfy {
+                $0.count == 1 || Self.servingWords.has($0) || Self.isOfCooking($0)
+            }
+        guard isAlone || isPiecesAlone || hasOnlyCounts || isSummary,
+            !beginsWithVerb || telling.count == 1
         else { return nil }
         return servingsWithin ?? counts.first?.value
     }

@@ -212,7 +212,9 @@ struct RecipeOutline {
             entries[place].margin = margin
             let line = entries[place].line
             let hasLetters = line.text.contains { $0.isLetter }
-            if margin > 0, hasLetters, !Recipe.isLink(line.text), !line.isLabelledRemark {
+            if margin > 0, hasLetters, !Recipe.isLink(line.text), !line.isLabelledRemark,
+                !line.isEquipment
+            {
                 entries[place].role = .ingredient
             }
         }

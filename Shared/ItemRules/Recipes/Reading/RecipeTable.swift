@@ -49,17 +49,20 @@ struct RecipeTable {
         // Markdown needs a header, so people put their first ingredient there.
         let isIngredient = cells.count > 1 && RecipeLine(cells.phrase).isMeasuredGrocery
         if isAboveRule, next.contains("|") || next.contains(":") { return !isIngredient }
-        let hasTitle = cells.contains { MarkedLine.titles.hasSimilar(to: Folding.folded($0)) }
-        return columnNames.isEmpty && hasTitle
+        return columnNames.isEmpty && cells.contains(where: Self.isTitle)
+    }
+
+    private static func isTitle(_ cell: Text) -> Bool {
+        MarkedLine.titles.hasSimilar(to: Folding.folded(cell))
     }
 
     private func headings(needsTitle: Bool) -> [Text] {
         // “For 4”, above the amounts
         var lines = columnNames.filter { Recipe.firstNumber(in: $0) != nil }
-        if columnNames.count == 1, !MarkedLine.titles.has(columnNames[0]) {
+        if columnNames.count == 1, !Self.isTitle(columnNames[0]) {
             lines.append(columnNames[0] + ":")
         }
-        if needsTitle, let title = columnNames.first(where: MarkedLine.titles.has) {
+        if needsTitle, let title = columnNames.first(where: Self.isTitle) {
             lines.append(title + ":")
         }
         return lines
