@@ -129,7 +129,11 @@ package struct Adding: Sendable {
         _ draft: ItemDraft, to openRows: [Int], of product: Product?
     ) -> Result? {
         let outcome: Outcome = openRows.isEmpty ? .added : .joined
-        if !draft.recipe.isBlank { return (outcome, insert(product?.completing(draft) ?? draft)) }
+        if !draft.recipe.isBlank {
+            // A template that was saved with a recipe on it asks, as for any item, only for what is lacking.
+            return draft.isFromTemplate && !openRows.isEmpty
+                ? nil : (outcome, insert(product?.completing(draft) ?? draft))
+        }
         let isOpenOnlyForRecipes = openRows.allSatisfy { index in
             table.rows[index].wishes.allSatisfy { !$0.draft.recipe.isBlank }
         }
