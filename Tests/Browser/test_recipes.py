@@ -192,6 +192,16 @@ def test_several_lines_in_doubt_share_one_sentence(device):
     expect(dialog.get_by_text("Please check whether")).to_have_count(1)
 
 
+def test_a_french_recipe_is_scaled_in_the_english_app(device, person):
+    tart = person.create_list("Tarte", kind="recipe")
+    text = "Pour 4 personnes\n200 g de farine\nle jus d'un citron"
+    person.call("POST", f"/lists/{tart}/items", {"text": text, "language": "fr"})
+    page = device.open(f"/list/{tart}").page
+    page.get_by_label("Servings", exact=True).fill("8")
+    ingredients = page.get_by_role("region", name="Ingredients").locator(".cook-line")
+    expect(ingredients.last).to_contain_text("le jus de 2 citron")
+
+
 def test_an_export_as_csv_says_that_it_leaves_the_method_out(device, person):
     cake = keep(person, "Lemon cake", CAKE)
     dialog = device.open(f"/list/{cake}").page.get_by_role("dialog")

@@ -18,6 +18,7 @@ import { chooseServings, chosenServings, keepTicks, sectionsOf, ticksOf } from "
 import { paragraphsOf } from "./method";
 import { OtherMethod } from "./OtherMethod";
 import { ServingsField } from "./ServingsField";
+import { useRecipeLanguages } from "./useRecipeLanguages";
 
 const HistoryDialog = onDemand("HistoryDialog");
 
@@ -29,7 +30,8 @@ export function CookPage({ model, content, readOnly, banner }: ListBoardProps): 
     const [ticks, setTicks] = useState(() => ticksOf(id));
     const [showsHistory, setShowsHistory] = useState(false);
     const servings = typed ?? chosenServings(content);
-    const sections = useMemo(() => sectionsOf(content, servings), [content, servings]);
+    const languages = useRecipeLanguages([content]);
+    const sections = useMemo(() => sectionsOf(content, servings), [content, servings, languages]);
     const paragraphs = paragraphsOf(note ?? "");
     useWakeLock();
     const isBlank = items.length === 0 && !note;

@@ -16,6 +16,7 @@ import { navigate } from "../router";
 import { done, run } from "../run";
 import { chosenServings, recipeOf } from "./cooking";
 import { ServingsField } from "./ServingsField";
+import { useRecipeLanguages } from "./useRecipeLanguages";
 
 export function ShopDialog({ model, lists, onDone }: { model: Model; lists: readonly ID[]; onDone?: () => void }): ReactElement {
     const [contents] = useState(() => lists.flatMap((list) => model.peek(list) ?? []));
@@ -26,7 +27,8 @@ export function ShopDialog({ model, lists, onDone }: { model: Model; lists: read
     const options = [...targets.map(({ id, name }) => ({ value: id, label: name })), { value: "new", label: t("create.title") }];
     const [target, setTarget] = usePreference("recipeTarget", [options[0].value, ...targets.map(({ id }) => id)]);
     const sharing = useSharing(model);
-    const parts = useMemo(() => recipes.map((recipe, index) => rules.ingredients(recipe, wanted[index] ?? undefined)), [wanted]);
+    const languages = useRecipeLanguages(contents);
+    const parts = useMemo(() => recipes.map((recipe, index) => rules.ingredients(recipe, wanted[index] ?? undefined)), [wanted, languages]);
     const withAlready = (index: number): string | undefined => {
         const isListed = model.peek(target)?.wishes.some(({ recipeId, checked }) => recipeId === recipes[index].id && !checked);
         return isListed ? t("recipe.listedAlready") : undefined;
