@@ -206,6 +206,38 @@ struct RecipeTests {
         #expect(list.rows.map { $0.counted?.acquired } == [200])
     }
 
+    @Test("A template that was saved with a recipe on it adds nothing to its own list")
+    func template() {
+        var list = phone()
+        list.add("4 pears\n2 eggs")
+        shop(for: recipe("Serves 4\n1 onion\n3 eggs\n500 g carrots"), servings: 2, on: &list)
+        let before = list.shown
+        let lines = Transfer.afresh(
+            list.wishes, today: CivilDate(daysSince1970: 0), kind: .shopping
+        ).map { wish in
+            var line = wish.draft
+            line.origin = wish.id
+            return line
+        }
+        list.run(.add(NewItems(.drafts(lines))))
+        #expect(list.shown == before)
+    }
+
+    @Test(
+        "Rounding adds at most a quarter to what a cook measures",
+        arguments: [
+            ("1 g saffron", 3, "250 mg saffron"), ("⅓ cup sugar", 6, "⅙ cup sugar"),
+            ("⅛ tsp salt", 6, "0.07 tsp salt"),
+            ("9 g salt", 6, "5 g salt"), ("1 vaso de leche", 6, "½ vaso leche"),
+        ] as [(String, Int64, String)])
+    func smallAmounts(line: String, servings: Int64, expected: String) {
+        let dish = Language.typing(in: Language.named("es")) { recipe("Serves 12\n" + line) }
+        let shown = dish.ingredients(for: servings).map {
+            [$0.said.amount?.words ?? "", $0.said.name].phrase.string
+        }
+        #expect(shown == [expected])
+    }
+
     @Test("Of two recipes without a title, one is taken off")
     func untitled() throws {
         var mine = phone(1)

@@ -61,7 +61,7 @@ struct RecipeAmountTests {
         arguments: [
             ("2-16 oz can beans", "2 cans | beans (16 oz)"), ("1-2 lb beef", "1–2 lb | beef"),
             ("4-8 oz packages cream cheese", "4 packages | cream cheese (8 oz)"),
-            ("1, 15 oz can corn", "1 can | corn (15 oz)"),
+            ("2 can tomatoes", "2 cans | tomatoes"), ("1, 15 oz can corn", "1 can | corn (15 oz)"),
             ("2 * 8 oz cans soup", "2 cans | soup (8 oz)"),
             ("One 3-inch cinnamon stick", "1 | cinnamon stick (3-inch)"),
             ("1 - 1/2 cups milk", "1½ cups | milk"), ("3/2 cups milk", "1½ cups | milk"),

@@ -62,4 +62,51 @@ struct RecipePageTests {
         #expect(pie.drafts.map(said) == ["200 g flour"])
         #expect(pie.drafts.map(\.category) == ["For the crust"])
     }
+
+    @Test("An ingredient's unit may be a code")
+    func unitCode() throws {
+        let page = """
+            {"@type": "Recipe", "name": "Cake", "recipeInstructions": "Bake it.",
+             "recipeIngredient": [{"@type": "PropertyValue", "value": "3/4", "name": "sugar", "unitCode": "G21"}]}
+            """
+        let sugar = try #require(read(Array(page.utf8), "cake.json").lists.first?.drafts.first)
+        #expect(sugar.said.amount?.words == "¾ cup")
+    }
+
+    @Test(
+        "A page that is copied whole loses its menus and what follows the recipe",
+        arguments: ["Servings\n4", "Servings\n−\n4\n+", "4\nservings"])
+    func copiedWhole(servings: String) throws {
+        let page = """
+            Skip to content
+            Our kitchen
+            Desserts
+            Home » Dinner » Soups
+            Creamy leek soup
+            4.9 from 312 votes
+            \(servings)
+            Ingredients
+            2 leeks
+            1 tbsp oil
+            Instructions
+            Prep time
+            10 mins
+            STEP 1
+            Fry the leeks.
+            STEP 2
+            Simmer them.
+            You may also like
+            5 Ingredient Pasta
+            20 chicken dinners
+            """
+        let file = read(Array(page.utf8), "a.txt")
+        let soup = try #require(file.lists.first)
+        #expect(soup.name == "Creamy leek soup")
+        #expect(soup.settings.servings == 4)
+        #expect(soup.drafts.map(\.name) == ["leeks", "oil"])
+        #expect(
+            soup.settings.note
+                == "4.9 from 312 votes\n\n1. Fry the leeks.\n2. Simmer them.\n\nPrep time: 10 mins")
+        #expect(file.notices.map(\.code) == [.partLeftOut, .nameGuessed])
+    }
 }

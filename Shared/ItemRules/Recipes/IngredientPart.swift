@@ -16,7 +16,9 @@ struct IngredientPart {
 
     init?(_ line: ItemDraft) {
         guard line.said.amount == nil else { return nil }
-        let words = Text(line.name).replacing("’1", with: "'1").replacing("d'1", with: "de 1").words
+        // “jus d'un citron” becomes “jus de 2 citrons”.
+        let plain = Text(line.name).replacing("d’", with: "d'")
+        let words = plain.replacing("d'1", with: "de 1").replacing(" d'un", with: " de un").words
         let found = line.inItsLanguage {
             Self.ofFruit(words) ?? Self.beforeNumber(words)
         }

@@ -96,7 +96,12 @@ extension Recipe {
         }
         if let amount = given.said.amount {
             let name = FurtherAmounts(in: given).name(scaledBy: scaled)
-            draft.say(agreeing(name, with: amount), scaled(amount))
+            let new = scaled(amount)
+            if new.whole != nil || new.isUnitKnown {
+                draft.say(agreeing(name, with: amount), new)
+            } else {
+                draft.say(new.unit + " " + name, Amount(low: new.low, high: new.high, unit: ""))
+            }
             if let other = Self.measure(Text(given.note ?? "")) {
                 draft.note = scaled(other).words.string
             }
@@ -124,21 +129,28 @@ extension Amount {
     /// Every division of a recipe by up to 6, or by 8, 10 or 12, is exact in these.
     private static let stepOfCounts = parts / 120
 
+    /// A fraction is stored in the name, where only a known unit is found again.
+    fileprivate var isUnitKnown: Bool { unit.isEmpty || ItemUnit.named(unit) != nil }
+
     /// Rounds up to what can be measured: whole grams and millilitres, or else thirds and eighths.
+    /// For cooking, an amount that this would raise by more than a quarter is given in hundredths.
     fileprivate func scaled(by factor: Int64, over divisor: Int64, isToBuy: Bool) -> Amount {
         let given = whole.map { Amount($0.fine.target, $0.fine.unit) } ?? self
         let measure = ItemUnit(stored: given.unit)
         let isAddedUpFirst = isToBuy && measure.isBoughtWhole
-        // A fraction is stored in the name, where only a known unit is found again.
         let isWhole =
             given.high >= 20 * Self.parts && !isAddedUpFirst || measure.one == "g"
             || isToBuy && measure.one == "ml"
-            || !unit.isEmpty && ItemUnit.named(unit) == nil
+            || isToBuy && !isUnitKnown
         func scale(_ parts: Int64) -> Int64 {
             let exact = parts.times(factor).plus(divisor - 1) / divisor
-            let fraction = Self.parts / (exact % (Self.parts / 3) == 0 ? 3 : 8)
-            return exact.roundedUp(
+            let isInThirds = exact % (Self.parts / 3) == 0 || exact == Self.parts / 6
+            let fraction = Self.parts / (isInThirds ? 6 : 8)
+            let rounded = exact.roundedUp(
                 to: isWhole ? Self.parts : isAddedUpFirst ? Self.stepOfCounts : fraction)
+            // A cook must not get a gram of saffron for a quarter of one.
+            let isTooMuch = !isToBuy && rounded - exact > exact / 4
+            return isTooMuch ? exact.roundedUp(to: Self.parts / 100) : rounded
         }
         return Amount(
             low: scale(given.low), high: scale(given.high),

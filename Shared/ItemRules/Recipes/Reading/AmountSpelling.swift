@@ -109,6 +109,13 @@ package enum AmountSpelling {
         else { return line }
         let digits = line.dropLast(number.rest.count)
         if word == "#" { return digits + " lb " + name }
+        // “2 can tomatoes”
+        if let unit = ItemUnit.named(word), unit.kind == .package, unit.isSingular,
+            number.high > Amount.parts,
+            !ItemWords.endsUnit(name), RecipeLine.isFood(name.split(",")[0])
+        {
+            return [digits, unit.many, name].phrase
+        }
         if packets.has(word) { return digits + " Pck " + name }
         return tablespoons.has(word.before(".") ?? word) ? digits + " tbsp " + name : line
     }

@@ -92,6 +92,16 @@ extension Recipe {
         }
     }
 
+    /// Of UN/CEFACT's Recommendation 20. Another code stays as it is.
+    private static func unit(ofCode code: Text) -> Text {
+        let units: [(code: Text, unit: Text)] = [
+            ("GRM", "g"), ("KGM", "kg"), ("MLT", "ml"), ("LTR", "l"), ("G21", "cup"),
+            ("G24", "tbsp"), ("G25", "tsp"),
+            ("ONZ", "oz"), ("LBR", "lb"), ("C62", ""), ("H87", ""),
+        ]
+        return units.first { $0.code == code }?.unit ?? code
+    }
+
     /// Pages do not keep to the case of the keys, nor always to their names.
     private static func texts(in members: [JSON.Member]) -> [Text] {
         func texts(at keys: [Text]) -> [Text] {
@@ -102,7 +112,11 @@ extension Recipe {
         let parts = texts(at: ["itemlistelement", "item"])
         var words = texts(at: ["text"])
         if words.isEmpty {
-            words = texts(at: ["@value", "value", "unittext", "name", "description"])
+            let unit =
+                texts(at: ["unittext"]).first ?? texts(at: ["unitcode"]).first.map(unit(ofCode:))
+            words =
+                texts(at: ["@value", "value"]) + [unit].compactMap { $0 }
+                + texts(at: ["name", "description"])
         }
         if words.isEmpty, parts.isEmpty {
             let others = members.filter { $0.0.first != "@" && !technicalKeys.has($0.0) }

@@ -109,6 +109,16 @@ extension RecipeLine {
         return servingsWithin != nil || hasWord && !isMarked && !beginsWithVerb && !counts.isEmpty
     }
 
+    /// Without a colon, “Servings” and “Prep time” are labels only above a number or a time.
+    static func isLabel(_ line: Text, of value: Text) -> Bool {
+        let words = Folding.words(line)
+        guard (1...2).contains(words.count), words.count == line.words.count, let last = words.last
+        else { return false }
+        if timeWords.has(last) { return Folding.words(value).first.map(isOfCooking) == true }
+        let isNumber = TypedNumber(value)?.rest.isEmpty == true
+        return isNumber && servingWords.has(last) && words.dropLast().allSatisfy(servingFillers.has)
+    }
+
     /// Whether the line is a label such as “Servings:”, whose number stands below it.
     static func isLabel(_ line: Text) -> Bool {
         let label = MarkedLine(line)

@@ -108,17 +108,20 @@ final class RecipeLine {
 
     /// Of a copied page.
     var isButton: Bool {
-        text.after(any: ["1x 2x", "1x2x"]) != nil || !isMarked && Self.buttons.has(words.phrase)
+        text.after(any: ["1x 2x", "1x2x"]) != nil || ["1x", "2x", "3x"].contains(text)
+            || !isMarked && Self.buttons.has(words.phrase)
+    }
+
+    var isTime: Bool {
+        // “Cook the sausage … for 10 minutes” is a step.
+        let isInstruction = beginsWithVerb && isSentence && !text.contains(":")
+        return words.prefix(2).contains(where: Self.timeWords.has)
+            && Recipe.firstNumber(in: text) != nil && !isInstruction
     }
 
     /// A time, a link, a credit, a file's path, or a remark in brackets.
     var isAside: Bool {
         guard !isMeasured else { return false }
-        // “Cook the sausage … for 10 minutes” is a step.
-        let isInstruction = beginsWithVerb && isSentence && !text.contains(":")
-        let isTime =
-            words.prefix(2).contains(where: Self.timeWords.has)
-            && Recipe.firstNumber(in: text) != nil && !isInstruction
         let isAddress = text.contains("://") || text.hasPrefix("/")
         let isRemark =
             !isMarked && mainText.isEmpty
@@ -147,6 +150,8 @@ final class RecipeLine {
         else {
             return false
         }
+        // “5 ingredient pasta”
+        if text.first?.digit != nil, !isNumbered, headingLevel == nil { return false }
         // “Nutrition of the ingredients”
         if !beginsWithTitle, words.contains(where: Self.remarkWords.has) { return false }
         if beginsWithTitle { return text.cut(at: ": ")?.tail.contains(",") != true }

@@ -165,7 +165,7 @@ extension RecipeLine {
         return standsOut && isShort && !isMarked && mayBeName && !isHeadingOfPart && !isGrocery
     }
 
-    fileprivate var mayBeName: Bool {
+    var mayBeName: Bool {
         // “Recipe from Madagascar: chicken in coconut milk”
         let isLabelled =
             headingLevel == nil && text.contains(": ") && !isBold

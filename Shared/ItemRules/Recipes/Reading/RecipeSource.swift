@@ -15,9 +15,12 @@ struct RecipeSource {
     private(set) var lines: [RecipeLine] = []
     /// From a line such as “Title: Soup”.
     private(set) var name: Text?
+    private(set) var isNameGuessed = false
     let description: Text?
     /// Pictures, buttons, and front matter such as tags.
     private(set) var leftOut: [Text] = []
+    /// As a copied page does: “Skip to content”.
+    private var beginsWithButton = false
     private var isAfterGap = true
     private var indentation = 0
     /// Whether the last line that was continued had its amount below it: “rice”, and then “250 g”.
@@ -31,8 +34,9 @@ struct RecipeSource {
         let frontMatter = FrontMatter(in: Array(file))
         leftOut = frontMatter.leftOut
         description = frontMatter.description
-        let source = frontMatter.lines.flatMap(RecipeMarkup.splitAtBullets)
-            .map(RecipeMarkup.asMarkdown)
+        let source = CopiedPage.withoutSteppers(frontMatter.lines).flatMap(
+            RecipeMarkup.splitAtBullets
+        ).map(RecipeMarkup.asMarkdown)
         var table = RecipeTable()
         var joinedIndex: Int?
         var continuations = 0
@@ -63,6 +67,23 @@ struct RecipeSource {
                 underline(line, by: next)
             }
         }
+        if beginsWithButton, name == nil { takeRecipeOfPage() }
+    }
+
+    /// Leaves out the menus above the title, and what follows the recipe.
+    private mutating func takeRecipeOfPage() {
+        guard let title = CopiedPage.title(among: lines) else { return }
+        if let end = CopiedPage.end(of: lines) {
+            leftOut += lines[end...].map { $0.text }
+            lines.removeSubrange(end...)
+        }
+        let menu = lines[..<title].filter(CopiedPage.isOfMenu)
+        name = lines[title].text
+        isNameGuessed = true
+        leftOut += menu.map { $0.text }
+        lines =
+            lines[..<title].filter { !CopiedPage.isOfMenu($0) }
+            + lines[(title + 1)...].filter { $0.text != name }
     }
 
     static func indentation(of line: Text) -> Int {
@@ -72,15 +93,23 @@ struct RecipeSource {
 
     /// Copied pages have a label, an amount or the number of a step on a line of its own.
     private static func joined(_ line: Text, with next: Text) -> Text? {
-        if next.first?.digit != nil, !MarkedLine.isNumbered(next), RecipeLine.isLabel(line) {
+        let isAboveNumber = next.first?.digit != nil && !MarkedLine.isNumbered(next)
+        if isAboveNumber, RecipeLine.isLabel(line) || RecipeLine.isLabel(line, of: next) {
             return MarkedLine(line).text + ": " + next
         }
-        let isNumber = TypedNumber(line)?.rest.isEmpty == true
-        guard isNumber || Recipe.measure(line) != nil, next.first?.isLetter == true else {
+        guard next.first?.isLetter == true else { return nil }
+        // “Step 2”
+        if let (word, number) = line.cut(at: " "), number.integer != nil,
+            RecipeLine.methodWords.has(Folding.words(word).phrase), word.first != "#"
+        {
+            return number + ". " + next
+        }
+        guard TypedNumber(line)?.rest.isEmpty == true || Recipe.measure(line) != nil else {
             return nil
         }
-        let isStep = line.integer != nil && RecipeLine(next).isSentence
-        return line + (isStep ? ". " : " ") + next
+        let below = RecipeLine(next)
+        guard !below.beginsMethod, !below.beginsIngredients else { return nil }
+        return line + (line.integer != nil && below.isSentence ? ". " : " ") + next
     }
 
     /// A copied page may have “flour”, “200 g” and “of flour”, of which the first is a picture's caption.
@@ -141,7 +170,10 @@ struct RecipeSource {
             let read = RecipeLine(bare)
             // A bullet by itself
             guard !read.text.isEmpty || read.whole.contains("://") else { return }
-            guard !read.isButton else { return leftOut.append(bare) }
+            guard !read.isButton else {
+                beginsWithButton = beginsWithButton || lines.count < 3
+                return leftOut.append(bare)
+            }
             read.startsParagraph = isAfterGap
             read.indentation = indentation
             read.isQuoted = quoted != nil

@@ -44,7 +44,7 @@ package struct RecipeText {
         recipe.servings = servings.count
         unclearServings = servings.unclearLine
         for index in entries.indices { read(index, hasServings: index == servings.index) }
-        if name?.isGuessed == true { guessedName = recipe.name }
+        if name?.isGuessed ?? source.isNameGuessed { guessedName = recipe.name }
         recipe.setMethod(introduction: introduction, steps: steps, remarks: remarks)
         judge()
     }
@@ -142,7 +142,10 @@ package struct RecipeText {
     private func isStep(_ entry: Entry) -> Bool {
         let line = entry.line
         switch entry.part {
-        case .method: return true
+        // “Prep time: 20 minutes”, above the first step
+        case .method:
+            return !steps.isEmpty || !line.isTime || line.isMarked
+                || line.beginsWithVerb && !line.text.contains(":")
         case .introduction: return false
         // The steps may follow “Equipment” without a heading.
         case .remarks:
