@@ -206,23 +206,6 @@ struct RecipeTests {
         #expect(list.rows.map { $0.counted?.acquired } == [200])
     }
 
-    @Test("A template that was saved with a recipe on it adds nothing to its own list")
-    func template() {
-        var list = phone()
-        list.add("4 pears\n2 eggs")
-        shop(for: recipe("Serves 4\n1 onion\n3 eggs\n500 g carrots"), servings: 2, on: &list)
-        let before = list.shown
-        let lines = Transfer.afresh(
-            list.wishes, today: CivilDate(daysSince1970: 0), kind: .shopping
-        ).map { wish in
-            var line = wish.draft
-            line.origin = wish.id
-            return line
-        }
-        list.run(.add(NewItems(.drafts(lines))))
-        #expect(list.shown == before)
-    }
-
     @Test(
         "Rounding adds at most a quarter to what a cook measures",
         arguments: [
@@ -236,6 +219,29 @@ struct RecipeTests {
             [$0.said.amount?.words ?? "", $0.said.name].phrase.string
         }
         #expect(shown == [expected])
+    }
+
+    @Test(
+        "A template keeps each recipe's share, and adds nothing to the list from which it was saved"
+    )
+    func template() {
+        var list = phone()
+        list.add("4 pears\n6 eggs")
+        var empty = phone(2)
+        shop(for: recipe("Serves 4\n1 onion\n4 eggs\n500 g carrots"), servings: 2, on: &list)
+        shop(for: recipe("Serves 4\n1 onion\n2 eggs", id: 2), servings: 2, on: &list)
+        let before = list.shown
+        let side = Transfer.Side(.zero, shops: [], members: [], kind: .shopping)
+        let lines = Transfer(from: side, to: side).lines(ofTemplate: list.wishes, today: list.today)
+        list.run(.add(NewItems(.drafts(lines))))
+        empty.run(.add(NewItems(.drafts(lines))))
+        for var used in [list, empty] {
+            #expect(used.shown == before)
+            takeOff(Identifier(high: 9, low: 1), on: &used)
+            #expect(used.shown == ["4 pears", "7 eggs", "1 onion"])
+            takeOff(Identifier(high: 9, low: 2), on: &used)
+            #expect(used.shown == ["4 pears", "6 eggs"])
+        }
     }
 
     @Test("Of two recipes without a title, one is taken off")

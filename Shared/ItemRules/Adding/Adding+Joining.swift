@@ -10,7 +10,10 @@ extension Adding {
         for index in rows {
             let row = table.rows[index]
             guard let existing = wish(covering: draft, in: row) else { continue }
-            addDuplicate(of: existing, in: index, from: draft)
+            // A recipe's line in a template would stay behind, without an amount, when another recipe is taken off.
+            if draft.recipe.isBlank || row.state != .open {
+                addDuplicate(of: existing, in: index, from: draft)
+            }
             return (row.state == .open ? .there : .reopened, place(of: existing.id))
         }
         return nil

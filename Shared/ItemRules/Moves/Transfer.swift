@@ -43,11 +43,20 @@ package struct Transfer: Sendable {
 
     /// What a template asks for, for `Adding`. Two people who use it at once make twins.
     package func lines(ofTemplate wishes: [Wish], today: CivilDate) -> [ItemDraft] {
-        Self.afresh(wishes, today: today, kind: source.kind).map { wish in
+        let rows = ItemRow.all(
+            Self.withoutProgress(wishes, today: today), today: today, kind: source.kind)
+        return rows.flatMap(Self.lines).map { wish in
             var draft = conversion.copy(translated(wish.draft))
             // Not the id that the wish would have after a move.
             draft.origin = EntryID(high: ~wish.id.high, low: id(of: wish.id).low)
             return draft
+        }
+    }
+
+    /// Each recipe keeps its share, so that it can be taken off again.
+    private static func lines(of row: ItemRow) -> [Wish] {
+        guard row.isForRecipe else { return row.summed }
+        return zip(row.parts.joined(), row.wishes).map { part, wish in Wish(id: wish.id, part.draft)
         }
     }
 

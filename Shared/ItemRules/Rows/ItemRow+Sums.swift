@@ -86,7 +86,7 @@ extension ItemRow {
 
     var isRoundedUp: Bool { isForRecipe && exactSums.contains(where: needsRounding) }
 
-    private var isForRecipe: Bool { wishes.contains { !$0.draft.recipe.isBlank } }
+    var isForRecipe: Bool { wishes.contains { !$0.draft.recipe.isBlank } }
 
     private func needsRounding(_ sum: Sum) -> Bool {
         let isWhole = sum.amount.low % Amount.parts == 0 && sum.amount.high % Amount.parts == 0
