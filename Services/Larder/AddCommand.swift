@@ -3,6 +3,7 @@ import ItemRules
 import LarderKit
 import ListCRDT
 import ListCommands
+import ListFiles
 import PlainText
 import ReplicaStore
 
@@ -51,7 +52,8 @@ struct AddCommand: AsyncParsableCommand {
             var items = NewItems(try command.source(writer))
             items.details = try command.details(in: list, writer)
             items.keepsDateWords = command.plan.due != nil
-            return try Language.typing(in: command.language.chosen) {
+            return try Language.typing(in: command.language.chosen ?? command.languageOfPastedText)
+            {
                 try writer.add(items, to: list)
             }
         }
@@ -65,6 +67,13 @@ struct AddCommand: AsyncParsableCommand {
             added.map {
                 Self.words($0.outcome, $0.draft) + (showsDates ? Self.dates(of: $0.draft) : "")
             } + result.leftOut.map { "left out: \($0)" })
+    }
+
+    /// Several lines tell their language, as an imported file does.
+    private var languageOfPastedText: Language? {
+        let pasted = items.filter { $0.contains(where: \.isNewline) }
+        let found = FileReader.language(of: Text("\n" + pasted.joined(separator: "\n")))
+        return found == .english ? nil : found
     }
 
     private func source(_ writer: ReplicaWriter) throws -> NewItems.Source {

@@ -1,5 +1,5 @@
-internal import ItemRules
-internal import PlainText
+package import ItemRules
+package import PlainText
 
 /// A file is read in the built-in languages and one other, which its first words tell.
 extension FileReader {
@@ -27,7 +27,7 @@ extension FileReader {
     }
 
     /// The language with the most `markers`. It needs two, or one in the first line, which may have headings.
-    private static func language(of text: Text) -> Language? {
+    package static func language(of text: Text) -> Language? {
         var sample = Text(bytes: text.bytes.prefix(sampleBytes))
         let words = ListWords.words(sample) + ListWords.words(sample.popLine() ?? "")
         var (best, most): (Language?, Int) = (nil, 1)

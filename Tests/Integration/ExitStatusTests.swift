@@ -64,6 +64,12 @@ extension Integration.OnSharedStack {
                 try await run("add", "Week", "--recipe", "Broth")
                 try await run("rm", "Week", "--recipe", "Broth")
                 #expect(try await !run("show", "Week").contains("leeks"))
+
+                try await run("new", "Crêpes", "--kind", "recipe")
+                try await run(
+                    "add", "Crêpes",
+                    "Ingrédients\nPour 4 personnes\n2 c. à soupe de sucre\n250 g de farine")
+                #expect(try await run("show", "Crêpes", "--servings", "6").contains("3 tbsp sucre"))
             }
         }
 
