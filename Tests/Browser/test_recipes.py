@@ -202,6 +202,22 @@ def test_a_french_recipe_is_scaled_in_the_english_app(device, person):
     expect(ingredients.last).to_contain_text("le jus de 2 citron")
 
 
+def shop_for(person, week, recipe, servings):
+    person.call("POST", f"/lists/{week}/ingredients", {"recipe": recipe, "servings": servings})
+
+
+def test_a_rounded_amount_keeps_its_unit_and_is_not_moved_into_a_recipe(device, person):
+    chili = keep(person, "Chili", "Serves 4\n3 cloves garlic\n1 tbsp oil")
+    week = person.create_list("Week", kind="shopping")
+    person.create_list("Weekend", kind="shopping")
+    shop_for(person, week, chili, 6)
+    page = device.open(f"/list/{week}").page
+    expect(page.get_by_text("5 cloves")).to_be_visible()
+    page.get_by_text("garlic", exact=True).click()
+    press(device, "To another list")
+    expect(page.get_by_role("radio", name="Weekend")).to_be_checked()
+
+
 def test_an_export_as_csv_says_that_it_leaves_the_method_out(device, person):
     cake = keep(person, "Lemon cake", CAKE)
     dialog = device.open(f"/list/{cake}").page.get_by_role("dialog")

@@ -139,7 +139,7 @@ struct TypingTests {
     func steps() {
         let steps: [(Int64, String?, Bool, String)] = [
             (2, nil, true, "3"), (1, nil, false, "0"), (1, "kg", true, "1.5 kg"),
-            (1, "kg", false, "900 g"),
+            (1, "kg", false, "900 g"), (2500, "mg", true, "3 g"),
             (120, "g", true, "150 g"), (1, "l", false, "750 ml"), (1, "cup", true, "2 cups"),
         ]
         for (target, unit, up, wanted) in steps {

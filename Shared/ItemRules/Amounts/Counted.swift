@@ -23,7 +23,7 @@ package struct Counted: Sendable {
     /// one of the spoken.
     package var spoken: (number: Text, unit: String?, scale: Int64) {
         // “2.5 g” is stored in milligrams, but whole grams are not.
-        guard target >= 1_000, target % 10 == 0, let large = unit == "mg" ? "g" : large else {
+        guard target >= 1_000, target % 10 == 0, let large = unit.words == "mg" ? "g" : large else {
             return (Text(number: target), unit, 1)
         }
         return (Self.decimal(hundredths: target / 10), large.string, 1_000)
@@ -53,10 +53,10 @@ package struct Counted: Sendable {
     }
 
     /// Pieces go one by one. Weights go to the next round number: by 50 g up to 200 g, by 100 g up
-    /// to a kilogram, then by 500 g. A litre has quarters, as bottles and cartons do.
+    /// to a kilogram, then by 500 g, and milligrams likewise. A litre has quarters, as bottles and cartons do.
     package func next(up: Bool) -> Int64 {
         let amount = max(0, target)
-        guard let large else { return max(0, amount.plus(up ? 1 : -1)) }
+        guard large != nil || unit.words == "mg" else { return max(0, amount.plus(up ? 1 : -1)) }
         let below = up ? amount : max(0, amount - 1)
         let isVolume = large == "l" || large == "لتر"
         let middle: Int64 = isVolume ? 250 : 100

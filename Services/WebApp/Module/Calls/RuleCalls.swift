@@ -186,7 +186,8 @@ extension JSON {
         let counted = row.counted
         (draft.name, draft.target) = (row.name.string, counted?.target)
         draft.acquired = counted?.acquired ?? 0
-        if row.wishes.count > 1 { draft.unit = counted?.unit }
+        // A fraction that is rounded up has its unit in its name.
+        if row.wishes.count > 1 || counted != nil { draft.unit = counted?.unit }
         self.init(
             draft: draft,
             and: [

@@ -71,7 +71,11 @@ export function Dashboard({ model, section, create: isCreating, find }: Dashboar
         ? <ul className="cards">{here.map((list) => <ListCard key={list.id} model={model} list={list} />)}</ul>
         : <EmptySection section={section} />;
     const searched = isSearching ? lists.filter(({ kind, trashed }) => kind === "recipe" && !trashed) : here;
-    const recipes = searched.length > 0 ? <Recipes model={model} recipes={searched} text={text} /> : <EmptySection section={section} />;
+    // The kind of a list is known only once it has arrived.
+    const noRecipes = lists.some(({ role }) => role === null)
+        ? <Empty icon={icons[section]} title={t("dashboard.arriving")} />
+        : <EmptySection section={section} />;
+    const recipes = searched.length > 0 ? <Recipes model={model} recipes={searched} text={text} /> : noRecipes;
     return (
         <div className="screen dashboard">
             <header className="screen-head">

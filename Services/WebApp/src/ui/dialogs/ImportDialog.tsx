@@ -84,7 +84,7 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
                 {failure}
                 {!recipeText && <FileDrop file={nameOf(source)} onFile={(content) => content && setSource({ content, options: {} })} />}
                 <label className="field">
-                    <span>{t("import.paste")}</span>
+                    <span>{t(recipeText ? "kind.recipe" : "import.paste")}</span>
                     <textarea className="input" rows={nameOf(source) ? 1 : 4} dir={text ? "auto" : undefined} value={text}
                         placeholder={nameOf(source) ? undefined : t("import.example")}
                         onChange={(event) => setSource({ content: event.target.value, options: {} })} />

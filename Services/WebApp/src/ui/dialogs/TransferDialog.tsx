@@ -23,9 +23,15 @@ const running = createStore<"copy" | "move" | null>(null);
 export const takesItems = ({ role, trashed, archived, trouble }: ListSummary): boolean =>
     (role === "owner" || role === "editor") && !trashed && !archived && trouble !== "forbidden";
 
+/** The first list is preselected, and few people mean to change a recipe or a template. */
+const rankOf = ({ template, kind }: ListSummary): number => template ? 2 : Number(kind === "recipe");
+
+const wordsOf = ({ template, kind, itemCount }: ListSummary): string =>
+    template ? t("transfer.template") : kind === "recipe" ? t("kind.recipe") : plural("items", itemCount);
+
 export function TransferDialog({ model, list, items, onDone }: TransferDialogProps) {
     const others = useStore(model.lists).filter((other) => other.id !== list && takesItems(other))
-        .sort((left, right) => Number(left.template) - Number(right.template));
+        .sort((left, right) => rankOf(left) - rankOf(right));
     const [chosen, setChosen] = useState(() => (others.find(({ id }) => id === lastChosen) ?? others[0])?.id);
     const busy = useStore(running);
     // A list that is lost meanwhile is not replaced by one that the person has not chosen.
@@ -48,13 +54,13 @@ export function TransferDialog({ model, list, items, onDone }: TransferDialogPro
             {others.length === 0 ? <p>{t("transfer.none")}</p> : (
                 <fieldset className="options">
                     <legend>{t("transfer.to")}</legend>
-                    {others.map(({ id, name, itemCount, template, others: people }) => (
-                        <label key={id} className="option">
-                            <input type="radio" className="radio" name="list" checked={id === chosen} data-autofocus={id === chosen || undefined}
-                                onChange={() => setChosen(id)} />
+                    {others.map((other) => (
+                        <label key={other.id} className="option">
+                            <input type="radio" className="radio" name="list" checked={other.id === chosen}
+                                data-autofocus={other.id === chosen || undefined} onChange={() => setChosen(other.id)} />
                             <span>
-                                <strong><bdi>{name}</bdi></strong>
-                                <small>{[template ? t("transfer.template") : plural("items", itemCount), ...people.slice(0, 3)].join(" · ")}</small>
+                                <strong><bdi>{other.name}</bdi></strong>
+                                <small>{[wordsOf(other), ...other.others.slice(0, 3)].join(" · ")}</small>
                             </span>
                         </label>
                     ))}
