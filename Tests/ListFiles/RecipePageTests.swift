@@ -63,6 +63,17 @@ struct RecipePageTests {
         #expect(pie.drafts.map(\.category) == ["For the crust"])
     }
 
+    @Test("A page may have plain headings among its ingredients")
+    func plainHeadings() throws {
+        let page = """
+            {"@type": "Recipe", "name": "Pasta", "recipeInstructions": "Cook it.",
+             "recipeIngredient": ["Chicken", "2 chicken breasts", "Soy sauce", "1 leek", "Pasta & Sauce", "500 g rotini"]}
+            """
+        let drafts = try #require(read(Array(page.utf8), "pasta.json").lists.first).drafts
+        #expect(drafts.map(\.name) == ["chicken breasts", "Soy sauce", "leek", "rotini"])
+        #expect(drafts.map(\.category) == ["Chicken", "Chicken", "Chicken", "Pasta & Sauce"])
+    }
+
     @Test("An ingredient's unit may be a code")
     func unitCode() throws {
         let page = """

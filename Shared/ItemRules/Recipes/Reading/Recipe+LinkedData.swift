@@ -37,7 +37,11 @@ extension Recipe {
         var section: String?
         for index in lines.indices {
             let line = RecipeLine(lines[index])
-            if line.headingLevel != nil, !line.isMeasured, index + 1 < lines.count {
+            let next = index + 1 < lines.count ? RecipeLine(lines[index + 1]) : nil
+            if let next, !line.isMeasured,
+                line.headingLevel != nil
+                    || isPlainHeading(line, above: next, at: index, in: section)
+            {
                 section = line.text.string
                 continue
             }
@@ -46,6 +50,18 @@ extension Recipe {
             drafts.append(draft)
         }
         return drafts
+    }
+
+    /// “Chicken”, above “5 chicken breasts”. Only a page that begins so has further ones: “Pasta & Sauce”.
+    private static func isPlainHeading(
+        _ line: RecipeLine, above next: RecipeLine, at index: Int, in section: String?
+    ) -> Bool {
+        guard next.isMeasured, !line.hasNumber, (1...3).contains(line.words.count),
+            line.text != line.text.caseless
+        else { return false }
+        if index == 0 { return line.namesPart || line.words.allSatisfy(next.words.contains) }
+        let isOneGrocery = line.isGrocery && !line.text.contains("&")
+        return !section.isNil && RecipeLine.partNames.has(line.words.last ?? "") && !isOneGrocery
     }
 
     private static func node(in value: JSON) -> JSON? {
