@@ -20,6 +20,14 @@ new PerformanceObserver((list) => {
 }).observe({ type: "layout-shift", buffered: true });
 """
 
+HELD_ESTIMATE = """
+const estimate = navigator.storage.estimate.bind(navigator.storage);
+const told = new Promise((resolve) => { globalThis.tellEstimate = resolve; });
+navigator.storage.estimate = () => told.then(estimate);
+"""
+
+TWO_FRAMES = "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))"
+
 
 @pytest.fixture(scope="session")
 def browser_with_large_text(playwright):
@@ -82,6 +90,28 @@ def test_nothing_jumps_while_a_page_loads(open_device, person, other, options):
         device.wait_saved()
         shifts = [shift for shift in device.page.evaluate("globalThis.shifts") if not shift["hadRecentInput"]]
         assert sum(shift["value"] for shift in shifts) < 0.01, (path, shifts)
+
+
+@pytest.mark.parametrize("options", [DESKTOP, PHONE], ids=["desktop", "phone"])
+def test_late_answers_move_nothing_in_the_settings(stack, open_device, person, options):
+    """The server tells who is an administrator, and the browser how much it stores."""
+    stack.promote(person.username)
+    device = open_device(person, init=SHIFTS + HELD_ESTIMATE, **options)
+    page = device.page
+    held = []
+    page.route("**/v1/admin", lambda route: held.append(route))
+    with page.expect_request("**/v1/admin"):
+        device.open("/settings")
+    expect(page.locator(".settings")).to_be_visible()
+    page.evaluate(TWO_FRAMES)
+    page.evaluate("globalThis.tellEstimate()")
+    for route in held:
+        route.continue_()
+    expect(page.get_by_role("link", name="People")).to_be_visible()
+    expect(page.get_by_role("button", name="Keep my data")).to_be_visible()
+    page.evaluate(TWO_FRAMES)
+    shifts = page.evaluate("globalThis.shifts")
+    assert sum(shift["value"] for shift in shifts) < 0.01, shifts
 
 
 def test_on_paper_there_is_the_list_alone(device, person, other):

@@ -23,10 +23,15 @@ import { useAdministrator } from "./useAdministrator";
 export function SettingsScreen({ model, accounts }: { model: Model; accounts: Accounts }) {
     const sync = useStore(model.sync);
     const provider = useProvider(model);
+    const administrates = useAdministrator(model);
     const { guestOf } = model.account;
     return (
         <div className="screen settings">
-            <header className="screen-head"><h1>{t("settings.title")}</h1></header>
+            <header className="screen-head">
+                <h1>{t("settings.title")}</h1>
+                {/* Beside the heading, so that nothing jumps when the server has answered. */}
+                {administrates && <Link className="button button-plain" to="/people">{t("share.members")}</Link>}
+            </header>
             {!guestOf && <Account model={model} accounts={accounts} provider={provider.linked ? provider.name : null} />}
             <Looks />
             <Section icon="sync" title={t("sync.title")}>
@@ -58,7 +63,6 @@ function Account({ model, accounts, provider }: { model: Model; accounts: Accoun
     const { username } = model.account;
     const others = useStore(accounts.known).length - 1;
     const signedOut = useStore(model.sync).phase === "signed-out";
-    const administrates = useAdministrator(model);
     return (
         <Section icon="person" title={t("settings.account")}>
             <div className="settings-account">
@@ -71,7 +75,6 @@ function Account({ model, accounts, provider }: { model: Model; accounts: Accoun
             <div className="row">
                 {signedOut && <Link className="button button-primary" to="/login">{t("login.submit")}</Link>}
                 <Link className="button button-plain" to="/login">{t(others > 0 ? "account.others" : "account.add")}</Link>
-                {administrates && <Link className="button button-plain" to="/people">{t("share.members")}</Link>}
                 <Button icon="leave" label={t("account.logOut")} onClick={() => showOverlay({ kind: "logout" })} />
             </div>
             {!signedOut && <OwnAccount model={model} accounts={accounts} provider={provider} />}

@@ -7,8 +7,9 @@ export function useAdministrator(model: Model): boolean {
     const [is, set] = useState(false);
     const { phase } = useStore(model.sync);
     const reachable = phase !== "offline" && phase !== "signed-out";
+    const mayAsk = reachable && !model.account.guestOf;
     useEffect(() => {
-        if (reachable) model.ask<{ administrator: boolean }>("GET", "/v1/admin").then(({ administrator }) => set(administrator), () => undefined);
-    }, [model, reachable]);
+        if (mayAsk) model.ask<{ administrator: boolean }>("GET", "/v1/admin").then(({ administrator }) => set(administrator), () => undefined);
+    }, [model, mayAsk]);
     return is;
 }
