@@ -72,9 +72,7 @@ export function Dashboard({ model, section, create: isCreating, find }: Dashboar
         : <EmptySection section={section} />;
     const searched = isSearching ? lists.filter(({ kind, trashed }) => kind === "recipe" && !trashed) : here;
     // The kind of a list is known only once it has arrived.
-    const noRecipes = lists.some(({ role }) => role === null)
-        ? <Empty icon={icons[section]} title={t("dashboard.arriving")} />
-        : <EmptySection section={section} />;
+    const noRecipes = <EmptySection section={section} isArriving={lists.some(({ role }) => role === null)} />;
     const recipes = searched.length > 0 ? <Recipes model={model} recipes={searched} text={text} /> : noRecipes;
     return (
         <div className="screen dashboard">
@@ -120,9 +118,10 @@ function SectionTabs({ lists, section }: { lists: readonly ListSummary[]; sectio
     );
 }
 
-function EmptySection({ section }: { section: Section }) {
+function EmptySection({ section, isArriving = false }: { section: Section; isArriving?: boolean }) {
+    const title = t(isArriving ? "dashboard.arriving" : `dashboard.${section}.empty`);
     return (
-        <Empty icon={icons[section]} title={t(`dashboard.${section}.empty`)} text={t(`dashboard.${section}.teach`)} action={makes(section) && <>
+        <Empty icon={icons[section]} title={title} text={t(`dashboard.${section}.teach`)} action={makes(section) && <>
             <Button kind="primary" icon="plus" label={t(section === "lists" ? "dashboard.first" : creations[section]!)}
                 onClick={() => create(section)} />
             {section !== "templates" && <Button icon="upload" label={t("import.title")} onClick={() => showOverlay({ kind: "import" })} />}
