@@ -272,7 +272,7 @@ struct EditCommand: AsyncParsableCommand {
     }
 
     private static func amount(of row: ItemRow, target: Int64?, unit: String?) throws -> NewAmount {
-        guard row.amounts.count == 1, let now = row.amounts.first, row.counted?.spoken.scale != 1,
+        guard row.amounts.count == 1, let now = row.amounts.first, row.counted?.givenScale != 1,
             (target == nil) != (unit == nil)
         else { return .stored(target: target, unit: unit.map { $0.isEmpty ? nil : $0 }) }
         if let target { return .stored(target: target, unit: .some(now.unit(ofTarget: target))) }

@@ -148,6 +148,14 @@ struct TypingTests {
         }
     }
 
+    @Test("A program's number alone may mean litres, but never grams for milligrams")
+    func numberAlone() {
+        #expect(Counted(2500, "ml").count(taking: 1) == 1000)
+        #expect(Counted(2500, "mg").count(taking: 1) == 1)
+        #expect(Amount(2500, "ml").unit(ofTarget: 3) == "l")
+        #expect(Amount(2500, "mg").unit(ofTarget: 3) == "mg")
+    }
+
     @Test("Singular and plural are one thing; other endings and accents are not")
     func sameness() {
         let same: Text = """
