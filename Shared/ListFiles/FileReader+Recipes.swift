@@ -38,12 +38,16 @@ extension FileReader {
         guard !isChecklist || !text.contains("[x] ") else { return false }
         let read = RecipeText(text, fileName: name)
         guard !isChecklist || read.hasBothHeadings else { return false }
-        guard isSure ? !read.recipe.ingredients.isEmpty : read.isWholeRecipe else { return false }
         // Who has chosen another kind gets a recipe only if its headings say so.
-        guard isSure || options.kind == nil || read.hasHeadings else { return false }
+        let isTaken = read.isWholeRecipe && (options.kind == nil || read.hasHeadings)
+        guard isSure ? !read.recipe.ingredients.isEmpty : isTaken else {
+            if read.mayBeRecipe { notice(isSure ? .ingredientsNotFound : .mayBeRecipe) }
+            return false
+        }
         for line in read.leftOut { notice(.partLeftOut, line) }
         for line in read.doubts { notice(.ingredientInDoubt, line) }
         if let name = read.guessedName { notice(.nameGuessed, name) }
+        if read.mayHideName { notice(.nameNotFound) }
         if let line = read.unclearServings { notice(.servingsInDoubt, line) }
         if let step = read.guessedStep { notice(.methodGuessed, step) }
         try self.read(read.recipe)

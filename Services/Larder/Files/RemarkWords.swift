@@ -65,6 +65,10 @@ extension Remark<FileNotice> {
             "\(place): \(quoted) is read as one item. Check it for a heading, a remark or an amount.\(more)"
         case .ingredientInDoubt: "Check whether \(quoted) is an ingredient, and its amount.\(more)"
         case .nameGuessed: "The recipe's name is taken to be \(quoted)."
+        case .nameNotFound: "The text has no clear name, so check the one that the recipe gets."
+        case .mayBeRecipe: "This may be a recipe. If so, give --kind recipe."
+        case .ingredientsNotFound:
+            "No ingredients were found, so every line is read as one. Put each on a line of its own."
         case .servingsInDoubt: "Check the servings. The text says \(quoted)."
         case .methodGuessed: "The method is taken to begin at \(quoted)."
         case .recipeLeftOut: "The recipe \(quoted) is damaged or too long, and is left out.\(more)"

@@ -14,6 +14,11 @@ package final class Catalogue: @unchecked Sendable {  // guard: only `init` chan
         package let isCommon: Bool
         package let language: Language
 
+        /// The aisles of food and drink come first.
+        var isEdible: Bool {
+            !Catalogue.aisles.prefix(aisle + 1).contains { $0.0 == "health-beauty" }
+        }
+
         /// - Parameter marks: as in `goods.json`.
         init(_ key: Text, _ name: Text, marks: Text, aisle: Int, _ language: Language) {
             (self.key, self.name, self.aisle, self.language) = (key, name, aisle, language)

@@ -17,6 +17,8 @@ enum Preparation {
         remark.words.prefix(2).contains { isOne($0, of: name) }
     }
 
+    static func isFiller(_ word: Text) -> Bool { fillers.has(word) }
+
     static func isStep(_ word: Text) -> Bool { has(steps, word) || has(mincing, word) }
 
     /// Portuguese participles are listed in the masculine singular, Arabic ones also without “و”.

@@ -94,6 +94,9 @@ export type Notice = Remark<
     | "item_in_doubt" // row, value, count: it may be a heading, a remark, or several items
     | "ingredient_in_doubt" // value, count; one notice for each of the first eight lines
     | "name_guessed" // value
+    | "name_not_found"
+    | "may_be_recipe"
+    | "ingredients_not_found"
     | "servings_in_doubt" // value: the line that may have them
     | "method_guessed" // value: its first line
     | "recipe_left_out" // value; one notice for each recipe

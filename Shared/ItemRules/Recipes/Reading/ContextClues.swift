@@ -89,6 +89,10 @@ private struct History {
         let facts: [(IngredientClue, Bool)] = [
             (.repeatsIngredient, isRepeated && !entry.isUnderIngredients && !isUnderPartName),
             (.underStep, isUnderStep),
+            (
+                .underPartName,
+                isUnderPartName && !line.hasNumber && !line.isInstruction && entry.part != .method
+            ),
             (.bulletUnderIngredients, entry.isUnderIngredients && line.isMarked && !isBelowProse),
             (.belowProse, isBelowProse && entry.isUnderIngredients),
         ]

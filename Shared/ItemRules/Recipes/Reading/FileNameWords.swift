@@ -21,6 +21,10 @@ struct FileNameWords {
         !words.isEmpty && 2 * count(in: line) >= words.count
     }
 
+    func isAllOf(_ line: RecipeLine) -> Bool {
+        !words.isEmpty && count(in: line) >= max(words.count, line.wordCount)
+    }
+
     func sharesWord(with line: RecipeLine) -> Bool { count(in: line) > 0 }
 
     /// A name such as “peasoup” has lost its spaces.

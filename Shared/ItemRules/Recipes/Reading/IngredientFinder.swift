@@ -7,6 +7,8 @@ enum IngredientClue {
     /// What the other lines say. See `ContextClues`.
     case repeatsIngredient, underStep, belowProse, endsList, opensList, aloneInParagraph
     case bulletUnderIngredients
+    /// It has no amount, and stands in a group such as “To serve”.
+    case underPartName
     /// Where it stands. See `RecipeOutline.Part`.
     case inIntroduction, underIngredients, inGroup, besideIngredients, aboveMethod, underMethod,
         inRemarks
@@ -47,6 +49,7 @@ enum IngredientClue {
         case .aloneInParagraph: -15
         case .belowProse: -2
         case .bulletUnderIngredients: 7
+        case .underPartName: 10
         case .inIntroduction: -22
         case .underIngredients: 4
         case .inGroup: -2

@@ -25,7 +25,8 @@ struct LineCheck {
                     aboveLastStep.formUnion(belowLastStep)
                     belowLastStep = []
                 }
-                return check.mayBeIngredient(entry) ? entry.line.text : nil
+                return check.mayBeIngredient(at: place) || check.mayEndIngredients(at: place)
+                    ? entry.line.text : nil
             }
             belowLastStep.append(entry.line.words.phrase)
             let isRepeated = aboveLastStep.contains(entry.line.words.phrase)
@@ -62,14 +63,31 @@ struct LineCheck {
         let endsInPart = RecipeLine.partNames.hasEnding(of: line.words.last ?? "")
         if line.words.count == 1, endsInPart { return true }
         let isFirst = line.startsParagraph || place > 0 && entries[place - 1].role != .ingredient
+        // “Onion Paste”, in a copied page that has lost its gaps
+        let isTitle = !line.isMarked && line.isCapitalised
+        if isAboveAmount, isTitle, endsInPart || GroupHeading.soldParts.has(line.words.last ?? "") {
+            return true
+        }
         return isAboveAmount && isFirst && (!line.isMarked || endsInPart) && !line.isVague
     }
 
-    private func mayBeIngredient(_ entry: Entry) -> Bool {
+    /// A food that stands right below the last ingredient, whatever it was taken for.
+    private func mayEndIngredients(at place: Int) -> Bool {
+        let entry = entries[place]
+        guard place > 0, entries[place - 1].role == .ingredient, !entry.line.startsParagraph,
+            entry.role == .text || entry.role == .otherHeading, entry.line.wordCount <= 4
+        else { return false }
+        return !entry.line.isNumbered && !entry.line.namesPart && hasNewFood(entry.line)
+    }
+
+    private func mayBeIngredient(at place: Int) -> Bool {
+        let entry = entries[place]
         let line = entry.line
         switch entry.role {
         case .note: return line.mentionsGrocery
-        case .otherHeading: return line.isMarked && !line.endsInColon && hasNewFood(line)
+        case .otherHeading:
+            return line.isMarked
+                ? !line.endsInColon && hasNewFood(line) : isGuessedHeading(at: place)
         case .text: break
         default: return false
         }
@@ -91,6 +109,15 @@ struct LineCheck {
         let isOrder = RecipeLine.isVerb(line.words.first ?? "")
         if isAmongIngredients, !isOrder, line.measuresFood { return true }
         return line.isMeasured && !line.endsWithVerb && !line.isSentence
+    }
+
+    /// One that looks like the ingredient below it, and is not known by its words.
+    private func isGuessedHeading(at place: Int) -> Bool {
+        let line = entries[place].line
+        let next = entries.dropFirst(place + 1).first
+        let isLikeNext = next?.role == .ingredient && next?.line.isMarked == false
+        let isKnown = line.namesPart || line.saysRecipe || line.isEmphasised
+        return line.headingLevel == nil && isLikeNext && !isKnown
     }
 
     /// Whether it names a food that no ingredient names.

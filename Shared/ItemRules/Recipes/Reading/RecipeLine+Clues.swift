@@ -53,6 +53,13 @@ extension RecipeLine {
         foods.has(word) || Catalogue.first { $0.find(word) } != nil
     }
 
+    /// The catalogue also has what nobody eats.
+    var mentionsSomethingEdible: Bool {
+        ([text] + words.prefix(Self.groceryWordsMax)).contains { name in
+            Self.foods.has(name) || Catalogue.first { $0.find(name) }?.isEdible == true
+        }
+    }
+
     var mentionsEquipment: Bool { words.contains(where: Self.equipment.has) }
 
     /// “10 inch cast iron skillet”, but not “rice paper” or “200 g rack of lamb”.
@@ -110,7 +117,9 @@ extension RecipeLine {
         let opensWithIngredient =
             hasNumber && isShortAtFirst && opening.contains(where: Self.isFood)
         let telling = opensWithIngredient ? opening : mainWords
-        let isOfCooking = main.contains("°") || telling.contains(where: Self.isOfCooking)
+        // The Spanish “pan” is bread.
+        let isOfCooking =
+            main.contains("°") || telling.contains(where: Self.isOfCooking) && !isGrocery
         let isPlain =
             !hasVerb && !isOfCooking && !isAside && !beginsWithVerb && !main.contains(": ")
         let facts: [(IngredientClue, Bool)] = [
@@ -126,7 +135,7 @@ extension RecipeLine {
             (.noWords, mainWords.isEmpty),
             (.overFourWords, mainWords.count > 4),
             (.overEightWords, mainWords.count > 8),
-            (.fullStop, main.hasSuffix(".") || main.hasSuffix("!")),
+            (.fullStop, main.hasSuffix(".") && !main.hasSuffix("q.b.") || main.hasSuffix("!")),
             (.label, !hasNumber && main.contains(": ") && !isLabelledThing),
             (.colon, endsInColon),
             (.leadingVerb, beginsWithVerb),

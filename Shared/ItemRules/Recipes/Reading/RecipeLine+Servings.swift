@@ -53,6 +53,12 @@ extension RecipeLine {
     /// “For 4 glasses (1 l)”, whose brackets look like an ingredient's amount.
     var isYieldAlone: Bool { beginsWithFiller && yield != nil }
 
+    /// “Makes 8" pie”, but not “Serving of rice”.
+    var saysYield: Bool {
+        !isMarked && Self.servingWords.has(words.first ?? "")
+            && TypedNumber(text.cut(at: " ")?.tail ?? "") != nil
+    }
+
     /// “For one tray”
     var beginsWithFiller: Bool {
         let first = words.first ?? ""

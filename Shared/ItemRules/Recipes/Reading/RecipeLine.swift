@@ -34,7 +34,8 @@ final class RecipeLine {
 
     init(_ source: Text) {
         let bare = Self.withoutStruckWords(source.trimmed.before("\\") ?? source.trimmed)
-        let written = bare.hasPrefix("#") ? Self.withoutEmojiCodes(bare) : bare
+        let written =
+            bare.hasPrefix("#") || bare.hasSuffix(":") ? Self.withoutEmojiCodes(bare) : bare
         let line = MarkedLine(written)
         let inline = InlineMarkdown(line.text)
         let heading = line.isHeading ? inline.text.before(":") : nil
@@ -66,7 +67,7 @@ final class RecipeLine {
     private static func withoutEmojiCodes(_ heading: Text) -> Text {
         heading.words.map { word in
             let parts = word.split(":")
-            return parts.count > 2 && word.hasSuffix(":") ? parts[0] : word
+            return parts.count > 2 && word.hasSuffix(":") && !parts[1].isEmpty ? parts[0] : word
         }.phrase
     }
 
@@ -84,8 +85,10 @@ final class RecipeLine {
         return Amount(field: first).map { $0.unit.isEmpty || Amount.isUnit($0.unit) } == true
     }
 
+    var isCapitalised: Bool { !text.hasArabicLetters && text.first != text.caseless.first }
+
     var isInCapitals: Bool {
-        text != text.caseless && !text.contains { "a"..."z" ~= $0 }
+        text.contains { "A"..."Z" ~= $0 } && !text.contains { "a"..."z" ~= $0 }
     }
 
     /// Also if its unit is unknown, as in “1/2 part garlic”.
@@ -161,7 +164,7 @@ final class RecipeLine {
     }
 
     var beginsMethod: Bool {
-        let isWhole = mayBeHeading && Self.methodWords.hasSimilar(to: words.phrase)
+        let isWhole = (mayBeHeading || isNumbered) && Self.methodWords.hasSimilar(to: words.phrase)
         let isStepNumber = words.count == 1 && text.words.count == 2 && !text.contains(":")
         if isWhole, Recipe.firstNumber(in: text) == nil || isStepNumber { return true }
         if !isAside, endsWithMethodWord { return true }
@@ -171,7 +174,13 @@ final class RecipeLine {
         guard headingLevel == nil else { return !beginsWithVerb }
         // Short words such as “prep” also begin other lines.
         let standsOut = startsParagraph && !Self.isFood(words.last ?? "")
-        return isPlainHeading && (standsOut || words[0].count > 9)
+        // “How to make pancakes”
+        let hasSeveralWords =
+            (2...3).contains {
+                words.count > $0 && Self.methodWords.has(Array(words.prefix($0)).phrase)
+            }
+            || words.count == 3 && Self.methodWords.has(words.phrase)
+        return isPlainHeading && (standsOut || words[0].count > 9 || hasSeveralWords)
     }
 
     /// “## Rezept”, which heads the method if the ingredients stand above it.
@@ -186,7 +195,7 @@ final class RecipeLine {
     }
 
     private var isPlainHeading: Bool {
-        !isMarked && words.count <= 5 && !isSentence && !beginsWithVerb && !text.contains(":")
+        !isMarked && wordCount <= 6 && !isSentence && !beginsWithVerb && !text.contains(":")
             && Recipe.firstNumber(in: text) == nil
     }
 

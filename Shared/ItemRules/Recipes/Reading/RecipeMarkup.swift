@@ -32,6 +32,12 @@ enum RecipeMarkup {
         return joined
     }
 
+    /// An answer to an e-mail has “>” before every line.
+    static func unquoted(_ lines: [Text]) -> [Text] {
+        guard lines.allSatisfy({ $0.hasPrefix(">") || $0.trimmed.isEmpty }) else { return lines }
+        return lines.map { $0.after(any: ["> ", ">"]) ?? $0 }
+    }
+
     static func isRule(_ line: Text) -> Bool {
         line.count >= 3 && !line.contains { !["|", "-", "=", ":", " ", "*", "_"].contains($0) }
     }
@@ -64,6 +70,11 @@ enum RecipeMarkup {
         }
         if let title = titleOfBlock(rest) { return title + ":" }
         if let item = rest.after(any: ["- ", "* "]), item.hasPrefix("##") { return item }
+        if let step = rest.after(any: ["- ", "* "]), MarkedLine.isNumbered(step),
+            RecipeLine(step).beginsWithVerb
+        {
+            return spaces + step
+        }
         if let heading = heading(rest) { return heading }
         if let item = afterPicture(rest) { return spaces + item }
         var text = rest
@@ -115,8 +126,10 @@ enum RecipeMarkup {
         {
             return title + ":"
         }
-        // AsciiDoc
-        if let title = line.after("= "), !title.hasSuffix("=") { return "# " + title }
+        // AsciiDoc and TWiki
+        if let title = line.after(any: ["= ", "---+ "]), !title.hasSuffix("=") {
+            return "# " + title
+        }
         var text = line
         let signs = text.pop(while: ornaments.contains)
         if signs.first == "#", !signs.contains(where: { $0 != "#" }) {
@@ -124,7 +137,7 @@ enum RecipeMarkup {
                 return signs + " " + closed.trimmed
             }
             let isTags = text.contains(" #")
-            let isTitle = text.first?.isLetter == true || text.first == "*"
+            let isTitle = text.first?.isLetter == true || text.first == "*" || text.first == "\""
             return isTitle && !isTags && !text.contains("://") ? signs + " " + text : nil
         }
         let title = text.trimming { $0.isSpace || ornaments.contains($0) }

@@ -30,7 +30,14 @@ struct RecipeName {
             self.init(index: repeating, isGuessed: byLayout != nil)
             return
         }
-        guard let byLayout else { return nil }
+        guard let byLayout else {
+            // “Frosting” or “Baguettes”, as the first line of a file of that name
+            guard !isNamed, let first = Self.opening(of: lines).first, file.isAllOf(first),
+                !first.isMarked
+            else { return nil }
+            self.init(index: 0, isGuessed: false)
+            return
+        }
         let line = lines[byLayout.index]
         let isPlain = line.headingLevel ?? .max == .max && !line.isBold
         let isRemark = line.text.hasSuffix("!") || line.text.hasSuffix("?")
@@ -39,6 +46,12 @@ struct RecipeName {
             line.headingLevel != 1 && line.words.count == 1 && line.text == line.text.caseless
         let isDoubted = mayHeadPart || isPlain && (byLayout.isGuessed || isRemark)
         let isUnlikely = isDoubted && !line.mentionsGrocery
+        let next = lines.dropFirst(byLayout.index + 1).first
+        // “flour”, above “eggs”
+        let opensList =
+            isPlain && line.isGrocery
+            && next.map { $0.isGrocery && !$0.isMarked && !$0.hasNumber } == true
+        if opensList { return nil }
         if isUnlikely, file.namesDish(of: lines) { return nil }
         // “Roux”, in the file “gumbo”
         let isContradicted = !isNamed && file.namesDish(of: lines) && !file.sharesWord(with: line)
@@ -123,6 +136,10 @@ struct RecipeName {
         let followsProse = opening[..<first].contains { $0.isSentence }
         let isProse = line.endsInColon || line.beginsWithVerb || line.text.hasSuffix("!")
         guard !line.isMarked, isHeading || !(followsProse && isProse) else { return nil }
+        // The end of a remark that has several lines
+        guard first < 2 || line.startsParagraph || line.text != line.text.caseless else {
+            return nil
+        }
         let standsApart =
             next.startsParagraph || next.isMarked || next.headingLevel != nil
             || next.servings != nil || next.isSentence || next.isAside
@@ -161,7 +178,7 @@ extension RecipeLine {
 
     fileprivate func mayRepeatFileName(isFirst: Bool) -> Bool {
         let standsOut = isFirst || startsParagraph || headingLevel != nil
-        let isShort = wordCount <= (isSentence ? 5 : 8)
+        let isShort = wordCount <= (isFirst && !text.hasSuffix(".") ? 12 : isSentence ? 5 : 8)
         return standsOut && isShort && !isMarked && mayBeName && !isHeadingOfPart && !isGrocery
     }
 
@@ -183,7 +200,7 @@ extension RecipeLine {
     }
 
     private var isDateOrTime: Bool {
-        guard headingLevel == nil, Recipe.firstNumber(in: text) != nil else { return false }
+        guard headingLevel == nil, Recipe.firstNumber(in: mainText) != nil else { return false }
         let hasMonth = words.contains { CalendarWords.month($0) != nil }
         return hasMonth || words.count <= 3 && words.contains(where: Self.isOfCooking)
     }

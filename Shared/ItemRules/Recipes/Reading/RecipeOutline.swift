@@ -98,7 +98,10 @@ struct RecipeOutline {
             return isIngredient ? .text : .otherHeading
         }
         if isNote(line) { return .note }
-        return headsGroup(line, above: following) ? .otherHeading : .text
+        let heading = GroupHeading(
+            line, above: following, isBelowHeading: entries.last?.role != .text,
+            nameWords: nameWords)
+        return heading?.isLikely(in: part) == true ? .otherHeading : .text
     }
 
     private func isNote(_ line: RecipeLine) -> Bool {
@@ -106,58 +109,12 @@ struct RecipeOutline {
         guard let above = recent.last(where: { $0.role != .note }), above.role == .text,
             above.line.isMeasured, line.indentation > above.line.indentation, !line.startsParagraph
         else { return false }
+        // A copied page has a space where a step had its number.
+        if line.indentation == above.line.indentation + 1, line.isSentence { return false }
         // “or 200 g frozen”, “and crushed”
         let goesOn = Conjunctions.has(line.words.first ?? "")
         return !line.hasNumber && !line.isNumbered
             && (line.wordCount > 5 || line.beginsWithVerb || goesOn)
-    }
-
-    /// A heading that has no Markdown for it.
-    private func headsGroup(_ line: RecipeLine, above following: [RecipeLine]) -> Bool {
-        guard let next = following.first, next.headingLevel == nil,
-            !line.hasNumber || line.isYieldAlone,
-            !line.isAside, part != .remarks
-        else {
-            return false
-        }
-        // A frosting may follow the method of its cake.
-        guard part != .method else {
-            let headsAmounts = following.prefix(3).count { $0.isMeasuredGrocery } > 1
-            return headsAmounts && !line.isMarked && !line.isSentence && line.mayNameGroup
-                && !line.isGrocery
-        }
-        let isShort = line.wordCount <= 4 && !line.beginsWithVerb && !line.text.contains(": ")
-        let hasChildren = next.indentation > line.indentation && !next.isSentence
-        if line.isMarked {
-            if isShort, line.isYieldAlone { return true }
-            let isInCapitals =
-                line.isInCapitals && !next.isInCapitals && next.hasNumber
-                && (!line.isGrocery || line.namesPart)
-            let isEmphasised = line.isBold && !next.isBold || isInCapitals
-            let children = following.prefix(while: { $0.indentation > line.indentation })
-            let headsSeveral =
-                children.count > 1 && children.contains { $0.hasNumber && !$0.isSentence }
-            let headsAmounts = hasChildren && next.hasNumber && !line.isGrocery
-            if headsSeveral || hasChildren && (line.saysPurpose || line.namesPart) {
-                return line.wordCount <= 6 && !line.beginsWithVerb
-            }
-            return isShort && (line.endsInColon || isEmphasised || headsAmounts)
-        }
-        let mayNamePart = line.wordCount <= 3 && line.hasPartName && !line.isGrocery
-        if mayNamePart, line.startsParagraph, next.isMeasured { return true }
-        if line.namesPart, next.hasNumber || next.isMarked || line.startsParagraph { return true }
-        // “Whipping cream”, above “2 cups whipping cream”
-        let isAboveAmounts = line.startsParagraph && !next.startsParagraph && next.isMeasured
-        if isShort, isAboveAmounts, next.words.phrase.hasSuffix(line.words.phrase) { return true }
-        // “Cupcakes”, in a recipe for lemon cupcakes
-        let repeatsName = nameWords.contains(line.words.last ?? "")
-        let isCapitalised = line.text != line.text.caseless
-        if line.wordCount <= 2, isAboveAmounts, repeatsName, isCapitalised, !line.isGrocery {
-            return true
-        }
-        let standsOut = line.isInCapitals && !next.isInCapitals || line.isInItalics
-        let isAboveBullets = next.isMarked && !next.isNumbered
-        return isShort && !line.isSentence && (isAboveBullets || standsOut && next.hasNumber)
     }
 
     private mutating func enter(_ line: RecipeLine, as role: Role) {
@@ -213,7 +170,7 @@ struct RecipeOutline {
             let line = entries[place].line
             let hasLetters = line.text.contains { $0.isLetter }
             if margin > 0, hasLetters, !Recipe.isLink(line.text), !line.isLabelledRemark,
-                !line.isEquipment
+                !line.isEquipment, !line.saysYield
             {
                 entries[place].role = .ingredient
             }

@@ -76,6 +76,7 @@ struct RecipeServings {
         guard let value = field.cut(at: ": ")?.tail else { return false }
         let line = RecipeLine(FrontMatter.text(of: value))
         return line.beginsWithCount && line.words.count <= 2 && line.mentionsGrocery
+            || line.isYieldAlone
     }
 
     private func first(of places: [Int], where matches: (RecipeLine) -> Bool) -> Int? {

@@ -3,7 +3,6 @@ internal import PlainText
 /// Splits the text of a recipe into lines: those of its front matter, the rows of its tables, and the rest.
 struct RecipeSource {
     static let nameLabels = WordList(folding: "recipes.nameLabels")
-    private static let wrappedBytesMin = 55
     /// A line is read again with each continuation, so their number is limited.
     private static let continuationsMax = 12
     /// Of pictures, HTML and templates.
@@ -23,6 +22,7 @@ struct RecipeSource {
     private var beginsWithButton = false
     private var isAfterGap = true
     private var indentation = 0
+    private let wrapping: LineWrapping
     /// Whether the last line that was continued had its amount below it: “rice”, and then “250 g”.
     private var hasAmountsBelowNames = false
     private var isUnderIngredients = false
@@ -30,13 +30,14 @@ struct RecipeSource {
     init(_ text: Text) {
         let joined = RecipeMarkup.withRowsJoined(RecipeMarkup.withCommentsJoined(text))
         let plain = joined.replacing("\u{FEFF}", with: "").decodingEntities
-        let file = plain.lines.drop { $0.trimmed.isEmpty }
+        let file = RecipeMarkup.unquoted(plain.lines).drop { $0.trimmed.isEmpty }
         let frontMatter = FrontMatter(in: Array(file))
         leftOut = frontMatter.leftOut
         description = frontMatter.description
         let source = CopiedPage.withoutSteppers(frontMatter.lines).flatMap(
             RecipeMarkup.splitAtBullets
         ).map(RecipeMarkup.asMarkdown)
+        wrapping = LineWrapping(of: source)
         var table = RecipeTable()
         var joinedIndex: Int?
         var continuations = 0
@@ -121,7 +122,7 @@ struct RecipeSource {
         return Folding.words(name).prefix(3).contains { $0.hasPrefix(word) }
     }
 
-    /// Whether the line is the indented rest of a long bullet, closes its bracket, or is its amount.
+    /// Whether the line is the rest of a long one, closes its bracket, or is its amount.
     private func continuesLastLine(_ line: Text) -> Bool {
         guard !isAfterGap, let last = lines.last, !line.isEmpty, MarkedLine(line).mark == .none,
             !line.hasPrefix("![")
@@ -133,16 +134,14 @@ struct RecipeSource {
             if hasAmountsBelowNames, RecipeLine.isAmount(line) { return true }
             if Recipe.measure(line) != nil { return last.mentionsGrocery }
         }
-        let isNextIngredient = last.isMeasured && RecipeLine(line).isMeasuredGrocery
-        return last.isMarked && indentation > last.indentation
-            && last.whole.count > Self.wrappedBytesMin && !isNextIngredient
+        return wrapping.joins(line, indentedBy: indentation, to: last)
     }
 
     private mutating func extendLastLine(by line: Text) {
         let last = lines.removeLast()
         indentation = last.indentation
         isAfterGap = last.startsParagraph
-        add(last.whole + " " + line)
+        add(last.whole + (line.hasPrefix(",") ? "" : " ") + line)
     }
 
     private static func isDrawing(_ line: Text) -> Bool {

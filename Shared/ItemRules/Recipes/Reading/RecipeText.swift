@@ -31,6 +31,13 @@ package struct RecipeText {
     package var hasHeadings: Bool { outline.hasIngredientsHeading || outline.hasMethodHeading }
     package var hasBothHeadings: Bool { outline.hasIngredientsHeading && outline.hasMethodHeading }
 
+    /// Whether it has no name, though there is text above its ingredients that may be one.
+    package var mayHideName: Bool {
+        let above = entries.prefix { $0.role != .ingredient && $0.role != .ingredientsHeading }
+        return recipe.name == nil
+            && above.contains { ($0.role == .text || $0.line.wordCount > 4) && $0.line.mayBeName }
+    }
+
     package init(_ text: Text, fileName: Text = "") {
         let source = RecipeSource(text)
         let name = RecipeName(
@@ -174,8 +181,20 @@ package struct RecipeText {
 
     // MARK: Whether it is a recipe
 
+    /// Whether it has enough of a recipe to ask the person, even if that is too little to be sure.
+    package var mayBeRecipe: Bool {
+        guard !isWithoutFood else { return false }
+        let hasMethod =
+            outline.hasMethodHeading && (mentionsCooking || outline.hasIngredientsHeading)
+        let hasSecondPart = recipe.servings != nil || steps.count(where: MarkedLine.isNumbered) > 1
+        let hasTemperature =
+            textLines.contains { $0.text.contains("°") }
+            && textLines.count { $0.words.contains(where: RecipeLine.isOfCooking) } > 1
+        return hasMethod || hasSecondPart && mostlyGroceries || hasTemperature || hasStepBelowFood
+    }
+
     private mutating func judge() {
-        guard !isShoppingList else {
+        guard !isShoppingList, !isWithoutFood else {
             looksLikeRecipe = false
             return
         }
@@ -210,6 +229,18 @@ package struct RecipeText {
         return isOneRun && areShort && spooned < 2 && others.count <= 3 && !mentionsCooking
     }
 
+    /// A packing list may have amounts, a number of people and steps too.
+    private var isWithoutFood: Bool {
+        guard !outline.hasIngredientsHeading, !mentionsCooking else { return false }
+        let listed = entries.filter { $0.role == .ingredient }.map { $0.line }
+        let edibleCount = listed.count { line in
+            let unit = line.ingredient.storedUnit
+            return unit.isKitchenMeasure || line.isMeasured && !unit.isBoughtWhole
+                || line.mentionsSomethingEdible
+        }
+        return 3 * edibleCount < listed.count
+    }
+
     private var textLines: [RecipeLine] { entries.filter { $0.role == .text }.map { $0.line } }
     private var instructionCount: Int { textLines.count { $0.beginsWithVerb || $0.endsWithVerb } }
     private var mentionsCooking: Bool {
@@ -225,13 +256,28 @@ package struct RecipeText {
 
     /// Whether groceries are followed by something that only a cook does.
     private var cooksGroceries: Bool {
-        let listed = entries.filter { $0.role == .ingredient }
-        let groceries = listed.count { $0.line.mentionsGrocery }
         let below = entries.drop { $0.role != .ingredient }.filter { $0.role == .text }
         let hasInstruction = below.contains { entry in
             entry.line.words.prefix(2).contains(where: RecipeLine.isVerb) && !entry.line.isGrocery
         }
-        return groceries > 1 && 2 * groceries > listed.count && (hasInstruction || mentionsCooking)
+        return mostlyGroceries && (hasInstruction || mentionsCooking)
+    }
+
+    private var mostlyGroceries: Bool {
+        let listed = entries.filter { $0.role == .ingredient }
+        let groceries = listed.count { $0.line.mentionsGrocery }
+        return groceries > 1 && 2 * groceries > listed.count
+    }
+
+    private var hasStepBelowFood: Bool {
+        let fromFood = entries.map { $0.line }.drop { !$0.mentionsGrocery || $0.isInstruction }
+        let foods = fromFood.count { $0.words.prefix(8).contains(where: RecipeLine.isFood) }
+        let hasStep = fromFood.dropFirst().contains { line in
+            let hasVerb =
+                line.words.prefix(3).contains(where: RecipeLine.isVerb) || line.endsWithVerb
+            return hasVerb && line.wordCount > 1 && !line.isGrocery
+        }
+        return foods > 1 && 3 * foods >= entries.count && hasStep
     }
 
     private var isClearWithoutAmounts: Bool {
