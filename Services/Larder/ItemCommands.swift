@@ -49,7 +49,7 @@ struct ItemOptions: ParsableArguments {
             throw DeviceError(.usage, "usage", "This option goes in place of items.")
         }
         let copy = try await options.open(pulling: .named([list]))
-        let (list, rows) = try await copy.edit(list, to: .destroy) { writer, list in
+        let (list, (rows, result)) = try await copy.edit(list, to: .destroy) { writer, list in
             let all = try writer.rows(of: list)
             let found = all.flatMap { row in row.wishes.filter { isMeant($0.draft, row.listKind) } }
             let meant = Set(try narrow(found, writer.user).map(\.id))
@@ -57,11 +57,15 @@ struct ItemOptions: ParsableArguments {
                 ItemRow(seen: row.wishes.filter { meant.contains($0.id) })
             }
             if rows.isEmpty, let refusal { throw DeviceError.refused("unknown_item", refusal) }
-            try writer.run(command(rows.map(ShownRow.init)), on: list)
-            return rows
+            return (rows, try writer.run(command(rows.map(ShownRow.init)), on: list))
         }
-        try await copy.finish(
-            list, items: rows.map(\.id), ["\(word) \(counted(rows.count, "item"))"])
+        var lines = ["\(word) \(counted(rows.count, "item"))"]
+        if result.keptRaises > 0 {
+            lines.append(
+                "What was added to the amount of \(counted(result.keptRaises, "item")) stays on the list."
+            )
+        }
+        try await copy.finish(list, items: rows.map(\.id), lines)
     }
 }
 
@@ -109,7 +113,7 @@ struct RemoveCommand: AsyncParsableCommand {
     func run() async throws {
         if let recipe {
             return try await items.run(
-                "removed", ListCommand.remove, orRefuse: "Nothing is open for “\(recipe)”.",
+                "removed", ListCommand.takeOffRecipe, orRefuse: "Nothing is open for “\(recipe)”.",
                 narrowing: { try Self.wishes(among: $0, ofRecipe: recipe, for: $1) }
             ) { item, _ in !item.checked }
         }

@@ -101,6 +101,9 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let recipe = Field(rawValue: 87)
     /// The text of that recipe's id. It tells two recipes of one name apart.
     package static let recipeID = Field(rawValue: 108)
+    /// What that recipe asked for, as a number of `Amount.parts` and a unit: “12000 g” for 2 g. It is
+    /// written with the first change of the item's amount.
+    package static let recipeAmount = Field(rawValue: 110)
     /// Set with a category that nobody has chosen. It holds until `category` is written again.
     package static let guessedCategory = Field(rawValue: 88)
     /// The guess after a rename, or empty for none. It is shown while `guessedCategory` holds, so it
@@ -259,7 +262,8 @@ extension Field {
             || Field.tickedTarget ... .link ~= self
             || Field.guessedCategory ... .calendarProperties ~= self
             || Field.section ... .converted ~= self || self == .progress || self == .scheduleMark
-            || self == .concurrentTicks || self == .recipeID || isOfSentTask
+            || self == .concurrentTicks || self == .recipeID || self == .recipeAmount
+            || isOfSentTask
     }
 
     package var isOfSentTask: Bool { Field.calendarState.rawValue...106 ~= rawValue }

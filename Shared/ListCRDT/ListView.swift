@@ -45,7 +45,7 @@ package struct ItemView: Hashable, Sendable {
     package let assignee: UserID?
     package let dates: ItemDates
     package let scheduleMark: ScheduleMark
-    package let recipe: String?
+    package let recipe, recipeAmount: String?
     package let recipeID: Identifier?
     package let isCategoryGuessed, isPasted: Bool
     package let language, section, aisle, calendarProperties: String?
@@ -178,6 +178,7 @@ extension ItemView {
         }
         (unit, scale) = (fields[.unit]?.text, fields[.scale]?.integer ?? 1)
         assignee = fields[.assignee]?.user
+        recipeAmount = fields[.recipeAmount]?.text
         recipeID = fields[.recipeID]?.text.flatMap { Identifier(hex: $0) }
         (recipe, isPasted) = (fields[.recipe]?.text, fields[.pasted] ?? .null != .null)
         language = fields[.language]?.text

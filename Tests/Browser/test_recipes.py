@@ -76,6 +76,22 @@ def test_several_recipes_are_found_and_shopped_for_with_one_undo(open_device, pe
     equals(lambda: rows(person, week, "text"), [("tea",)], "one undo takes all off")
 
 
+def test_a_raise_stays_when_its_recipe_is_taken_off_and_undo_brings_all_back(device, person):
+    cake = keep(person, "Lemon cake", CAKE)
+    week = person.create_list("Week", kind="shopping")
+    person.call("POST", f"/lists/{week}/ingredients", {"recipe": cake})
+    device.open_list(week)
+    with device.editor("eggs") as sheet:
+        sheet.get_by_label("Amount", exact=True).fill("12")
+        sheet.get_by_label("Amount", exact=True).press("Enter")
+    with device.editor("eggs") as sheet:
+        sheet.get_by_role("button", name="Take off all for Lemon cake").click()
+    equals(lambda: rows(person, week, "text", "recipes"), [("3 eggs", [])], "the raise stays")
+    device.page.keyboard.press("Control+z")
+    wanted = [(text, ["Lemon cake"]) for text in ("1 lemon", "12 eggs", "220 g butter")]
+    equals(lambda: sorted(rows(person, week, "text", "recipes")), wanted, "the recipe is back")
+
+
 def test_a_household_shares_once_also_offline_and_one_tap_keeps_a_list_private(
     device, person, other
 ):

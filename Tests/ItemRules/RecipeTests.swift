@@ -12,28 +12,28 @@ struct RecipeTests {
         ("milk", "ml", 750), ("butter", "g", 250),
     ]
 
-    private func phone(_ number: UInt64 = 1, _ kind: String = "shopping") -> Phone {
+    func phone(_ number: UInt64 = 1, _ kind: String = "shopping") -> Phone {
         var phone = Phone(number)
         phone.run(.changeSettings([.text(.kind, kind)]))
         return phone
     }
 
-    private func recipe(_ text: String, id: UInt64 = 1) -> Recipe {
+    func recipe(_ text: String, id: UInt64 = 1) -> Recipe {
         var recipe = RecipeText(Text(text)).recipe
         recipe.id = Identifier(high: 9, low: id)
         return recipe
     }
 
-    private func shop(for recipe: Recipe, servings: Int64, on phone: inout Phone) {
+    func shop(for recipe: Recipe, servings: Int64, on phone: inout Phone) {
         let drafts = PastedItems(recipe, servings: servings, for: .shopping).drafts
         phone.run(.add(NewItems(.drafts(drafts))))
     }
 
-    private func takeOff(_ id: Identifier?, on phone: inout Phone) {
+    func takeOff(_ id: Identifier?, on phone: inout Phone) {
         let rows = phone.rows.compactMap { row in
             ItemRow(seen: row.wishes.filter { $0.draft.recipeID == id })
         }
-        phone.run(.remove(rows.map(ShownRow.init)))
+        phone.run(.takeOffRecipe(rows.map(ShownRow.init)))
     }
 
     @Test("A recipe keeps two lines of one thing, and the shop gets one row")
@@ -184,9 +184,8 @@ struct RecipeTests {
     @Test("A lowered row keeps its amount until the last recipe is taken off", arguments: [1, 2])
     func lowered(first: UInt64) {
         var list = phone()
-        for each: UInt64 in [1, 2] {
-            shop(for: recipe("Serves 4\n300 g flour", id: each), servings: 4, on: &list)
-        }
+        shop(for: recipe("Serves 4\n300 g flour", id: 1), servings: 4, on: &list)
+        shop(for: recipe("Serves 4\n100 g flour", id: 2), servings: 4, on: &list)
         list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(Amount(200, "g")))))
         takeOff(Identifier(high: 9, low: first), on: &list)
         #expect(list.shown == ["200 g flour"])

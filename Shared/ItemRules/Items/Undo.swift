@@ -163,7 +163,7 @@ package enum Undo {
     }
 
     /// By how much one amount is greater, at least 0. Nil if they cannot be compared.
-    private static func excess(_ amount: Amount?, over other: Amount?) -> Amount? {
+    static func excess(_ amount: Amount?, over other: Amount?) -> Amount? {
         guard let amount, amount != other else { return Amount(0, nil) }
         guard let other else { return amount }
         var finest = ItemRow.Sum(amount)

@@ -10,6 +10,8 @@ package struct Wish: Sendable {
     package var scheduleMark = ScheduleMark()
     package var arrived: UInt64 = 0
     package var isReconciled = false
+    /// As `Field.recipeAmount`.
+    var recipeAmount: String?
 
     package init(id: EntryID = .zero, _ draft: ItemDraft) { (self.id, self.draft) = (id, draft) }
 
@@ -36,6 +38,7 @@ package struct Wish: Sendable {
         self.init(id: item.id, draft)
         updatedMilliseconds = item.updated.milliseconds
         scheduleMark = item.scheduleMark
+        recipeAmount = item.recipeAmount
         (arrived, isReconciled) = (item.arrived, item.isReconciled)
     }
 

@@ -56,8 +56,7 @@ package struct Transfer: Sendable {
     /// Each recipe keeps its share, so that it can be taken off again.
     private static func lines(of row: ItemRow) -> [Wish] {
         guard row.isForRecipe else { return row.summed }
-        return zip(row.parts.joined(), row.wishes).map { part, wish in Wish(id: wish.id, part.draft)
-        }
+        return zip(row.ids, row.copies).map { Wish(id: $0, $1) }
     }
 
     /// The fewest wishes that ask for all of these again.

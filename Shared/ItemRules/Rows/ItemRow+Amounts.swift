@@ -52,6 +52,10 @@ extension ItemRow {
     /// The last wishes change first, on every device. Plus and minus begin with the person's own,
     /// which nobody else's undo takes away.
     func drafts(_ amount: Amount, preferring author: Author? = nil) -> [ItemDraft] {
+        refillingRecipes(upTo: amount).sharing(amount, preferring: author)
+    }
+
+    private func sharing(_ amount: Amount, preferring author: Author?) -> [ItemDraft] {
         var (drafts, finest) = (wishes.map { $0.draft }, Sum(amount))
         var terms = terms.filter { $0.amount.high > 0 }
         if terms.isEmpty { terms = [plainTerm] }

@@ -85,13 +85,15 @@ extension ItemRow {
     ) -> [EntryEdit] {
         zip(wishes, drafts).compactMap { wish, draft in
             var draft = draft
-            if draft.said.amount != wish.draft.said.amount { draft.sign(author) }
+            let isAmended = draft.said.amount != wish.draft.said.amount
+            if isAmended { draft.sign(author) }
             let restarts = anew && (wishes.count == 1 || draft.acquired != 0)
             // An item that never had days gets no field for them.
             let own = draft.completing(details, today: author.today).filter {
                 $0 != .set(.weekdays, .null) || draft.repetition?.days ?? 0 != 0
             }
-            let changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
+            var changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
+            if isAmended, wish.recipeAmount.isNil { changes += wish.recordingRecipeAmount }
             return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
         }
     }

@@ -26,6 +26,8 @@ package enum ListCommand: Sendable {
     /// the field of the disputed items.
     case resolveConflict(ShownRow, disputed: [EntryID], choice: RowEdit)
     case remove([ShownRow])
+    /// Removes the wishes of a recipe. What people have added to their amounts stays.
+    case takeOffRecipe([ShownRow])
     /// “Done shopping” and “delete completed”: puts away what is ticked of these rows, or of all for
     /// nil. Chores stay, and so does everything on a packing list or a recipe.
     case clearTicked([ShownRow]?)
@@ -119,6 +121,8 @@ package struct ListCommandResult: Sendable {
     package var nextDates: [CivilDate?] = []
     /// Whether taking has ticked the row.
     package var hasTicked = false
+    /// How many of a recipe's items have stayed, with what was added to their amounts.
+    package var keptRaises = 0
 }
 
 /// Why a command is refused. Its host then discards the transaction.

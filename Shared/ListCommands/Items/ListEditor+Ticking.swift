@@ -64,17 +64,25 @@ extension ListEditor {
         remove(listed.filter { $0.draft.checked }, from: list)
     }
 
-    func remove(_ shown: [ShownRow], from list: DocumentID) {
+    /// - Parameter keepsRaises: whether what people have added to a recipe's amounts stays.
+    @discardableResult
+    func remove(_ shown: [ShownRow], from list: DocumentID, keepsRaises: Bool = false)
+        -> ListCommandResult
+    {
         let leaving = wishes(shown.flatMap { $0.items }, in: list)
         let ofRecipes = leaving.filter { $0.draft.recipeKey != nil }
         let beside =
             ofRecipes.isEmpty ? [] : wishes(for: ofRecipes.map { $0.draft.thing }, in: list)
-        remove(leaving, from: list)
+        let raises = keepsRaises ? ofRecipes.compactMap { $0.keepingRaise(by: author) } : []
+        let staying = Set(raises.map { $0.id })
+        apply(raises, to: list)
+        remove(leaving.filter { !staying.contains($0.id) }, from: list)
         for old in ItemRow.all(beside, today: author.today, kind: kind(of: list))
         where old.state == .open && ofRecipes.contains(where: { old.ids.contains($0.id) }) {
             if !shown.contains(where: { $0.isSingleItem }) { keepLoweredAmount(of: old, in: list) }
             keepAcquired(of: old, in: list)
         }
+        return ListCommandResult(keptRaises: raises.count)
     }
 
     /// Lowering a row can take all of one recipe's share. If only that recipe is left, it gets the amount that was chosen.
@@ -83,6 +91,7 @@ extension ListEditor {
             rest.wishes.contains(where: { $0.draft.recipeKey != nil && $0.draft.target == 0 })
         else { return }
         perform(.change(amount: .typed(old.amounts[0])), on: [ShownRow(rest)], in: list)
+        apply(row(old.ids, in: list)?.recordingRecipeAmounts ?? [], to: list)
     }
 
     /// What was taken for a recipe is still in the trolley, so it counts for the rest of its row.

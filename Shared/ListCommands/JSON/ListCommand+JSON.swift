@@ -46,6 +46,7 @@ extension ListCommand {
             let row = ShownRow(rows.flatMap { $0.items })
             self = .resolveConflict(row, disputed: json["disputed"].ids, choice: try json.rowEdit())
         case "remove": self = .remove(rows)
+        case "takeOffRecipe": self = .takeOffRecipe(rows)
         case "clear": self = .clearTicked(rows)
         case "reorder":
             let placement = json["after"].identifier.map { ItemPlacement.after($0) } ?? .top

@@ -18,7 +18,7 @@ extension ListCommand {
         case .take: .take
         case .step: .plus
         case .edit, .resolveConflict: .typeFour
-        case .remove: .remove
+        case .remove, .takeOffRecipe: .remove
         case .clearTicked: .clear
         case .transfer: .move
         case .changeSettings, .convertItems: .changeKind

@@ -53,6 +53,7 @@ export const fieldNumbers = {
     turns: 86,
     recipe: 87,
     recipeID: 108,
+    recipeAmount: 110,
     guessedCategory: 88,
     laterGuess: 90,
     pasted: 89,

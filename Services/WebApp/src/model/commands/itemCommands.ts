@@ -12,7 +12,7 @@ import type { Label, Steps } from "./steps";
 
 export type ItemCommands = Pick<Model, "addItems" | "addItemsOf" | "editItem" | "editItems" | "editWish"
     | "setChecked" | "skip" | "take" | "step"
-    | "startAgain" | "removeItems" | "removeWish" | "clearCompleted" | "moveItems" | "transferItems" | "resolveConflict">;
+    | "startAgain" | "removeItems" | "removeWish" | "takeOffRecipe" | "clearCompleted" | "moveItems" | "transferItems" | "resolveConflict">;
 
 const idsOf = ({ wishes }: Item): ID[] => wishes.map(({ wish }) => wish.id);
 
@@ -82,7 +82,8 @@ export function itemCommands(steps: Steps): ItemCommands {
             act("take", list, [id], { call: "take", by }, (_, [row], { hasTicked }, writer) => hasTicked && noteTick(writer, list, row)),
         step: (list, id, by) => act("edit", list, [id], { call: "step", by }),
         removeItems: (list, ids) => act("remove", list, ids, { call: "remove" }),
-        removeWish: (list, ...ids) => act("remove", list, ids, { call: "remove", rows: [ids] }),
+        removeWish: (list, wish) => act("remove", list, [wish], { call: "remove", rows: [[wish]] }),
+        takeOffRecipe: (list, wishes) => act("remove", list, wishes, { call: "takeOffRecipe", rows: [[...wishes]] }),
         clearCompleted: (list) => act("clear", list, library.items(list).filter(isClearable).map(({ id }) => id), { call: "clear" }),
         async moveItems(list, ids, anchor, category) {
             // The row to move behind may itself be moving. Then the nearest one before it that stays takes its place.

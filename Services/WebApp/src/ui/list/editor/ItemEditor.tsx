@@ -34,7 +34,8 @@ export interface EditorContext {
     addAgain(drafts: readonly ItemDraft[]): void;
     skip(item: Item): void;
     remove(item: Item): void;
-    removeWish(...wishes: ID[]): void;
+    removeWish(wish: ID): void;
+    takeOffRecipe(wishes: readonly ID[]): void;
     showHistory(item: Item): void;
     /** Null for a guest, who has no other list. */
     transfer: ((item: Item) => void) | null;
@@ -95,7 +96,7 @@ export function ItemEditor({ item, gone, context, onDone }: ItemEditorProps) {
     };
     const removeRecipe = (key?: string) => {
         give({});
-        context.removeWish(...list.wishes.filter((wish) => recipeKey(wish) === key && !wish.checked).map(({ id }) => id));
+        context.takeOffRecipe(list.wishes.filter((wish) => recipeKey(wish) === key && !wish.checked).map(({ id }) => id));
     };
     const changedMeanwhile = typed.name !== undefined && item.name !== opened.name;
     return (

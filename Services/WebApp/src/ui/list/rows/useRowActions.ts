@@ -57,7 +57,8 @@ export function useRowActions(around: Around): RowActions {
                 addAgain: (drafts) => void run(now().model.addItems(list(), drafts)),
                 skip: (item) => void run(now().model.skip(list(), item.id)),
                 remove: (item) => void run(now().model.removeItems(list(), [item.id])),
-                removeWish: (...wishes) => void run(now().model.removeWish(list(), ...wishes)),
+                removeWish: (wish) => void run(now().model.removeWish(list(), wish)),
+                takeOffRecipe: (wishes) => void run(now().model.takeOffRecipe(list(), wishes)),
                 showHistory: (item) => now().showHistory(item),
                 transfer: now().model.account.guestOf ? null
                     : (item) => showOverlay({ kind: "transfer", list: list(), items: item.wishes.map(({ wish }) => wish.id) }),

@@ -1,0 +1,72 @@
+internal import ListCRDT
+internal import PlainText
+
+/// What people add to a recipe's amount on a shopping list is theirs, and stays when the recipe is taken off.
+extension Wish {
+    /// Records that its present amount is what its recipe asks for.
+    var recordingRecipeAmount: [FieldChange] {
+        guard draft.recipeKey != nil else { return [] }
+        let amount = draft.said.amount ?? Amount(0, nil)
+        return [.text(.recipeAmount, [Text(number: amount.high), amount.unit].phrase.string)]
+    }
+
+    /// Makes it an item for no recipe, with the amount that was added. Nil if nothing was added.
+    package func keepingRaise(by author: Author) -> EntryEdit? {
+        guard let raise else { return nil }
+        var rest = draft
+        rest.say(draft.said.name, raise)
+        rest.sign(author)
+        // It stays marked as pasted, since nobody has said that this is the usual amount.
+        let released: [FieldChange] = [.text(.recipe, nil), .text(.recipeID, nil)]
+        return EntryEdit(id: id, changes: draft.amending(to: rest) + released)
+    }
+
+    /// Nil while its amount is still that of its recipe, and 0 if the recipe gave none.
+    fileprivate var askedByRecipe: Amount? {
+        guard draft.recipeKey != nil, let words = recipeAmount.words?.words,
+            let parts = words.first?.integer
+        else { return nil }
+        return Amount(low: parts, high: parts, unit: Array(words.dropFirst()).phrase)
+    }
+
+    /// All of its amount, if that cannot be compared with the recipe's.
+    private var raise: Amount? {
+        guard var amount = draft.said.amount, let asked = askedByRecipe else { return nil }
+        amount.low = amount.high
+        var more = Undo.excess(amount, over: asked.high == 0 ? nil : asked) ?? amount
+        // The list showed half an onion as one, so a raise to two adds one.
+        if ItemUnit(stored: more.unit).isBoughtWhole {
+            more.high -= more.high % Amount.parts
+            more.low = more.high
+        }
+        return more.high > 0 ? more : nil
+    }
+}
+
+extension ItemRow {
+    /// None of its present amount counts as added to its recipes.
+    package var recordingRecipeAmounts: [EntryEdit] { each { $0.recordingRecipeAmount } }
+
+    /// A raise to that amount first gives the recipes back what was taken from them. So minus and then plus changes no share.
+    func refillingRecipes(upTo amount: Amount) -> ItemRow {
+        var row = self
+        for (index, wish) in wishes.enumerated() where wish.draft.origin == nil {
+            guard let asked = wish.askedByRecipe, asked.converts(to: amount),
+                let listed = row.exactSums.first(where: { $0.amount.converts(to: amount) }),
+                let listedSize = listed.size, let wantedSize = Sum(amount).size,
+                wantedSize > listedSize
+            else { continue }
+            let own = Sum(wish.draft.said.amount ?? Amount(low: 0, high: 0, unit: asked.unit))
+            var finest = Sum(asked)
+            guard own.amount.converts(to: asked), let ownSize = own.size,
+                let askedSize = finest.size, askedSize > ownSize
+            else { continue }
+            finest.add(listed)
+            finest.add(Sum(amount))
+            let size = min(askedSize, ownSize.plus(wantedSize - listedSize))
+            row.wishes[index].draft.say(wish.draft.said.name, finest.amount(of: size))
+            if ownSize == 0 { row.wishes[index].draft.within = nil }
+        }
+        return row
+    }
+}

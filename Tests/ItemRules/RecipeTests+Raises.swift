@@ -1,0 +1,92 @@
+import ItemRules
+import ListCRDT
+import ListCommands
+import PlainText
+import TestSupport
+import Testing
+
+/// Changing a recipe's amounts on a shopping list, and then taking the recipe off.
+extension RecipeTests {
+    @Test(
+        "What was added to a recipe's amount stays when the recipe is taken off",
+        arguments: [
+            ("2 eggs", ["6"], ["4 eggs"]), ("2 eggs", ["3", "2"], []), ("3 eggs", ["1", "2"], []),
+            ("3 eggs", ["1", "6"], ["3 eggs"]), ("½ onion", ["2"], ["1 onion"]),
+            ("2-3 eggs", ["5"], ["2 eggs"]), ("300 g flour", ["1 kg"], ["700 g flour"]),
+            ("2 tbsp oil", ["1 l"], ["1 l oil"]), ("salt", ["500 g"], ["500 g salt"]),
+        ] as [(String, [String], [String])])
+    func raised(line: String, typed: [String], left: [String]) throws {
+        var list = phone()
+        var other = Phone(2)
+        shop(for: recipe("Serves 4\n" + line), servings: 4, on: &list)
+        for text in typed {
+            let amount = try #require(Amount(field: Text(text)))
+            list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(amount))))
+        }
+        other.hear(list)
+        takeOff(Identifier(high: 9, low: 1), on: &list)
+        takeOff(Identifier(high: 9, low: 1), on: &other)
+        #expect(list.shown == left)
+        meet(&list, &other)
+        #expect(other.shown == left, "two who take it off at once")
+        #expect(other.rows.flatMap(\.recipes).isEmpty)
+    }
+
+    @Test("A raise of a row with two recipes belongs to neither", arguments: [1, 2])
+    func raisedBesideTwo(first: UInt64) {
+        var list = phone()
+        shop(for: recipe("Serves 4\n1 eggs", id: 1), servings: 4, on: &list)
+        shop(for: recipe("Serves 4\n2 eggs", id: 2), servings: 4, on: &list)
+        for _ in 1...9 { list.act(.step(up: true)) }
+        list.run(.take([ShownRow(list.rows[0])], count: 6))
+        takeOff(Identifier(high: 9, low: first), on: &list)
+        #expect(list.shown == ["\(12 - first) eggs"])
+        takeOff(Identifier(high: 9, low: 3 - first), on: &list)
+        #expect(list.shown == ["9 eggs"])
+        #expect(list.rows.map { $0.counted?.acquired } == [6])
+    }
+
+    @Test("Minus and then plus changes nobody's share", arguments: SeededRandom.some(100))
+    func downAndUp(seeded: SeededRandom) {
+        var random = seeded
+        var list = phone()
+        let own = Int.random(in: 0...6, using: &random)
+        if own > 0 { list.add("\(own) eggs") }
+        var needs = (1...3).map { _ in Int.random(in: 1...4, using: &random) }
+        for (id, need) in needs.enumerated() {
+            shop(for: recipe("Serves 4\n\(need) eggs", id: UInt64(id)), servings: 4, on: &list)
+        }
+        let total = needs.reduce(0, +)
+        let presses = Int.random(in: 1..<total, using: &random)
+        let extra = Int.random(in: 0...2, using: &random)
+        for _ in 0..<presses { list.act(.step(up: false)) }
+        for _ in 0..<presses + extra { list.act(.step(up: true)) }
+        for id in needs.indices.shuffled(using: &random) {
+            takeOff(Identifier(high: 9, low: UInt64(id)), on: &list)
+            needs[id] = 0
+            let left = Int64(needs.reduce(own + extra, +))
+            #expect(list.rows.map { $0.counted?.target } == (left > 0 ? [left] : []))
+        }
+    }
+
+    @Test("A step to a round number adds only what exceeds the recipes")
+    func roundNumber() {
+        var list = phone()
+        list.add("1 l milk")
+        list.tick()
+        list.run(.clearTicked(nil))
+        shop(for: recipe("Serves 4\n500 ml milk", id: 1), servings: 4, on: &list)
+        shop(for: recipe("Serves 4\n100 ml milk", id: 2), servings: 4, on: &list)
+        list.act(.step(up: false))
+        list.act(.step(up: true))
+        #expect(list.shown == ["750 ml milk"])
+        takeOff(Identifier(high: 9, low: 2), on: &list)
+        #expect(list.shown == ["650 ml milk"])
+        takeOff(Identifier(high: 9, low: 1), on: &list)
+        #expect(list.shown == ["150 ml milk"])
+        list.tick()
+        list.run(.clearTicked(nil))
+        list.add("milk")
+        #expect(list.shown == ["1 l milk"], "what was left over changes no usual amount")
+    }
+}
