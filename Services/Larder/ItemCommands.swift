@@ -175,7 +175,10 @@ struct TakeCommand: AsyncParsableCommand {
                 before.amounts.count < 2 || $0.draft.acquired != old.draft.acquired ? $0 : nil
             }
         }
-        let row = ItemRow(seen: wishes)
+        // With --unit g, the grams of “500 g” and “1 kg” are taken from both.
+        let whole = document?.list.rows.first { $0.ids.contains(before.id) }
+        let isOneAmount = whole?.counted != nil && whole?.counted?.unit == before.counted?.unit
+        let row = isOneAmount && unit != nil ? whole : ItemRow(seen: wishes)
         let taken = before.counted?.count(taking: count) ?? count
         let left = row?.summed[0].draft.remaining
         let words =

@@ -116,6 +116,10 @@ extension Integration {
                 let litres = try await stack.patiently(
                     "take", "Party", "pears", "--unit", "l", as: "ana")
                 #expect(litres.status == 1, "\(litres)")
+                try await stack.patiently("add", "Party", "500 g flour", "1 kg flour", as: "ana")
+                let flour = try await stack.patiently(
+                    "take", "Party", "flour", "600", "--unit", "g", as: "ana")
+                #expect(flour.output.hasPrefix("took 600 of flour, 900 left"), "\(flour)")
 
                 try await stack.patiently("trash", "Shop", as: "ana")
                 let warned = try await stack.patiently("add", "Shop", "jam", as: "bob")
