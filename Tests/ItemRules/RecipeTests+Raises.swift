@@ -69,6 +69,19 @@ extension RecipeTests {
         }
     }
 
+    @Test(
+        "A recipe's range keeps its share when the row gets one number",
+        arguments: [(4, 2), (5, 2), (8, 5)] as [(Int64, Int64)])
+    func range(typed: Int64, left: Int64) {
+        var list = phone()
+        list.add("2 carrots")
+        shop(for: recipe("Serves 4\n2-3 carrots"), servings: 4, on: &list)
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(Amount(typed, nil)))))
+        #expect(list.shown == ["\(typed) carrots"])
+        takeOff(Identifier(high: 9, low: 1), on: &list)
+        #expect(list.shown == ["\(left) carrots"])
+    }
+
     @Test("A step to a round number adds only what exceeds the recipes")
     func roundNumber() {
         var list = phone()

@@ -50,6 +50,12 @@ extension ItemRow {
     /// A raise to that amount first gives the recipes back what was taken from them. So minus and then plus changes no share.
     func refillingRecipes(upTo amount: Amount) -> ItemRow {
         var row = self
+        // One number for the row settles a recipe's “2–3” at its upper end, so that it keeps its share.
+        for (index, wish) in wishes.enumerated() where wish.draft.recipeKey != nil {
+            guard var own = wish.draft.said.amount, own.low != own.high else { continue }
+            own.low = own.high
+            row.wishes[index].draft.say(wish.draft.said.name, own)
+        }
         for (index, wish) in wishes.enumerated() where wish.draft.origin == nil {
             guard let asked = wish.askedByRecipe, asked.converts(to: amount),
                 let listed = row.exactSums.first(where: { $0.amount.converts(to: amount) }),
