@@ -92,8 +92,7 @@ struct RecipeCopyTests {
             ("2 cans beans, drained and\nrinsed", "2 cans beans, drained and rinsed"),
             ("2 celery\n sticks, chopped", "2 celery sticks, chopped"),
             ("800\ng\ntomatoes", "800 g tomatoes"),
-            ("3 1/ 2 cups rice", "3½ cups rice"),
-            ("salt 2 teaspoons?", "2 tsp salt (?)"),
+            ("1 onion\nfinely chopped", "1 onion, finely chopped"),
             ("2 eggs\nMakes 8\" pie", "2 eggs"),
             ("2 eggs\n\nCream\n1. Beat the eggs.", "2 eggs"),
         ])
@@ -109,6 +108,9 @@ struct RecipeCopyTests {
             ("Baguettes\n", "baguette.txt", "Baguettes"),
             ("Pancakes\n\n2 eggs\n", "a.txt", "Pancakes"),
             ("Pancakes (5 min)\nIngredients\n", "a.txt", "Pancakes (5 min)"),
+            ("Breads\n\n## Banana bread\n\n### Ingredients\n", "banana_bread.md", "Banana bread"),
+            ("---\ntitle: \"Pie # 2\"\n---\n", "a.md", "Pie # 2"),
+            ("---\ntitle: \"Pie\" # of your recipe\n---\n", "a.md", "Pie"),
             ("---+ Brownies\n\nIngredients\n", "a.txt", "Brownies"),
             ("flour\n\neggs\n\n", "waffles.txt", nil),
         ] as [(String, String, String?)])

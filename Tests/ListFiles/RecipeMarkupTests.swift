@@ -107,6 +107,8 @@ struct RecipeMarkupTests {
         arguments: [
             "1. milk\n2. 2 cups noodles\n3. roast chicken\n4. bake at home rolls",
             "BBQ for 8 people\n16 sausages\n2 kg chicken\nGrill cleaner\nBring the cool box.",
+            "milk\n2 kg potatoes\n1 cup yoghurt\nbread\nToilet paper\nPick up the prescription at the chemist.\nbatteries AA\nbirthday card for Tom",
+            "milk\neggs\n1 can tomatoes\n3 cloves garlic\nstir fry veg\nroast chicken\nspread\nDon't forget the dog food!\ncoffee",
         ])
     func shoppingList(text: String) {
         #expect(read(Array(text.utf8), "a.txt").lists.map(\.settings.kind) == [.unspecified])

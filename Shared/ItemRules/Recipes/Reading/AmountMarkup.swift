@@ -13,7 +13,7 @@ enum AmountMarkup {
         let unquoted = line.after("\"")?.before("\"").flatMap { $0.contains("\"") ? nil : $0 }
         let replaced = replacements.reduce(unquoted ?? line) { $0.replacing($1.old, with: $1.new) }
         let steps: [(Text) -> Text] = [
-            withoutBars, withPlainFraction, withTightFraction, withoutQuestionMark, withOneDash,
+            withoutBars, withPlainFraction, withoutQuestionMark, withOneDash,
             withoutOpeningBrackets, withoutSignAfterCount,
         ]
         return steps.reduce(replaced) { $1($0) }
@@ -57,20 +57,8 @@ enum AmountMarkup {
         return [head.trimmed, above + "/" + below + tail].phrase
     }
 
-    /// “1/ 2 cup”
-    private static func withTightFraction(_ line: Text) -> Text {
-        guard let (head, tail) = line.cut(at: "/ "), head.words.last?.integer != nil,
-            let (below, rest) = tail.cut(at: " "), below.count == 1, below.integer != nil,
-            ItemUnit.first(in: rest) != nil
-        else { return line }
-        return head + "/" + tail
-    }
-
     /// “100 g? tomatoes” keeps its doubt at the end.
     private static func withoutQuestionMark(_ line: Text) -> Text {
-        if let sure = line.before("?"), Amount.isUnit(sure.words.last ?? "") {
-            return sure + " (?)"
-        }
         guard let (amount, name) = line.cut(at: "? "), RecipeLine.isAmount(amount) else {
             return line
         }

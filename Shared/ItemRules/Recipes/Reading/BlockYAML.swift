@@ -35,9 +35,15 @@ enum BlockYAML {
                 }
                 readsBrackets = false
             }
-            lines.append(assignment == nil ? line : key + ": " + value)
+            lines.append((assignment == nil ? head + ":" : key + ": ") + withoutComment(value))
         }
         return unfolded(lines)
+    }
+
+    private static func withoutComment(_ value: Text) -> Text {
+        guard let head = value.cut(at: " # ")?.head else { return value }
+        let isWithinQuotes = head.split("\"").count % 2 == 0
+        return isWithinQuotes ? value : head
     }
 
     private static func lines(key: Text, value: JSON, indentation: Text) -> [Text] {

@@ -5,7 +5,7 @@ struct FileNameWords {
     private static let generic: Vocabulary = "index readme main test the and with file untitled"
     private static let stemBytes = 5
 
-    private let words: [Text]
+    let words: [Text]
 
     init(_ fileName: Text) {
         let stem = fileName.cut(atLast: ".")?.head ?? fileName
@@ -21,9 +21,7 @@ struct FileNameWords {
         !words.isEmpty && 2 * count(in: line) >= words.count
     }
 
-    func isAllOf(_ line: RecipeLine) -> Bool {
-        !words.isEmpty && count(in: line) >= max(words.count, line.wordCount)
-    }
+    func isAllIn(_ line: RecipeLine) -> Bool { !words.isEmpty && count(in: line) == words.count }
 
     func sharesWord(with line: RecipeLine) -> Bool { count(in: line) > 0 }
 

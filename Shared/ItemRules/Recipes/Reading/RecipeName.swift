@@ -17,6 +17,14 @@ struct RecipeName {
     /// - Parameter isNamed: whether a label or the front matter has given a name. Then only a title repeats it.
     init?(in lines: [RecipeLine], isNamed: Bool, file: FileNameWords) {
         let byLayout = Self(byLayoutOf: lines, isNamed: isNamed)
+        // “Breads”, above “## Banana bread”
+        let heading = Self.opening(of: lines).firstIndex { $0.headingLevel ?? .max < .max }
+        if let byLayout, let heading, !isNamed, heading > byLayout.index,
+            file.isAllIn(lines[heading]), !file.isAllIn(lines[byLayout.index])
+        {
+            self.init(index: heading, isGuessed: true)
+            return
+        }
         if let byLayout, file.isRepeated(by: lines[byLayout.index]) {
             let line = lines[byLayout.index]
             let hasMoreThanName = line.wordCount > 5 || line.text.contains("\\")
@@ -32,7 +40,8 @@ struct RecipeName {
         }
         guard let byLayout else {
             // “Frosting” or “Baguettes”, as the first line of a file of that name
-            guard !isNamed, let first = Self.opening(of: lines).first, file.isAllOf(first),
+            guard !isNamed, let first = Self.opening(of: lines).first, file.isAllIn(first),
+                file.words.count >= first.wordCount,
                 !first.isMarked
             else { return nil }
             self.init(index: 0, isGuessed: false)

@@ -141,7 +141,8 @@ struct RecipeSource {
         let last = lines.removeLast()
         indentation = last.indentation
         isAfterGap = last.startsParagraph
-        add(last.whole + (line.hasPrefix(",") ? "" : " ") + line)
+        let beginsRemark = !last.text.contains(",") && Preparation.isOne(line, of: last.text)
+        add(last.whole + (line.hasPrefix(",") ? "" : beginsRemark ? ", " : " ") + line)
     }
 
     private static func isDrawing(_ line: Text) -> Bool {

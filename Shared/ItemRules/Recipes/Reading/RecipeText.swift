@@ -225,8 +225,10 @@ package struct RecipeText {
                 && line.isMarked == first.isMarked && line.isNumbered == first.isNumbered
         }
         let spooned = recipe.ingredients.count { $0.storedUnit.isKitchenMeasure }
-        let areShort = others.allSatisfy { $0.wordCount <= 5 }
-        return isOneRun && areShort && spooned < 2 && others.count <= 3 && !mentionsCooking
+        let areFewAndShort = others.count <= 3 && others.allSatisfy { $0.wordCount <= 5 }
+        // “Toilet paper” is no step, whatever reminders stand around it.
+        let hasMoreGroceries = others.contains { $0.isGrocery }
+        return isOneRun && (areFewAndShort || hasMoreGroceries) && spooned < 2 && !mentionsCooking
     }
 
     /// A packing list may have amounts, a number of people and steps too.
