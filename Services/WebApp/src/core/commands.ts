@@ -20,7 +20,8 @@ export interface RowEdit {
     postpones?: boolean;
 }
 
-export type RowCommand = { call: "tick" | "skip" | "untick" | "startAgain" | "remove" | "takeOffRecipe" | "clear" } | { call: "take" | "step"; by: number }
+export type RowCommand = { call: "tick" | "skip" | "untick" | "startAgain" | "remove" | "takeOffRecipe" | "clear" }
+    | { call: "take" | "step"; by: number }
     | { call: "transfer"; to: string; isCopy: boolean }
     | RowEdit & ({ call: "edit" } | { call: "resolve"; disputed: readonly string[] } | { call: "reorder"; after: string | null });
 

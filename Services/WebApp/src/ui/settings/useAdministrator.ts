@@ -9,7 +9,8 @@ export function useAdministrator(model: Model): boolean {
     const reachable = phase !== "offline" && phase !== "signed-out";
     const mayAsk = reachable && !model.account.guestOf;
     useEffect(() => {
-        if (mayAsk) model.ask<{ administrator: boolean }>("GET", "/v1/admin").then(({ administrator }) => set(administrator), () => undefined);
+        if (!mayAsk) return;
+        model.ask<{ administrator: boolean }>("GET", "/v1/admin").then(({ administrator }) => set(administrator), () => undefined);
     }, [model, mayAsk]);
     return is;
 }
