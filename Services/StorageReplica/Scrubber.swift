@@ -12,15 +12,12 @@ import Synchronization
 final class Scrubber: Service {
     /// During a pass it works a tenth of the time.
     private static let slowdown = 9
-    /// The pause after a pass is so many times as long as the pass, within `pauses`.
-    private static let pauseFactor = 100
-    private static let pauses = Duration.seconds(60)...Duration.seconds(7 * 86_400)
     private static let tick = Duration.seconds(2)
 
     private struct State {
         var ring: [Shard] = []
         var own: Set<ShardID> = []
-        var due: [ShardID: ContinuousClock.Instant] = [:]
+        var schedule = ScrubSchedule()
         var damaged: [ShardID: ShardScrub.Damage] = [:]
         var progress = ScrubProgress()
     }
@@ -40,7 +37,7 @@ final class Scrubber: Service {
         state.withLock { state in
             (state.own, state.ring) = (own, ring)
             state.progress.keep(only: own)
-            state.due = state.due.filter { own.contains($0.key) }
+            state.schedule.keep(only: own)
             state.damaged = state.damaged.filter { each in ring.contains { $0.id == each.key } }
         }
     }
@@ -60,20 +57,23 @@ final class Scrubber: Service {
         let due = state.withLock { state in
             state.ring.filter {
                 state.own.contains($0.id) && state.damaged[$0.id] == nil
-                    && state.due[$0.id].map { $0 <= .now } ?? true
+                    && state.schedule.isDue($0.id, at: .now)
             }
         }
         for shard in due {
             let began = ContinuousClock.now
-            var pause = Self.pauses.lowerBound
+            var took: Duration?
             state.withLock { $0.progress.begin(shard.id, at: began) }
             if await examine(shard, { try await $0.run() }) {
                 state.withLock { $0.progress.finish(shard.id) }
                 passes.increment()
-                pause = min(
-                    max(pause, began.duration(to: .now) * Self.pauseFactor), Self.pauses.upperBound)
+                took = began.duration(to: .now)
             }
-            state.withLock { $0.due[shard.id] = $0.damaged[shard.id] == nil ? .now + pause : nil }
+            state.withLock { state in
+                // A damaged shard stays due, so it is scrubbed as soon as it is repaired.
+                guard state.damaged[shard.id] == nil else { return }
+                state.schedule.pause(shard.id, afterPassOf: took, at: .now)
+            }
         }
     }
 

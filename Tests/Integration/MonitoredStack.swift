@@ -153,13 +153,17 @@ final class MonitoredStack: Sendable {
         #expect(try await ana.add("afterwards", to: list).status == 201)
     }
 
-    /// The next scrub is up to a minute away, so other faults are tried meanwhile.
-    func damagedRow(meanwhile: () async throws -> Void) async throws {
+    /// The pause between scrubs depends on how busy the machine was, but a new worker scrubs at once.
+    func damagedRow() async throws {
         let sql = "INSERT INTO shard_s1.operation VALUES ('', 1, 1, 0, '', 0, '', 4e12, 'noise')"
         let done = try await CommandResult.of(
             "/usr/bin/psql", [stack.zones[0].url, "-Xc", sql], environment: [:])
         try #require(done.status == 0, "\(done.errors)")
-        try await meanwhile()
+        for name in stack.layout.replicas {
+            try await stack.end(name, SIGTERM)
+            try stack.start(name)
+            try await stack.awaitReady(name)
+        }
         try await expect("LarderShardDamaged")
     }
 
