@@ -6,10 +6,11 @@
 // Usage: node split.mjs module.wasm module.wat folder
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { neededByApp, readModule } from "./module-text.mjs";
 
 const [binaryPath, textPath, folder] = process.argv.slice(2);
 const module = readFileSync(binaryPath);
-const text = readFileSync(textPath, "utf8");
+const text = readModule(readFileSync(textPath, "utf8"));
 const codeSection = 10;
 /** A function's length, no locals, `unreachable` and `end`. */
 const trap = Buffer.from([3, 0, 0x00, 0x0b]);
@@ -27,18 +28,6 @@ function readVarint(start) {
     return { value, end };
 }
 
-/** For each function in its order, whether the app's calls or a call by pointer may reach it. */
-function neededByApp() {
-    const [declarations, ...functions] = text.split(/^(?= \(func )/m);
-    const bodies = new Map(functions.map((body) => [body.split(/\s/)[2], body]));
-    const roots = declarations.split("\n").filter((line) => /^ \((elem|export|start) /.test(line) && !line.includes("larder_files"));
-    const needed = new Set(roots.join(" ").match(/\$[^\s)]+/g));
-    for (const name of needed) {
-        for (const [, callee] of bodies.get(name)?.matchAll(/\((?:call|return_call|ref\.func) (\$[^\s)]+)/g) ?? []) needed.add(callee);
-    }
-    return [...bodies.keys()].map((name) => needed.has(name));
-}
-
 let section = 8;
 while (module[section] !== codeSection) {
     const { value, end } = readVarint(section + 1);
@@ -46,7 +35,8 @@ while (module[section] !== codeSection) {
 }
 const size = readVarint(section + 1);
 const count = readVarint(size.end);
-const isNeeded = neededByApp();
+const needed = neededByApp(text);
+const isNeeded = text.functions.map(({ name }) => needed.has(name));
 if (isNeeded.length !== count.value) throw new Error(`the text has ${isNeeded.length} functions, and the module ${count.value}`);
 
 /** The pieces of the module, each with what stands in its place in larder.wasm. */
