@@ -19,6 +19,68 @@ struct RecipeAmountTests {
     }
 
     @Test(
+        "An amount may have lost the space beside it",
+        arguments: [
+            ("salt,1 teaspoon", "1 tsp | salt"), ("flour,1¾ cups (420 ml)", "1¾ cups | flour"),
+            ("\"eggs, separated\",\"2\"", "2 | eggs, separated"), ("1egg yolk", "1 | egg yolk"),
+            ("White wine50 ml", "50 ml | White wine"), ("400cc water", "400 ml | water"),
+            ("Soy sauce (optional)5 ml", "5 ml | Soy sauce (optional)"),
+            ("1 14.5 can tomatoes", "1 can | tomatoes (14.5)"), ("V8 juice", "none | V8 juice"),
+        ])
+    func glued(line: String, expected: String) throws {
+        #expect(try said(line) == expected)
+    }
+
+    @Test(
+        "A length is the amount of ginger, and the size of other things",
+        arguments: [
+            ("Ginger, 3 cm", "3 cm | Ginger"), ("Ginger 3inches", "3 inch | Ginger"),
+            ("6” ginger", "6 inch | ginger"), ("Cinnamon stick, 4in", "4 inch | Cinnamon stick"),
+            ("Tortillas (20 cm)", "none | Tortillas (20 cm)"),
+            ("9 inch pie crust", "none | 9 inch pie crust"),
+        ])
+    func lengths(line: String, expected: String) throws {
+        #expect(try said(line) == expected)
+    }
+
+    @Test(
+        "A unit is found though it is misspelled, or other words stand before it",
+        arguments: [
+            ("1 Tsbp cinnamon", "1 tbsp | cinnamon"), ("1 teaspon salt", "1 tsp | salt"),
+            ("2 puonds beef", "2 lb | beef"), ("2 Essloeffel Saft", "2 EL | Saft"),
+            ("2 lightly packed cups spinach", "2 cups | spinach (lightly packed)"),
+            ("1,3/4 cups cream", "1¾ cups | cream"), ("2 ea. eggs", "2 | eggs"),
+            ("2 each limes", "2 | limes"),
+            ("1 Table Spoon oil", "1 tbsp | oil"), ("garlic ( 2 cloves)", "2 cloves | garlic"),
+            ("2 rounds pita", "2 | rounds pita"), ("2 paper cups rice", "2 | paper cups rice"),
+            ("2 peanut butter cups, chopped", "2 | peanut butter cups, chopped"),
+        ])
+    func respelled(line: String, expected: String) throws {
+        #expect(try said(line) == expected)
+    }
+
+    @Test(
+        "A word that may be an unknown unit gets a notice",
+        arguments: [
+            ("1 dsp sugar", true), ("250 grammi flour", true), ("x¼ tsp salt", true),
+            ("2 lg eggs", false), ("2 ripe tomatoes", false), ("100 almonds, whole", false),
+        ])
+    func unknownUnit(line: String, isNamed: Bool) {
+        #expect(file(line).notices.contains { $0.code == .ingredientInDoubt } == isNamed)
+    }
+
+    @Test("A misspelled unit of another language gets a notice")
+    func misspelledUnit() {
+        let notices = file("1 cucchianino di sale", in: "it").notices
+        #expect(notices.map(\.code) == [.ingredientInDoubt])
+    }
+
+    @Test("The French “cc” stays a teaspoon")
+    func teaspoons() throws {
+        #expect(try said("2 cc de sucre", in: "fr") == "2 tsp | sucre")
+    }
+
+    @Test(
         "An amount is found behind the name, behind a remark and in brackets",
         arguments: [
             ("Onion, 1, thinly sliced", "1 | Onion, thinly sliced"),
@@ -117,7 +179,7 @@ struct RecipeAmountTests {
         arguments: [
             "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
             "shrimp (2 per roll)", "1 cup oil - 2 tsp vanilla", "1 leek, 2 carrots",
-            "1 salmon fillet each", "2 each eggs", "1 red and 1 green pepper",
+            "1 salmon fillet each", "2 each eggs, beaten", "1 red and 1 green pepper",
             "1 tsp salt + 1 tsp amchoor",
         ])
     func doubt(line: String) {

@@ -55,13 +55,16 @@ package enum ListKind: Int, CaseIterable, Sendable {
     /// A guess, which a person has to confirm.
     package init(proposedFor drafts: [ItemDraft], named name: Text) {
         var (groceries, measured, spooned, dated) = (0, 0, 0, 0)
+        var hasHouseholdGoods = false
         let sample = drafts.prefix(Aisles.latestMax)
         for draft in sample {
             let name = draft.said.name
-            if Language.named(draft.language.words)?.catalogue.find(name)
-                ?? Catalogue.first({ $0.find(name) }) != nil
-            {
-                groceries += 1
+            let good =
+                Language.named(draft.language.words)?.catalogue.find(name)
+                ?? Catalogue.first { $0.find(name) }
+            if good != nil { groceries += 1 }
+            if good?.isEdible == false, !draft.storedUnit.isKitchenMeasure {
+                hasHouseholdGoods = true
             }
             if draft.said.amount != nil { measured += 1 }
             if draft.storedUnit.isKitchenMeasure { spooned += 1 }
@@ -69,7 +72,7 @@ package enum ListKind: Int, CaseIterable, Sendable {
         }
         if Folding.words(name).contains(where: Self.packingWords.has) {
             self = .packing
-        } else if 4 * spooned > sample.count {
+        } else if 4 * spooned > sample.count, !hasHouseholdGoods {
             self = .recipe
         } else if 2 * groceries >= sample.count, groceries >= dated {
             self = .shopping

@@ -5,7 +5,7 @@ package final class WordList: Sendable {
     private static let wordsFiles = Language.builtIn.map { $0.words }
     private static let importsFiles = Language.builtIn.map { $0.imports }
 
-    private static let misspelledBytesMin = 9
+    static let misspelledBytesMin = 9
 
     private let key: Text
     let builtIn: WordTable
@@ -44,7 +44,7 @@ package final class WordList: Sendable {
         return words.contains { Self.differsByOneLetter(Folding.folded($0), word) }
     }
 
-    private static func differsByOneLetter(_ one: Text, _ other: Text) -> Bool {
+    static func differsByOneLetter(_ one: Text, _ other: Text) -> Bool {
         guard abs(one.count - other.count) <= 1 else { return false }
         let sameAtStart = zip(one.bytes, other.bytes).prefix { $0 == $1 }.count { _ in true }
         let sameAtEnd = zip(one.bytes.reversed(), other.bytes.reversed()).prefix { $0 == $1 }.count

@@ -69,7 +69,7 @@ struct FurtherAmounts {
 
     private let line: ItemDraft
     /// Up to the first clause.
-    private var name: Text
+    private(set) var name: Text
     private var clauses: [Clause] = []
 
     init(in line: ItemDraft) {

@@ -5,7 +5,8 @@ enum AmountMarkup {
     private static let replacements: [(old: Text, new: Text)] = [
         ("ℓ", "l"), ("- ounce", "-ounce"), (" -> ", ": "), ("‑", "-"), ("\u{200B}", ""),
         (" TO ", " to "), ("cup-ish", "cup"), ("g+ ", "g "), ("m.-groß", "mittelgroß"),
-        ("table spoon", "tablespoon"),
+        ("table spoon", "tablespoon"), ("Table Spoon", "tablespoon"), ("Table spoon", "tablespoon"),
+        ("Tea Spoon", "teaspoon"), ("Tea spoon", "teaspoon"), ("( ", "("),
         ("tea spoon", "teaspoon"),
     ]
 
@@ -14,9 +15,51 @@ enum AmountMarkup {
         let replaced = replacements.reduce(unquoted ?? line) { $0.replacing($1.old, with: $1.new) }
         let steps: [(Text) -> Text] = [
             withoutBars, withPlainFraction, withoutQuestionMark, withOneDash,
-            withoutOpeningBrackets, withoutSignAfterCount,
+            withoutOpeningBrackets, withoutSignAfterCount, withSpaceAfterComma,
         ]
         return steps.reduce(replaced) { $1($0) }
+    }
+
+    /// Parts a number from the word before it if a unit follows, and from the food behind it. “V8 juice” stays.
+    static func withSpacesAroundAmounts(_ line: Text) -> Text {
+        var spaced = Text()
+        var rest = line
+        while !rest.isEmpty {
+            spaced += rest.pop { $0.digit == nil }
+            guard let number = TypedNumber(rest) else {
+                spaced += rest.pop { $0.digit != nil }
+                continue
+            }
+            let digits = rest.dropLast(number.rest.count)
+            rest = number.rest
+            let gap = rest.pop { $0.isSpace }
+            let word = rest.pop { $0.isLetter }
+            if ItemUnit.typed(word) != nil, word.count > 1 || word == "g" {
+                let isGlued =
+                    spaced.last?.isLetter == true || spaced.last == ")" || spaced.last == "+"
+                spaced += (isGlued ? " " : "") + digits + gap + word
+                let goesOn = rest.first == "(" || rest.after("+")?.first?.digit != nil
+                if goesOn { spaced += " " }
+            } else {
+                let isFood = gap.isEmpty && spaced.isEmpty && RecipeLine.isFood(word.folded)
+                spaced += digits + (isFood ? " " : gap) + word
+            }
+        }
+        return spaced
+    }
+
+    /// “salt,1 tsp”, as in a CSV file.
+    private static func withSpaceAfterComma(_ line: Text) -> Text {
+        if let (name, amount) = line.after("\"")?.cut(at: "\","),
+            TypedNumber(FrontMatter.unquoted(amount)) != nil
+        {
+            return name + ", " + FrontMatter.unquoted(amount)
+        }
+        guard let (name, amount) = line.cut(at: ","), name.last?.isLetter == true,
+            TypedNumber(amount) != nil,
+            Recipe.firstNumber(in: name) == nil
+        else { return line }
+        return name + ", " + amount
     }
 
     /// “(230 g) feta”. Brackets around the whole line stay, since they say that it is optional.
@@ -59,6 +102,9 @@ enum AmountMarkup {
 
     /// “100 g? tomatoes” keeps its doubt at the end.
     private static func withoutQuestionMark(_ line: Text) -> Text {
+        if let rest = line.before("?"), Recipe.measure(Array(rest.words.suffix(2)).phrase) != nil {
+            return rest + " (?)"
+        }
         guard let (amount, name) = line.cut(at: "? "), RecipeLine.isAmount(amount) else {
             return line
         }

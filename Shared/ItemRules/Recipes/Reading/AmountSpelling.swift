@@ -3,11 +3,9 @@ package import PlainText
 
 /// Spellings of an amount that are clear in an ingredient. On a list, “one onion” or “1 St Ei” may be a name.
 package enum AmountSpelling {
-    private static let tablespoons = WordList("recipes.tablespoon")
     static let approximately = WordList(folding: "recipes.approximately")
     private static let fractions = WordList("recipes.halfThirdQuarter")
     private static let indefinite = WordList(folding: "recipes.indefinite")
-    private static let packets = WordList("recipes.packet")
     private static let countedNames = WordList(folding: "recipes.countedNames")
     /// A larger number of inches is the size of a pie crust or a tortilla.
     private static let inchesMax: Int64 = 4
@@ -18,7 +16,8 @@ package enum AmountSpelling {
             AmountMarkup.removed, HalfAmount.joined, SizedAmount.movedToFront,
             { SizedAmount.bracketed($0) ?? $0 },
             withoutFactorOfOne,
-            withShortUnit, withSpelledFraction, withSum, withFirstAmountInFront, withMixedNumber,
+            UnitSpelling.corrected, withSpelledFraction, withSum,
+            withFirstAmountInFront, withMixedNumber,
             withTightRange,
             withoutDash, withCupsApart, withFraction, { withOneUnit(inRange: $0) ?? $0 },
         ]
@@ -41,9 +40,9 @@ package enum AmountSpelling {
         return [written, name, joint, further].phrase
     }
 
-    /// “1 - 1/2 cups”, “3/2 cups” and “11/2 cups”
+    /// “1 - 1/2 cups”, “1,3/4 cups”, “3/2 cups” and “11/2 cups”
     private static func withMixedNumber(_ line: Text) -> Text {
-        if let (whole, rest) = line.cut(at: " - "), whole.integer != nil,
+        if let (whole, rest) = line.cut(at: " - ") ?? line.cut(at: ","), whole.integer != nil,
             let part = TypedNumber(rest), part.high < Amount.parts,
             ItemUnit.first(in: part.rest.trimmed) != nil
         {
@@ -101,23 +100,6 @@ package enum AmountSpelling {
         else { return line }
         return TypedNumber.signs.first { $0.below == Int64(index + 2) }.map { $0.sign + " " + name }
             ?? line
-    }
-
-    /// “1# pasta”, “2 P. Vanillezucker”
-    private static func withShortUnit(_ line: Text) -> Text {
-        guard let number = TypedNumber(line), let (word, name) = number.rest.trimmed.cut(at: " ")
-        else { return line }
-        let digits = line.dropLast(number.rest.count)
-        if word == "#" { return digits + " lb " + name }
-        // “2 can tomatoes”
-        if let unit = ItemUnit.named(word), unit.kind == .package, unit.isSingular,
-            number.high > Amount.parts,
-            !ItemWords.endsUnit(name), RecipeLine.isFood(name.split(",")[0])
-        {
-            return [digits, unit.many, name].phrase
-        }
-        if packets.has(word) { return digits + " Pck " + name }
-        return tablespoons.has(word.before(".") ?? word) ? digits + " tbsp " + name : line
     }
 
     /// “3 + ¼ cup”, “1+3/4 cups”, “1 + 1 tbsp”
@@ -263,8 +245,8 @@ package enum AmountSpelling {
     /// “2 inches of ginger”
     static func piece(measuredIn line: Text) -> ItemDraft? {
         guard let number = TypedNumber(line), number.isCount,
-            number.low <= inchesMax * Amount.parts,
-            let rest = SizedAmount.afterInches(number.rest)
+            let rest = SizedAmount.afterInches(number.rest),
+            number.low <= inchesMax * Amount.parts || CutLength.isMeasured(rest)
         else { return nil }
         let name = ItemWords.linking.dropping(from: rest) ?? rest
         return ItemDraft(name: name.string, target: number.low / Amount.parts, unit: "inch")

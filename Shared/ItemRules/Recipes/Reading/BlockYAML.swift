@@ -76,7 +76,7 @@ enum BlockYAML {
         var mayGoOn = false
         for line in yaml {
             let bare = line.trimmed
-            let hasKey = bare.words.first?.hasSuffix(":") == true
+            let hasKey = bare.words.first?.hasSuffix(":") == true || bare.hasSuffix(":")
             let beginsEntry = hasKey || bare.hasPrefix("- ")
             if mayGoOn, !beginsEntry, !bare.isEmpty, line.first?.isSpace == true {
                 lines[lines.count - 1] += " " + bare

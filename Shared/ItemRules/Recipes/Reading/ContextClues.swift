@@ -10,14 +10,22 @@ struct ContextClues {
 
     private let entries: [Entry]
     private let hasIngredientsHeading: Bool
+    private let quotesIngredients: Bool
     /// For each line, what follows from those above it.
     private let fromAbove: [[IngredientClue]]
 
     init(_ entries: [RecipeOutline.Entry], hasIngredientsHeading: Bool) {
         self.entries = entries
         self.hasIngredientsHeading = hasIngredientsHeading
+        quotesIngredients = Self.quotesIngredients(in: entries)
         var history = History()
         fromAbove = entries.map { history.read($0) }
+    }
+
+    /// Most authors quote remarks. Some set off their ingredients that way.
+    static func quotesIngredients(in entries: [RecipeOutline.Entry]) -> Bool {
+        let measured = entries.filter { $0.line.isMeasured && !$0.line.isSentence }
+        return 2 * measured.count { $0.line.isQuoted } > measured.count
     }
 
     static func stems(_ words: [Text]) -> [Text] {
@@ -41,10 +49,16 @@ struct ContextClues {
         let isLikeLineBefore = before?.isEmphasised == true && before?.isMeasured == true
         let isShort = !line.hasNumber && !line.isInstruction && line.wordCount <= Self.nameWordsMax
         let isBare = !line.hasNumber && !line.isMarked
-        let isAlone = line.startsParagraph && next?.line.startsParagraph != false
+        let isPlainIngredient =
+            line.isMeasuredGrocery && line.text.first?.isLetter == false
+            && line.wordCount <= Self.nameWordsMax
+        let continuesAmounts = hasAmount(at: place - 1) && isPlainIngredient
+        let isAlone =
+            line.startsParagraph && next?.line.startsParagraph != false && !continuesAmounts
         let facts: [(IngredientClue, Bool)] = [
             (.anyLine, true),
             (.pastIngredients, isPastIngredients),
+            (.quoted, line.isQuoted && !quotesIngredients),
             (.emphasis, line.isEmphasised && !line.hasNumber && !isLikeLineBefore),
             (.endsList, isShort && hasAmount(at: place - 1) && next?.role == .methodHeading),
             (.opensList, isBare && line.startsParagraph && hasAmount(at: place + 1)),
@@ -58,7 +72,9 @@ struct ContextClues {
         let line = entries[place].line
         let before = entries[place - 1].line
         let hasOtherMark = line.isMarked != before.isMarked || line.isNumbered != before.isNumbered
-        if hasOtherMark { return line.startsParagraph ? .otherMarkAndGap : .otherMark }
+        if hasOtherMark || line.isQuoted != before.isQuoted {
+            return line.startsParagraph ? .otherMarkAndGap : .otherMark
+        }
         guard line.startsParagraph else { return .none }
         return before.startsParagraph ? .usualGap : .gap
     }

@@ -8,6 +8,8 @@ struct FrontMatter {
     private(set) var leftOut: [Text] = []
 
     private(set) var description: Text?
+    /// Numbered steps under keys of the author's own, such as those of pictures.
+    private var captions: [Text] = []
 
     init(in file: [Text]) {
         guard let fence = file.first?.trimmed, fence == "---" || fence == "+++",
@@ -17,10 +19,10 @@ struct FrontMatter {
             return
         }
         let body = file.dropFirst(end + 1)
-        let bodyHasIngredients = body.contains {
-            $0.hasPrefix("#") && RecipeLine($0).beginsIngredients
-        }
+        let bodyHasIngredients = Self.listsIngredients(body)
         var isKept = false
+        var remarks: [Text] = []
+        var isRemark = false
         for line in FrontMatterItems(BlockYAML.lines(of: Array(file[1..<end]))).lines {
             if line.first?.isLetter == true, let (written, value) = line.cut(at: ":") {
                 let key = Self.words(ofKey: written)
@@ -32,21 +34,37 @@ struct FrontMatter {
                 let saysServings = said.servings != nil || isCount || isForPeople
                 let isRepeated = bodyHasIngredients && RecipeLine(key + ":").beginsIngredients
                 isKept = saysServings || RecipeLine.isKept(key: key) && !isRepeated
-                add(key: key, value: value, isKept: isKept)
+                isRemark =
+                    isKept && Self.text(of: value).isEmpty && RecipeLine(key + ":").beginsRemarks
+                if isRemark {
+                    remarks += ["", key + ":"]
+                } else {
+                    add(key: key, value: value, isKept: isKept)
+                }
             } else if RecipeLine(line.trimmed).servings != nil {
                 lines.append(line.trimmed)
             } else if line.trimmed.hasSuffix(":"), RecipeLine(line.trimmed).beginsIngredients {
                 // A group of ingredients may have a key of its own for them.
                 if !isKept, !bodyHasIngredients { lines.append(line.trimmed) }
                 isKept = isKept || !bodyHasIngredients
+                isRemark = false
             } else if !isKept, line.trimmed.hasSuffix(":"), RecipeLine(line.trimmed).beginsMethod {
                 lines.append(line.trimmed)
                 isKept = true
             } else if isKept {
-                lines.append(line.trimmed.after("- ").map { "- " + Self.unquoted($0) } ?? line)
+                let item = line.trimmed.after("- ").map { "- " + Self.unquoted($0) } ?? line
+                if isRemark { remarks.append(item) } else { lines.append(item) }
             }
         }
-        lines += [""] + body
+        // Above the body, the heading of a remark would be that of the whole recipe.
+        lines += [""] + body + [""] + captions + remarks
+    }
+
+    /// “Key ingredients” may head prose about those of the front matter.
+    private static func listsIngredients(_ body: ArraySlice<Text>) -> Bool {
+        let fromHeading = body.drop { !$0.hasPrefix("#") || !RecipeLine($0).beginsIngredients }
+        let below = fromHeading.dropFirst().filter { !$0.trimmed.isEmpty && !$0.hasPrefix("#") }
+        return below.prefix(3).contains { !RecipeLine($0).isSentence }
     }
 
     /// Splits “recipeYield” and “prep_time”, and drops the number of “ingredients2”.
@@ -65,6 +83,8 @@ struct FrontMatter {
         } else if isKept {
             let label = text.isEmpty ? RecipeLine.heading(forKey: key) : nil
             lines.append((label ?? key) + ": " + text)
+        } else if MarkedLine.isNumbered(text), RecipeLine(text).isSentence {
+            captions.append(text)
         } else {
             leftOut.append(key + ":" + value)
         }
@@ -77,7 +97,9 @@ struct FrontMatter {
     }
 
     static func unquoted(_ text: Text) -> Text {
-        text.trimmed.after("\"")?.before("\"") ?? text.trimmed.after("'")?.before("'")
-            ?? text.trimmed
+        if let inside = text.trimmed.after("\"")?.before("\"") {
+            return inside.replacing("\\\"", with: "\"")
+        }
+        return text.trimmed.after("'")?.before("'")?.replacing("''", with: "'") ?? text.trimmed
     }
 }

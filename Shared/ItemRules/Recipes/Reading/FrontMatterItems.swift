@@ -6,10 +6,14 @@ struct FrontMatterItems {
 
     /// Of fields that only a program needs.
     private static let technicalKeys: Vocabulary = "id recipe plural"
+    private static let durationKeys: Vocabulary = "timer time duration"
+    private static let amountKeys: Vocabulary = "amount quantity qty"
+    private static let groupKeys: Vocabulary = "group section"
     private static let emptyValues: Vocabulary = "false null none unit"
 
     private(set) var lines: [Text] = []
     private var fields: [Field] = []
+    private var group: Text?
     /// Those that begin several items. A key that begins only one is the name of an ingredient, as in “- lemons: 3”.
     private let repeatedKeys: Set<Text>
 
@@ -25,6 +29,11 @@ struct FrontMatterItems {
     }
 
     private mutating func read(_ line: Text, above next: Text) {
+        if let name = Self.name(in: line, above: next) {
+            finishItem()
+            fields = [("name", name)]
+            return
+        }
         guard let item = line.trimmed.after("- ") else {
             guard line.first?.isSpace == true, !fields.isEmpty, let field = Self.field(line.trimmed)
             else {
@@ -56,6 +65,15 @@ struct FrontMatterItems {
         }
     }
 
+    /// An ingredient may be a key, with its amount among the fields below it.
+    private static func name(in line: Text, above next: Text) -> Text? {
+        let indentation = RecipeSource.indentation(of: line)
+        guard indentation > 0, RecipeSource.indentation(of: next) > indentation,
+            let key = field(next.trimmed)?.key, amountKeys.has(key)
+        else { return nil }
+        return (line.trimmed.after("- ") ?? line.trimmed).before(":").map(FrontMatter.unquoted)
+    }
+
     private func isOfObject(_ field: Field, above next: Text) -> Bool {
         let hasMoreFields = next.first?.isSpace == true && Self.field(next.trimmed) != nil
         let isRepeated = repeatedKeys.contains(field.key) && TypedNumber(field.value) == nil
@@ -69,6 +87,12 @@ struct FrontMatterItems {
         return (key, FrontMatter.text(of: value))
     }
 
+    private static func words(of field: Field) -> Text {
+        // “timer: 10” is no amount of a step.
+        if durationKeys.has(field.key) { return "(" + field.key + ": " + field.value + ")" }
+        return field.value == "true" ? field.key : field.value
+    }
+
     /// An item that has a list is a group.
     private mutating func finishHeading() {
         if !fields[0].value.isEmpty { lines.append("  " + fields[0].value + ":") }
@@ -78,18 +102,23 @@ struct FrontMatterItems {
     private mutating func finishItem() {
         guard !fields.isEmpty else { return }
         if fields.count == 1, fields[0].key == "title" { return finishHeading() }
+        if fields.count > 1, let index = fields.firstIndex(where: { Self.groupKeys.has($0.key) }) {
+            let name = fields.remove(at: index).value
+            if name != group, !name.isEmpty { lines.append("  " + name + ":") }
+            group = name
+        }
         let filled = fields.filter { !$0.value.isEmpty && !Self.emptyValues.has($0.value) }
         let telling = filled.filter { !Self.technicalKeys.has($0.key) }
         let hasName = telling.contains { RecipeSource.nameLabels.has($0.key) }
         let kept = hasName ? telling : filled
-        let values = kept.map { $0.value == "true" ? $0.key : $0.value }
+        let values = kept.map(Self.words)
         // A name may begin with a size, as “10-oz bass” does.
         let hasPlainAmount = values.contains(where: RecipeLine.isAmount)
         let isAmount = hasPlainAmount ? RecipeLine.isAmount : { TypedNumber($0) != nil }
         let amounts = values.filter(isAmount)
         let others = values.filter { !isAmount($0) }
         let units = others.filter(Amount.isUnit)
-        let words = others.filter { !Amount.isUnit($0) }.joined(", ")
+        let words = others.filter { !Amount.isUnit($0) }.joined(", ").replacing(", (", with: " (")
         // A form may leave items without a name and with the amount 0.
         let isBlank = values.allSatisfy { $0 == "0" }
         if !isBlank { lines.append((["  -"] + amounts + units + [words]).phrase) }

@@ -51,7 +51,11 @@ struct GroupHeading {
         let isInCapitals =
             line.isInCapitals && !next.isInCapitals && next.hasNumber
             && (!line.isGrocery || line.namesPart)
-        let isEmphasised = line.isBold && !next.isBold || isInCapitals
+        // Who writes “2 **cucumbers**” also writes “**garlic**”.
+        let isBoldName =
+            line.isGrocery && !line.namesPart && !next.hasNumber
+            && next.indentation == line.indentation
+        let isEmphasised = line.isBold && !next.isBold && !isBoldName || isInCapitals
         let children = following.prefix(while: { $0.indentation > line.indentation })
         let headsSeveral =
             children.count > 1 && children.contains { $0.hasNumber && !$0.isSentence }

@@ -9,7 +9,8 @@ enum InlineMarkup {
 
     static func removed(from line: Text) -> Text {
         let steps: [(Text) -> Text] = [
-            withoutComments, withoutTags, withoutTemplateTags, withoutFootnoteMarks, withoutIcons,
+            withoutComments, withPlainBold, withoutTags, withoutTemplateTags, withoutFootnoteMarks,
+            withoutIcons,
             withoutAttributes,
             withoutReferences, withoutEscapes,
         ]
@@ -32,6 +33,13 @@ enum InlineMarkup {
             let tail = rest.cut(at: "-->")?.tail
         else { return line }
         return head + tail
+    }
+
+    /// Bold words may be a heading, however they are marked.
+    private static func withPlainBold(_ line: Text) -> Text {
+        line.replacing(spansFrom: "<", to: ">") { tag in
+            ["b", "strong"].contains(tag.trimming { $0 == "/" }) ? "**" : nil
+        }
     }
 
     private static func withoutTags(_ line: Text) -> Text {

@@ -11,6 +11,7 @@ struct LineCheck {
     private static let wordsMax = 16
 
     private let entries: [Entry]
+    private let quotesIngredients: Bool
     private let listedFoods: Set<Text>
 
     /// In the order of the text.
@@ -28,14 +29,36 @@ struct LineCheck {
                 return check.mayBeIngredient(at: place) || check.mayEndIngredients(at: place)
                     ? entry.line.text : nil
             }
-            belowLastStep.append(entry.line.words.phrase)
-            let isRepeated = aboveLastStep.contains(entry.line.words.phrase)
+            belowLastStep += listings(of: entry.line)
+            let isRepeated = repeats(entry.line, aboveLastStep)
             return isRepeated || check.mayBeText(at: place) ? entry.line.text : nil
         }
     }
 
+    /// A step or a table may repeat an ingredient. In other words and with another amount, it is rather for another part.
+    private static func repeats(_ line: RecipeLine, _ earlier: Set<Text>) -> Bool {
+        if earlier.contains(line.words.phrase) { return true }
+        let amount = line.ingredient.said.amount?.words
+        return foods(in: line).allSatisfy { food in
+            guard let amount else { return earlier.contains(food) }
+            return earlier.contains(food + "\n" + amount) || earlier.contains(food + "\n")
+        }
+    }
+
+    /// The line's words, and each of its foods by itself and with the amount.
+    private static func listings(of line: RecipeLine) -> [Text] {
+        let amount = line.ingredient.said.amount?.words ?? ""
+        return [line.words.phrase] + foods(in: line).flatMap { [$0, $0 + "\n" + amount] }
+    }
+
+    private static func foods(in line: RecipeLine) -> [Text] {
+        let stems = ContextClues.stems(line.words.prefix(wordsMax).filter(RecipeLine.isFood))
+        return stems.isEmpty ? [line.words.phrase] : stems
+    }
+
     private init(_ entries: [Entry]) {
         self.entries = entries
+        quotesIngredients = ContextClues.quotesIngredients(in: entries)
         let listed = entries.filter { $0.role == .ingredient || $0.role == .name }
         listedFoods = Set(listed.flatMap { ContextClues.stems($0.line.words) })
     }
@@ -43,7 +66,9 @@ struct LineCheck {
     private func mayBeText(at place: Int) -> Bool {
         let entry = entries[place]
         let line = entry.line
-        if entry.margin < Self.certainMargin || line.isQuoted || line.endsInColon || line.isEquation
+        let isQuotedRemark = line.isQuoted && !quotesIngredients
+        if entry.margin < Self.certainMargin || isQuotedRemark || line.endsInColon
+            || line.isEquation
         {
             return true
         }
@@ -51,8 +76,15 @@ struct LineCheck {
         if Conjunctions.has(line.words.first ?? ""), !line.hasNumber { return true }
         // “4-cup loaf: 75 minutes”
         let hasTime = line.text.contains(": ") && line.words.contains(where: RecipeLine.isOfCooking)
-        guard !line.hasNumber else { return hasTime }
+        // “½ cup for the sauce”, below “olive oil”
+        let lacksName =
+            line.isMeasured && !line.mentionsGrocery
+            && RecipeLine.partOpenings.has(line.ingredient.said.name.words.first ?? "")
+        guard !line.hasNumber else { return hasTime || lacksName }
         if line.mentionsEquipment || line.beginsWithVerb || mayBeHeading(at: place) { return true }
+        // “Ideas” may head things that the recipe does not need.
+        let opensUnknownPart = entry.part == .beside && entries[place - 1].role == .otherHeading
+        if opensUnknownPart, !entries[place - 1].line.namesPart { return true }
         return (line.wordCount > 2 || line.text.hasSuffix(".")) && !line.mentionsGrocery
     }
 
@@ -88,16 +120,28 @@ struct LineCheck {
         case .otherHeading:
             return line.isMarked
                 ? !line.endsInColon && hasNewFood(line) : isGuessedHeading(at: place)
-        case .text: break
+        case .text where !entry.isNutrition: break
+        // “ingredients for refried beans”, with nothing below it
+        case .ingredientsHeading:
+            let isAboveMethod = entries.dropFirst(place + 1).first?.role == .methodHeading
+            return isAboveMethod && hasNewFood(line)
         default: return false
         }
         if entry.margin > -Self.certainMargin { return true }
-        guard !line.isNumbered, !line.isAside else { return false }
-        // “Optional: add peppers”
-        if line.text.contains(": "), line.begins(with: RecipeLine.vagueAmounts), hasNewFood(line) {
+        // “(60 g cheese)” is optional.
+        if let inside = line.text.after("(")?.before(")").map(RecipeLine.init), inside.isMeasured,
+            entry.part != .method, hasNewFood(inside)
+        {
             return true
         }
-        if entry.isUnderIngredients, line.isMarked, line.measuresFood, !line.beginsWithVerb {
+        guard !line.isNumbered, !line.isAside else { return false }
+        // “Optional: add peppers”
+        let isOptional = line.text.contains(": ") && line.begins(with: RecipeLine.vagueAmounts)
+        let followsIngredient = place > 0 && entries[place - 1].role == .ingredient
+        if isOptional, followsIngredient || hasNewFood(line) { return true }
+        if entry.isUnderIngredients, line.isMarked, !line.beginsWithVerb,
+            line.measuresFood || hasNewFood(line)
+        {
             return true
         }
         guard hasNewFood(line) || line.isMeasuredGrocery && !line.isMarked else { return false }

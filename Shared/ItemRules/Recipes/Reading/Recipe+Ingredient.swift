@@ -5,13 +5,24 @@ package import PlainText
 extension Recipe {
     package static func ingredient(_ line: Text) -> ItemDraft {
         let draft = ingredient(withPlainAmount: line)
-        if hasAmount(draft) { return withFirstAmount(draft, of: line) ?? draft }
         let corrected = AmountSpelling.corrected(line.squeezed)
+        if hasAmount(draft) { return withFirstAmount(draft, of: corrected) ?? draft }
         if let found = AmountSearch.draft(of: corrected) { return found }
         if let found = withThousands(behindNameIn: corrected) { return found }
         if let found = withAmountBeforeRemark(corrected) { return found }
+        if let found = withSpaces(corrected) { return found }
+        if let found = CutLength.draft(of: corrected) { return found }
         let implied = AmountSpelling.withOneUnitImplied(corrected).map(read)
         return implied.flatMap { $0.said.amount == nil ? nil : $0 } ?? draft
+    }
+
+    /// “wine50 ml”, “1egg yolk”, “100g+50g sugar”
+    private static func withSpaces(_ line: Text) -> ItemDraft? {
+        let spaced = AmountSpelling.corrected(AmountMarkup.withSpacesAroundAmounts(line))
+        guard spaced != line else { return nil }
+        let draft = ingredient(withPlainAmount: spaced)
+        guard hasAmount(draft) else { return AmountSearch.draft(of: spaced) }
+        return withFirstAmount(draft, of: spaced) ?? draft
     }
 
     /// “thighs x2 (or breasts)”
@@ -39,7 +50,7 @@ extension Recipe {
 
     /// In “garlic 1 clove (5 g)”, the brackets only restate the amount.
     private static func withFirstAmount(_ draft: ItemDraft, of line: Text) -> ItemDraft? {
-        guard let (head, restated) = line.squeezed.before(")")?.cut(atLast: " ("),
+        guard let (head, restated) = line.before(")")?.cut(atLast: " ("),
             draft.said.name == head, measure(restated) != nil, !head.hasSuffix(")")
         else { return nil }
         var first = ingredient(head)
@@ -89,6 +100,21 @@ extension Recipe {
         return rest.trimmed.after(any: ["%", "percent", "/" + remainder]) != nil
     }
 
+    /// Two lines may have run together: “3 ears of corn 1 tbsp salt”, “2 tbsp oil2 tbsp butter”.
+    private static func hasStrayMeasure(_ draft: ItemDraft) -> Bool {
+        let name = RecipeLine.withoutBrackets(FurtherAmounts(in: draft).name)
+        let words = AmountMarkup.withSpacesAroundAmounts(name).words
+        return words.indices.dropFirst().contains { index in
+            guard words[index - 1].last?.isLetter == true,
+                let typed = TypedItem(Array(words[index...]).phrase),
+                TypedNumber(words[index]) != nil
+            else { return false }
+            let followsFood = words[..<index].contains { RecipeLine.isFood($0.folded) }
+            return followsFood && !typed.amount.unit.isEmpty
+                && RecipeLine(typed.name).mentionsGrocery
+        }
+    }
+
     /// Whether it seems to have an amount that was not understood: “flour x1/4”, “bay, one leaf”.
     package static func hasUnreadAmount(_ draft: ItemDraft) -> Bool {
         let resolved = CompoundAmount.resolved(in: draft)
@@ -98,14 +124,15 @@ extension Recipe {
             let isFewThings = draft.unit.isBlank && draft.target ?? 0 <= 24
             let rest = TypedNumber.until.dropping(from: name) ?? name
             let hasSecondNumber = !isFewThings && rest.first?.digit != nil && !beginsWithShare(rest)
-            return hasSecondNumber || AmountForEach.isGuessed(resolved)
-                || FurtherAmounts(in: resolved).isGuessed
+            return hasSecondNumber || hasStrayMeasure(resolved) || AmountForEach.isGuessed(resolved)
+                || FurtherAmounts(in: resolved).isGuessed || UnitSpelling.mayBeUnknown(in: resolved)
         }
         let main = RecipeLine.withoutBrackets(name)
         let hasDigits =
             firstNumber(in: main) != nil || isMeasure(yield: name)
-            || name.cut(at: "(")?.tail.first?.digit != nil
+            || name.cut(at: "(")?.tail.first?.digit != nil || name.before(")")?.last?.digit != nil
             || main.words.contains { TypedNumber($0) != nil }
+            || TypedNumber.signs.contains { main.contains($0.sign) }
         let hasNumberWord = main.replacing(":", with: ",").split(",").contains { part in
             let number = TypedNumber(words: part.trimmed + " x")
             return number.map { !AmountSpelling.isIndefinite($0.rest) } == true

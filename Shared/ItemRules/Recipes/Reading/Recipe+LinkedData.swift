@@ -24,7 +24,7 @@ extension Recipe {
                 introduction: servings == nil ? yields : [], steps: steps,
                 remarks: Self.texts(node["url"]))
             let lines = Self.ingredientLines(nodes.resolved(node["recipeIngredient"]))
-            ingredients = Self.ingredients(lines)
+            ingredients = Self.ingredients(lines.map(InlineMarkup.removed))
             missingParts = nodes.missing
             if !ingredients.isEmpty { return }
         }
@@ -96,7 +96,7 @@ extension Recipe {
         case .null, .bool: return []
         case .array(let all): return all.flatMap(texts)
         case .string(let text), .number(let text):
-            let parts = text.decodingEntities.split("<")
+            let parts = DoubleEncoding.repaired(text).decodingEntities.split("<")
             let plain =
                 [parts[0]]
                 + parts.dropFirst().map {

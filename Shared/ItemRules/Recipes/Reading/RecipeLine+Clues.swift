@@ -8,7 +8,7 @@ extension RecipeLine {
     static let vagueAmounts = WordList(folding: "recipes.vagueAmounts")
     private static let verbEndings = WordList("recipes.verbEndings")
     private static let sentenceWords = WordList(folding: "recipes.ofSentences")
-    private static let equipment = WordList(folding: "recipes.equipment")
+    static let equipment = WordList(folding: "recipes.equipment")
     private static let foods = WordList(folding: "recipes.foods")
     /// Longer lines are not looked up in the catalogue.
     private static let groceryWordsMax = 12
@@ -58,6 +58,12 @@ extension RecipeLine {
         ([text] + words.prefix(Self.groceryWordsMax)).contains { name in
             Self.foods.has(name) || Catalogue.first { $0.find(name) }?.isEdible == true
         }
+    }
+
+    /// Foil and the like are none, since a recipe may need them.
+    var isHouseholdGood: Bool {
+        guard !ingredient.storedUnit.isKitchenMeasure, !mentionsEquipment else { return false }
+        return Catalogue.first { $0.find(whole: ingredient.said.name) }?.isEdible == false
     }
 
     var mentionsEquipment: Bool { words.contains(where: Self.equipment.has) }
@@ -114,8 +120,8 @@ extension RecipeLine {
         let opening = Folding.words(main.split(",")[0].split(":")[0].split(" - ")[0])
         let isShortAtFirst = opening.count <= 5 && !beginsWithVerb
         // “2 leeks, soaked for 10 minutes” is no step.
-        let opensWithIngredient =
-            hasNumber && isShortAtFirst && opening.contains(where: Self.isFood)
+        let namesThing = opening.contains(where: Self.isFood) || isMeasured && main.contains(", ")
+        let opensWithIngredient = hasNumber && isShortAtFirst && namesThing
         let telling = opensWithIngredient ? opening : mainWords
         // The Spanish “pan” is bread.
         let isOfCooking =
@@ -147,7 +153,6 @@ extension RecipeLine {
             (.sentenceWord, telling.contains(where: Self.sentenceWords.has)),
             (.equation, isEquation),
             (.leadingFood, mainWords.prefix(3).contains(where: Self.isFood) && !beginsWithVerb),
-            (.quoted, isQuoted),
         ]
         return facts.filter { $0.1 }.map { $0.0 }
     }

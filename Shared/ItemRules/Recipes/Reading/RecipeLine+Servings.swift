@@ -82,7 +82,8 @@ extension RecipeLine {
     var beginsWithCount: Bool {
         let first = words.first ?? ""
         let isTime = Self.isOfCooking(first) || CalendarWords.month(first) != nil
-        return TypedNumber(text)?.isCount == true && !words.isEmpty && !isTime && !isAside
+        let number = TypedNumber(AmountSpelling.withoutRoughly(text))
+        return number?.isCount == true && !words.isEmpty && !isTime && !isAside
     }
 
     /// “3-4”, or “6p” above a column of amounts.

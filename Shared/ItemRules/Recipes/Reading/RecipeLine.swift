@@ -4,10 +4,12 @@ internal import PlainText
 final class RecipeLine {
     static let methodWords = WordList(folding: "recipes.method")
     private static let remarkWords = WordList(folding: "recipes.remarks")
+    private static let nutritionWords = WordList(folding: "recipes.nutrition")
     private static let needs = WordList(folding: "recipes.needs")
     static let partNames = WordList(folding: "recipes.partNames")
     static let partOpenings = WordList(folding: "recipes.partOpenings")
     private static let buttons = WordList(folding: "recipes.buttons")
+    private static let closings = WordList(folding: "recipes.closings")
     private static let credits = WordList(folding: "recipes.credits")
     static let timeWords = WordList(folding: "recipes.times")
     /// A line with more words, and no amount, is a sentence.
@@ -156,7 +158,7 @@ final class RecipeLine {
         // “5 ingredient pasta”
         if text.first?.digit != nil, !isNumbered, headingLevel == nil { return false }
         // “Nutrition of the ingredients”
-        if !beginsWithTitle, words.contains(where: Self.remarkWords.has) { return false }
+        if !beginsWithTitle, words.contains(where: Self.isOfRemarks) { return false }
         if beginsWithTitle { return text.cut(at: ": ")?.tail.contains(",") != true }
         // “3. Mix in the other ingredients”
         let isInstruction = beginsWithVerb || endsWithVerb || Self.isVerb(words[0])
@@ -202,11 +204,26 @@ final class RecipeLine {
     /// “Tip: use a cold bowl”
     var isLabelledRemark: Bool {
         guard let label = text.cut(at: ": ")?.head else { return false }
-        return Self.remarkWords.has(Folding.words(label).phrase)
+        return Self.isOfRemarks(Folding.words(label).phrase)
+    }
+
+    private static func isOfRemarks(_ words: Text) -> Bool {
+        remarkWords.has(words) || nutritionWords.has(words)
+    }
+
+    /// “Love,” or “Sent from my phone”, at the end of a letter.
+    var isClosing: Bool {
+        startsParagraph && !isMarked && wordCount <= 5 && begins(with: Self.closings) && !isSentence
+    }
+
+    var beginsNutrition: Bool {
+        mayBeHeading && !isMarked && !text.contains(": ")
+            && words.prefix(2).contains(where: Self.nutritionWords.has)
     }
 
     var beginsRemarks: Bool {
         if whole.contains("://") { return false }
+        if beginsNutrition { return true }
         if headingLevel == nil {
             return mayBeHeading && !isMarked && !text.contains(": ")
                 && Self.remarkWords.has(words.phrase)
@@ -230,6 +247,7 @@ final class RecipeLine {
 
     /// Whether it only names the ingredients below it, and says nothing that a cook must do.
     var mayNameGroup: Bool {
+        if Self.partNames.has(words.phrase), !beginsWithVerb { return true }
         let isInstruction = beginsWithVerb || endsWithVerb && !saysPurpose
         return wordCount <= 6 && !isInstruction && !isMeasured
     }

@@ -12,6 +12,10 @@ enum RecipeMarkup {
             let cells = row.replacing("<th", with: "<td").split("<td").dropFirst().map {
                 ($0.cut(at: ">")?.tail ?? "").split("</t")[0].trimmed
             }
+            // A cell that spans the table heads a group.
+            if cells.count == 1, row.contains("colspan"), cells[0].lines.count == 1 {
+                return done + "\n| **" + Recipe.plain(html: cells[0]) + "** |" + rest
+            }
             let isIngredient = cells.contains(where: RecipeLine.isAmount)
             guard isIngredient || cells.allSatisfy({ $0.lines.count <= 1 }) else {
                 return done + "<tr" + part
@@ -61,11 +65,10 @@ enum RecipeMarkup {
         }
         if let step = rest.after("(@) ") { return spaces + "1. " + step }
         if let item = rest.after("<li")?.cut(at: ">")?.tail ?? rest.after("\\item ") {
-            return spaces + "- " + item
+            return spaces + "- " + (item.before("</li>") ?? item)
         }
         // “-1 can tomatoes”
-        if let item = rest.after("-"), item.first?.digit != nil, RecipeLine(item).isMeasuredGrocery
-        {
+        if let item = rest.after(any: ["-", "*"]), isIngredient(withoutBullet: item) {
             return spaces + "- " + item
         }
         if let title = titleOfBlock(rest) { return title + ":" }
@@ -87,6 +90,13 @@ enum RecipeMarkup {
             return spaces + number + ". " + step
         }
         return spaces + rest
+    }
+
+    private static func isIngredient(withoutBullet text: Text) -> Bool {
+        guard TypedNumber(text) != nil, !text.contains("*") else { return false }
+        let line = RecipeLine(text)
+        return line.isMeasuredGrocery
+            || line.ingredient.said.amount?.unit.isEmpty == false && !line.isSentence
     }
 
     /// “1 - Stir” and “1 Stir it well”, but not “1 - egg” or “1 roast chicken”.

@@ -25,10 +25,18 @@ struct RecipeName {
             self.init(index: heading, isGuessed: true)
             return
         }
+        if !isNamed, lines.first?.announcedName != nil, byLayout?.index ?? 0 == 0 {
+            if file.isAllIn(lines[0]) { return nil }
+            self.init(index: 0, isGuessed: true)
+            return
+        }
         if let byLayout, file.isRepeated(by: lines[byLayout.index]) {
             let line = lines[byLayout.index]
             let hasMoreThanName = line.wordCount > 5 || line.text.contains("\\")
-            self.init(index: byLayout.index, isGuessed: byLayout.isGuessed && hasMoreThanName)
+            let hasRival =
+                !file.isAllIn(line) && lines[..<byLayout.index].contains(where: file.isAllIn)
+            self.init(
+                index: byLayout.index, isGuessed: byLayout.isGuessed && hasMoreThanName || hasRival)
             return
         }
         let repeating = Self.opening(of: lines).firstIndex { line in
@@ -68,10 +76,10 @@ struct RecipeName {
             index: byLayout.index, isGuessed: byLayout.isGuessed || isUnlikely || isContradicted)
     }
 
-    /// Whether a line that repeats the file's name is the better one. A title above that line stays.
+    /// Whether a line that repeats the file's name is the better one. A title above that line stays, unless both are titles.
     private func yields(to other: Int, in lines: [RecipeLine]) -> Bool {
         guard let level = lines[index].headingLevel else { return isGuessed }
-        return level > 1 || index > other
+        return level > 1 || index > other || lines[other].headingLevel == 1
     }
 
     /// The lines above the ingredients and the method.
@@ -172,6 +180,20 @@ struct RecipeName {
 }
 
 extension RecipeLine {
+    private static let nameOpenings = WordList(folding: "recipes.nameOpenings")
+
+    /// “pancakes” of “Here is a simple recipe for pancakes:”
+    var announcedName: Text? {
+        guard endsInColon, headingLevel ?? .max == .max else { return nil }
+        let all = text.words
+        let start = all.indices.dropFirst(2).dropLast(2).first { place in
+            Self.nameOpenings.has(Folding.words(all[place] + " " + all[place + 1]).phrase)
+        }
+        guard let start else { return nil }
+        let name = Array(all[(start + 2)...].drop(while: Recipe.one.has)).phrase
+        return (name.before(":") ?? name).nonEmpty
+    }
+
     fileprivate var isTitle: Bool { headingLevel == 1 && !isHeadingOfPart }
 
     /// Whether it heads a part of the recipe, and so not the whole.
@@ -203,8 +225,10 @@ extension RecipeLine {
             || beginsWithFiller && TypedNumber(text.cut(at: " ")?.tail ?? "") != nil
         let beginsWithMeasure = Recipe.measure(Array(text.words.prefix(2)).phrase) != nil
         let isTagsOrGreeting = text.hasPrefix("#") || text.hasSuffix(",")
+        // “Home > Recipes > Pies”
+        let isBreadcrumbs = [" > ", " › ", " » "].contains { text.split($0).count > 2 }
         return !words.isEmpty && !isTagsOrGreeting && !saysRecipe && !beginsWithMeasure && !isAside
-            && !isLabelled
+            && !isLabelled && !isBreadcrumbs
             && !saysServings && !isDateOrTime
     }
 

@@ -34,6 +34,8 @@ struct RecipeOutline {
         var margin = 0
         /// Whether no step stands between the ingredients and this line.
         var followsIngredients = false
+        /// Whether it is in the paragraph below a heading such as “Nutrition”, where “60 g sugar” is no ingredient.
+        var isNutrition = false
 
         var isUnderIngredients: Bool { part == .ingredients || part == .group }
     }
@@ -91,7 +93,9 @@ struct RecipeOutline {
             return .otherHeading
         }
         if line.beginsMethod || isRecipeItself { return .methodHeading }
-        if line.beginsRemarks { return .remarksHeading }
+        // A letter may begin with a greeting too.
+        let endsLetter = line.isClosing && entries.contains { $0.line.isMeasured }
+        if line.beginsRemarks || endsLetter { return .remarksHeading }
         if line.saysRecipe { return .otherHeading }
         guard line.headingLevel == nil else {
             let isIngredient = line.isMeasured && line.isBold && !line.ingredient.unit.isBlank
@@ -147,8 +151,13 @@ struct RecipeOutline {
         let followsIngredients =
             role == .ingredientsHeading || headsPart
             || entries.last?.followsIngredients == true && !isStep
-        entries.append(
-            Entry(line: line, role: role, part: part, followsIngredients: followsIngredients))
+        var entry = Entry(
+            line: line, role: role, part: part, followsIngredients: followsIngredients)
+        if let above = entries.last, role == .text {
+            let isFirst = above.role == .remarksHeading && above.line.beginsNutrition
+            entry.isNutrition = isFirst || above.isNutrition && !line.startsParagraph
+        }
+        entries.append(entry)
     }
 
     private mutating func begin(_ new: Part, at newLevel: Int) {
@@ -158,7 +167,9 @@ struct RecipeOutline {
 
     private mutating func findIngredients() {
         let context = ContextClues(entries, hasIngredientsHeading: hasIngredientsHeading)
-        let places = entries.indices.filter { entries[$0].role == .text }
+        let places = entries.indices.filter {
+            entries[$0].role == .text && !entries[$0].isNutrition
+        }
         let candidates = places.map { place in
             let clues = entries[place].line.clues + context.clues(at: place)
             return IngredientFinder.Candidate(

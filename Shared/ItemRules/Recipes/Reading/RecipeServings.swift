@@ -67,6 +67,7 @@ struct RecipeServings {
             ?? first(of: announcing) { $0.beginsWithFiller && !$0.counts.isEmpty }
             ?? first(of: texts) { $0.mayGiveServingsInStep }
             ?? first(of: outsideSteps) { $0.isBareCount }
+            ?? first(of: texts) { $0.text.contains(": ") && $0.isYieldAlone }
             ?? first(of: shortRemarks) { $0.forNumberAlone != nil }
         unclearLine = hint.map { entries[$0].line.text } ?? leftOut.first(where: Self.countsThings)
     }

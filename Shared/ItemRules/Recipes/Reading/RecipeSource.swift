@@ -28,7 +28,8 @@ struct RecipeSource {
     private var isUnderIngredients = false
 
     init(_ text: Text) {
-        let joined = RecipeMarkup.withRowsJoined(RecipeMarkup.withCommentsJoined(text))
+        let repaired = DoubleEncoding.repaired(text)
+        let joined = RecipeMarkup.withRowsJoined(RecipeMarkup.withCommentsJoined(repaired))
         let plain = joined.replacing("\u{FEFF}", with: "").decodingEntities
         let file = RecipeMarkup.unquoted(plain.lines).drop { $0.trimmed.isEmpty }
         let frontMatter = FrontMatter(in: Array(file))

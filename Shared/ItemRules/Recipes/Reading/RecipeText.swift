@@ -84,7 +84,7 @@ package struct RecipeText {
 
     /// Leaves the servings of “Pancakes (serves 2)” out of the name, and keeps an address as the source.
     private mutating func takeName(from line: RecipeLine, hasServings: Bool) {
-        var name = line.text
+        var name = line.announcedName ?? line.text
         if hasServings, let head = name.before(")")?.cut(atLast: "(")?.head { name = head }
         if let link = name.words.last?.trimming({ $0 == "(" || $0 == ")" }), Recipe.isLink(link) {
             remarks.append(link)
@@ -163,9 +163,13 @@ package struct RecipeText {
             guard !outline.hasMethodHeading, !line.isAside, entry.role != .servings else {
                 return false
             }
-            return !recipe.ingredients.isEmpty || line.beginsWithVerb && line.endsInColon
+            let mayStandFirst = line.endsInColon || line.isSentence && endsWithIngredients
+            return !recipe.ingredients.isEmpty || line.beginsWithVerb && mayStandFirst
         }
     }
+
+    /// Then its method can only be above them.
+    private var endsWithIngredients: Bool { entries.last?.role == .ingredient }
 
     private mutating func addStep(_ line: RecipeLine) {
         let continuesSentence =
@@ -194,7 +198,7 @@ package struct RecipeText {
     }
 
     private mutating func judge() {
-        guard !isShoppingList, !isWithoutFood else {
+        guard !isShoppingList, !isWithoutFood, !hasHouseholdGoods else {
             looksLikeRecipe = false
             return
         }
@@ -228,7 +232,16 @@ package struct RecipeText {
         let areFewAndShort = others.count <= 3 && others.allSatisfy { $0.wordCount <= 5 }
         // “Toilet paper” is no step, whatever reminders stand around it.
         let hasMoreGroceries = others.contains { $0.isGrocery }
+        if isOneRun, others.allSatisfy({ $0.isGrocery }) { return true }
         return isOneRun && (areFewAndShort || hasMoreGroceries) && spooned < 2 && !mentionsCooking
+    }
+
+    /// A shopping list may have “1 ham, sliced”, but no recipe has bin bags.
+    private var hasHouseholdGoods: Bool {
+        guard !hasHeadings, recipe.servings == nil, !mentionsCooking, instructionCount == 0 else {
+            return false
+        }
+        return entries.contains { $0.role != .name && $0.line.isHouseholdGood }
     }
 
     /// A packing list may have amounts, a number of people and steps too.
@@ -253,7 +266,14 @@ package struct RecipeText {
         let weighed = recipe.ingredients.count { ["mg", "ml"].contains($0.storedUnit.dimension) }
         let isMostlyWeighed = 2 * weighed >= recipe.ingredients.count
         if isMostlyWeighed, weighed > (mentionsCooking ? 1 : 2) { return true }
-        return steps.count(where: MarkedLine.isNumbered) > 2 || instructionCount > 1
+        // A party's drinks may stand above its numbered tasks.
+        let stepsAreOfFood =
+            mentionsCooking
+            || textLines.contains { line in
+                line.words.contains { RecipeLine.isVerb($0) || RecipeLine.isFood($0) }
+            }
+        return stepsAreOfFood
+            && (steps.count(where: MarkedLine.isNumbered) > 2 || instructionCount > 1)
     }
 
     /// Whether groceries are followed by something that only a cook does.

@@ -4,7 +4,7 @@ internal import PlainText
 enum SizedAmount {
     static let inches = WordList("recipes.inch")
     private static let separators: [Text] = [
-        ", ", "* ", "*", "x ", "x", "× ", "×", "- ", "-", "– ",
+        ", ", "* ", "*", "x ", "x", "times ", "× ", "×", "- ", "-", "– ",
     ]
     private static let countMax: Int64 = 24
     /// The upper end of a range is at most so many times the lower one.
@@ -20,7 +20,13 @@ enum SizedAmount {
         let name: Text?
         switch separated == nil ? " " : rest.trimmed.first {
         case " ":
-            name = TypedItem(line) == nil ? afterInches(size.rest) : nil
+            // “1 14.5 can” has a size without its unit.
+            let isBeforePackage =
+                size.low > 5 * Amount.parts
+                && ItemUnit.first(in: size.rest.trimmed)?.unit.kind == .package
+            name =
+                TypedItem(line) != nil
+                ? nil : isBeforePackage ? size.rest.trimmed : afterInches(size.rest)
         case "-", "–":
             // “1-2 lb” is a range, and “2-16 oz cans” are two cans.
             let factor = rest.hasPrefix("- ") ? 2 : rangeFactorMax

@@ -80,7 +80,9 @@ struct YieldCount {
         // “14h”
         let isGlued = rest.first?.isLetter == true || rest.first == "º"
         let clause = rest.pop { !Self.clauseEnds.contains($0) }
-        let things = clause.words.compactMap { Folding.words($0).last }
+        // In “20 cook, 4 servings”, the second word belongs to the next number.
+        let ownWords = clause.words.prefix { TypedNumber($0) == nil || $0 == clause.words.first }
+        let things = ownWords.compactMap { Folding.words($0).last }
         let isOfVessels = things.prefix(3).contains(where: Self.vessels.has)
         guard parts >= Amount.parts, !isSize,
             !RecipeLine.isOfCooking(things.first ?? ""), !Self.periods.has(things.first ?? "")

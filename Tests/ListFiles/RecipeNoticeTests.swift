@@ -1,0 +1,57 @@
+import ItemRules
+import ListCRDT
+import ListFiles
+import PlainText
+import Testing
+
+@Suite("Lines that would be bought by mistake")
+struct RecipeNoticeTests {
+    private func file(_ ingredients: String, below: String = "") -> FileReader {
+        let text = "# Pie\n## Ingredients\n\(ingredients)\n## Method\nMix it all.\n\n\(below)"
+        return read(Array(text.utf8), "a.md")
+    }
+
+    private func doubts(_ reader: FileReader) -> [String] {
+        reader.notices.filter { $0.code == .ingredientInDoubt }.compactMap(\.value)
+    }
+
+    @Test(
+        "A heading in HTML names a group",
+        arguments: [
+            "<table><tr><td colspan=\"2\">Cheese cream</td></tr>\n<tr><td>2</td><td>eggs</td></tr></table>",
+            "<table><tr><td><b>Cheese cream</b></td><td></td></tr>\n<tr><td>2</td><td>eggs</td></tr></table>",
+            "<li><strong>Cheese cream</strong></li>\n<li>2 eggs</li>",
+        ])
+    func group(html: String) throws {
+        let drafts = try #require(file(html).lists.first).drafts
+        #expect(drafts.map(\.name) == ["eggs"])
+        #expect(drafts.map(\.category) == ["Cheese cream"])
+    }
+
+    @Test(
+        "An ingredient that comes again below the steps gets a notice, unless it has another amount",
+        arguments: [
+            ("- 100 g unsalted butter", true), ("- soft butter", true),
+            ("- 250 g unsalted butter", false),
+        ])
+    func repeated(line: String, isNamed: Bool) {
+        let reader = file(line + "\n- 2 eggs", below: "## Frosting\n- 100 g butter\n- 50 g sugar")
+        #expect(doubts(reader) == (isNamed ? ["100 g butter"] : []))
+    }
+
+    @Test(
+        "Lines that have run together, and an amount without a name, get a notice",
+        arguments: [
+            "3 ears of corn 1 tbsp salt", "2 tbsp oil2 tablespoons butter", "½ cup for later",
+        ])
+    func unclear(line: String) {
+        #expect(doubts(file("- 1 egg\n- \(line)\n- 1 leek")) == [line])
+    }
+
+    @Test("A quoted title loses the escapes of YAML")
+    func escaped() {
+        let text =
+            "---\ntitle: \"The \\\"best\\\" pie\"\n---\n## Ingredients\n- 1 egg\n## Method\nMix."
+        #expect(read(Array(text.utf8), "a.md").lists.first?.name == "The \"best\" pie")
+    }
+}
