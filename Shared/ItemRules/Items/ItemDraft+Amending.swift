@@ -7,7 +7,7 @@ extension ItemDraft {
 
     var storedUnit: ItemUnit { ItemUnit(stored: said.amount?.unit ?? Text(unit ?? "")) }
     var signatures: [Text] { Text(amendedBy ?? "").words }
-    private var isUneven: Bool { (target ?? 0) <= 0 && said.amount != nil }
+    var isUneven: Bool { (target ?? 0) <= 0 && said.amount != nil }
 
     mutating func rename(_ words: Text) {
         name = [(isUneven ? said.amount?.words : nil) ?? "", words].phrase.string

@@ -31,7 +31,9 @@ extension ListEditor {
             edit.tick = nil
             edit.details.removeAll { $0.field == .due || entered.postpones && $0.field == .time }
         }
-        guard let line = entered.line else { return edit }
+        let hasAmountInName =
+            entered.amount == nil && entered.name.map(row.isAmountReplaced) == true
+        guard let line = entered.line ?? (hasAmountInName ? entered.name : nil) else { return edit }
         var reading = row.reading(line)
         if let amounts = shown.amounts, let name = shown.name {
             reading = row.reading(line, having: amounts, named: name)
