@@ -335,7 +335,7 @@ let package = Package(
             tests("SyncProtocol", ["ListCRDT", "SyncProtocol", "TestSupport"]),
             tests("Ring", ["ListCRDT", "Ring", "TestSupport"], optimised: true),
             tests(
-                "ItemRules", ["ItemRules", "MemoryStorage", "TestSupport"],
+                "ItemRules", ["ItemRules", "ListFiles", "MemoryStorage", "TestSupport"],
                 excluding: ["dates.json", "typed.json"]),
             tests(
                 "ListFiles",

@@ -160,8 +160,7 @@ extension FileReader {
         guard let sum = ItemRow(seen: drafts.map { Wish($0) })?.summed, sum.count == 1 else {
             return [item]
         }
-        let addsUp = sum[0].draft.said == item.said && sum[0].draft.acquired == item.acquired
-        return addsUp ? drafts : [item]
+        return sum[0].draft.asksForAsMuch(as: item) ? drafts : [item]
     }
 
     private mutating func read(items: [JSON], named name: Text?) throws(Unreadable) {

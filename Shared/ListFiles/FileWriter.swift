@@ -74,6 +74,8 @@ package struct FileWriter: Sendable {
         let wishes = row.wishes.count > 1 ? JSON.array(row.wishes.map { JSON($0.id.hex) }) : .null
         return zip(row.summed, row.parts).map { wish, parts in
             let draft = wish.draft
+            let hasOwnParts =
+                parts.count > 1 || parts.first?.draft.recipeKey != draft.recipeKey
             let quantity = draft.target.map { target in
                 JSON(members: [
                     ("target", JSON(number: target)), ("acquired", JSON(number: draft.acquired)),
@@ -101,7 +103,7 @@ package struct FileWriter: Sendable {
                 ("calendarProperties", JSON(draft.calendarProperties)),
                 (
                     "parts",
-                    parts.count > 1 ? .array(parts.map { Self.json(part: $0.draft) }) : .null
+                    hasOwnParts ? .array(parts.map { Self.json(part: $0.draft) }) : .null
                 ),
                 ("updatedAt", own(JSON(number: Int64(clamping: wish.updatedMilliseconds)))),
                 ("wishes", own(wishes)),

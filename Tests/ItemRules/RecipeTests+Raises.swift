@@ -1,6 +1,7 @@
 import ItemRules
 import ListCRDT
 import ListCommands
+import ListFiles
 import PlainText
 import TestSupport
 import Testing
@@ -30,6 +31,73 @@ extension RecipeTests {
         meet(&list, &other)
         #expect(other.shown == left, "two who take it off at once")
         #expect(other.rows.flatMap(\.recipes).isEmpty)
+    }
+
+    @Test(
+        "A raise stays one in a duplicate, a template and an export",
+        arguments: [
+            ("2 eggs", "6", 5, "6 eggs", "4 eggs"), ("½ onion", "2", 0, "2 onion", "1 onion"),
+            ("300 g flour", "2 kg", 1, "2 kg flour", "1.7 kg flour"),
+            ("2 tbsp oil", "1 l", 0, "1 l oil", "1 l oil"),
+            ("salt", "500 g", 100, "500 g salt", "500 g salt"),
+            ("250 g flour", "1 kg", 0, "1 kg flour", "750 g flour"),
+            // Two shares add up in the finer of their units.
+            ("8 oz mince", "2 lb", 0, "32 oz mince", "24 oz mince"),
+        ] as [(String, String, Int64, String, String)])
+    func copied(line: String, typed: String, taken: Int64, copied: String, left: String) throws {
+        var list = phone()
+        shop(for: recipe("Serves 4\n" + line), servings: 4, on: &list)
+        let amount = try #require(Amount(field: Text(typed)))
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(amount))))
+        list.run(.take([ShownRow(list.rows[0])], count: taken))
+        let side = Transfer.Side(.zero, shops: [], members: [], kind: .shopping)
+        let template = Transfer(from: side, to: side).lines(
+            ofTemplate: list.wishes, today: list.today)
+        let duplicate = Transfer.duplicates(
+            of: list.wishes, keepingProgress: true, today: list.today, kind: .shopping)
+        let summed = try #require(ItemRow(seen: duplicate.map { Wish($0) })?.counted)
+        #expect(summed.fine.acquired == list.rows[0].counted?.fine.acquired)
+        let file = FileWriter(.app, today: list.today).write(
+            [FileList(name: "a", wishes: list.wishes)], as: .json)
+        let reader = FileReader(
+            Array(file.string.utf8), named: "a.json", options: FileOptions(today: list.today))
+        for drafts in [template, duplicate, reader.lists.flatMap(\.drafts)] {
+            var copy = phone(2)
+            copy.run(.add(NewItems(.drafts(drafts))))
+            #expect(copy.shown == [copied])
+            takeOff(Identifier(high: 9, low: 1), on: &copy)
+            #expect(copy.shown == [left])
+        }
+    }
+
+    @Test(
+        "A range that is typed for a row leaves the recipe its share",
+        arguments: [("5-6", "3–4"), ("4-6", "2–4"), ("3-4", "2–3")])
+    func typedRange(typed: String, left: String) throws {
+        var list = phone()
+        list.add("2 carrots")
+        shop(for: recipe("Serves 4\n2 carrots"), servings: 4, on: &list)
+        let amount = try #require(Amount(field: Text(typed)))
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(amount))))
+        #expect(list.shown == [amount.words.string + " carrots"])
+        takeOff(Identifier(high: 9, low: 1), on: &list)
+        #expect(list.shown == [left + " carrots"])
+    }
+
+    @Test(
+        "An amount in a new name replaces the row's, unless both make sense together",
+        arguments: [
+            ("½ onion", "3 onions", "3 onions"), ("½ onion", "shallot", "1 shallot"),
+            ("250 g flour", "1 kg flour", "1 kg flour"), ("2 onions", "3 onions", "3 onions"),
+            ("1 tbsp sugar", "500 g sugar", "500 g sugar"),
+            ("2 lemonade", "7 Up", "2 7 Up"), ("2 sugar", "500 g sugar", "2 500 g sugar"),
+            ("1 kg flour", "flour 405", "1 kg flour 405"),
+        ])
+    func renamed(line: String, name: String, shown: String) {
+        var list = phone()
+        shop(for: recipe("Serves 4\n" + line), servings: 4, on: &list)
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(name: Text(name))))
+        #expect(list.shown == [shown])
     }
 
     @Test("A raise of a row with two recipes belongs to neither", arguments: [1, 2])

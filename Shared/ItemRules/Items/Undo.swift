@@ -65,7 +65,7 @@ package enum Undo {
     private static func withdrawing(_ added: ItemDraft, _ now: ItemDraft) -> [FieldChange]? {
         guard Sameness.thing(added.said.name) == Sameness.thing(now.said.name) else { return [] }
         guard now.checked || !added.checked else { return [] }
-        guard let more = excess(now.said.amount, over: added.said.amount) else { return [] }
+        guard let more = Amount.excess(now.said.amount, over: added.said.amount) else { return [] }
         guard more.high > 0 else { return nil }
         var rest = now
         rest.say(now.said.name, more)
@@ -96,7 +96,7 @@ package enum Undo {
                 rest == was ? before.amendedBy : now.signatures.filter { $0 != own }.phrase.string
         }
         // More would count as bought than the ticker saw.
-        if now.checked, !after.checked, excess(draft.said.amount, over: has)?.high != 0 {
+        if now.checked, !after.checked, Amount.excess(draft.said.amount, over: has)?.high != 0 {
             (draft, acquired) = (now, nil)
         }
         if now.within == after.within, draft.said.amount == was { draft.within = before.within }
@@ -121,10 +121,11 @@ package enum Undo {
     private static func rest(_ was: Amount?, _ made: Amount?, _ has: Amount?, isLast: Bool)
         -> Amount?
     {
-        guard let raise = excess(made, over: was), isLast || excess(made, over: has)?.high == 0
+        guard let raise = Amount.excess(made, over: was),
+            isLast || Amount.excess(made, over: has)?.high == 0
         else { return nil }
-        if raise.high == 0 { return excess(was, over: has)?.high ?? 0 > 0 ? was : nil }
-        return excess(has, over: raise).flatMap { $0.high > 0 ? $0 : nil }
+        if raise.high == 0 { return Amount.excess(was, over: has)?.high ?? 0 > 0 ? was : nil }
+        return Amount.excess(has, over: raise).flatMap { $0.high > 0 ? $0 : nil }
     }
 
     private static func details(_ before: ItemDraft, _ after: ItemDraft, _ now: ItemDraft)
@@ -153,26 +154,13 @@ package enum Undo {
     private static func tick(_ before: ItemDraft, _ after: ItemDraft, _ now: ItemDraft)
         -> [FieldChange]
     {
-        let isRaised = excess(now.said.amount, over: after.said.amount)?.high != 0
+        let isRaised = Amount.excess(now.said.amount, over: after.said.amount)?.high != 0
         guard before.checked != after.checked else { return [] }
         if now.checked == after.checked, now.checked || !isRaised {
             return [.set(.checked, .bool(before.checked))]
         }
         // Unticking what is open already would overrule somebody who is ticking the raised amount.
         return after.checked && isRaised ? [.set(.tickUndone, .null)] : []
-    }
-
-    /// By how much one amount is greater, at least 0. Nil if they cannot be compared.
-    static func excess(_ amount: Amount?, over other: Amount?) -> Amount? {
-        guard let amount, amount != other else { return Amount(0, nil) }
-        guard let other else { return amount }
-        var finest = ItemRow.Sum(amount)
-        let less = ItemRow.Sum(other)
-        guard finest.unit.dimension == less.unit.dimension, let size = finest.size,
-            let taken = less.size
-        else { return nil }
-        finest.add(less)
-        return finest.amount(of: max(0, size - taken))
     }
 }
 

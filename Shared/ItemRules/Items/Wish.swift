@@ -11,7 +11,7 @@ package struct Wish: Sendable {
     package var arrived: UInt64 = 0
     package var isReconciled = false
     /// As `Field.recipeAmount`.
-    var recipeAmount: String?
+    package var recipeAmount: String?
 
     package init(id: EntryID = .zero, _ draft: ItemDraft) { (self.id, self.draft) = (id, draft) }
 

@@ -56,7 +56,8 @@ package struct Transfer: Sendable {
     /// Each recipe keeps its share, so that it can be taken off again.
     private static func lines(of row: ItemRow) -> [Wish] {
         guard row.isForRecipe else { return row.summed }
-        return zip(row.ids, row.copies).map { Wish(id: $0, $1) }
+        let ids = row.wishes.flatMap { $0.apartFromRaise }.map { $0.id }
+        return zip(ids, row.copies).map { Wish(id: $0, $1) }
     }
 
     /// The fewest wishes that ask for all of these again.

@@ -21,6 +21,29 @@ extension Wish {
         return EntryEdit(id: id, changes: draft.amending(to: rest) + released)
     }
 
+    /// The recipe's share and the raise as two wishes, or else only itself. A copy has no history by which to tell them apart.
+    var apartFromRaise: [Wish] {
+        guard let raise, let amount = draft.said.amount else { return [self] }
+        var added = Wish(id: id.ofRaise, draft)
+        added.draft.origin = draft.origin?.ofRaise
+        added.draft.within = nil
+        added.draft.recipe = nil
+        added.draft.recipeID = nil
+        added.draft.acquired = 0
+        var rest = ItemRow.Sum(amount, acquired: draft.acquired)
+        rest.add(ItemRow.Sum(Amount(low: -raise.high, high: -raise.high, unit: raise.unit)))
+        guard rest.amount.low > 0 else {
+            added.draft.acquired = draft.acquired
+            return [added]
+        }
+        var share = self
+        share.draft.say(draft.said.name, rest.amount)
+        let storedSize = ItemUnit(stored: share.draft.said.amount?.unit ?? "").size
+        share.draft.acquired = rest.acquired.times(rest.unit.size) / storedSize
+        added.draft.say(draft.said.name, raise)
+        return [share, added]
+    }
+
     /// Nil while its amount is still that of its recipe, and 0 if the recipe gave none.
     fileprivate var askedByRecipe: Amount? {
         guard draft.recipeKey != nil, let words = recipeAmount.words?.words,
@@ -33,7 +56,7 @@ extension Wish {
     private var raise: Amount? {
         guard var amount = draft.said.amount, let asked = askedByRecipe else { return nil }
         amount.low = amount.high
-        var more = Undo.excess(amount, over: asked.high == 0 ? nil : asked) ?? amount
+        var more = Amount.excess(amount, over: asked.high == 0 ? nil : asked) ?? amount
         // The list showed half an onion as one, so a raise to two adds one.
         if ItemUnit(stored: more.unit).isBoughtWhole {
             more.high -= more.high % Amount.parts
@@ -47,15 +70,20 @@ extension ItemRow {
     /// None of its present amount counts as added to its recipes.
     package var recordingRecipeAmounts: [EntryEdit] { each { $0.recordingRecipeAmount } }
 
-    /// A raise to that amount first gives the recipes back what was taken from them. So minus and then plus changes no share.
-    func refillingRecipes(upTo amount: Amount) -> ItemRow {
+    /// One number for the row settles a recipe's “2–3” at its upper end, so that it keeps its share.
+    var settlingRecipeRanges: ItemRow {
         var row = self
-        // One number for the row settles a recipe's “2–3” at its upper end, so that it keeps its share.
         for (index, wish) in wishes.enumerated() where wish.draft.recipeKey != nil {
             guard var own = wish.draft.said.amount, own.low != own.high else { continue }
             own.low = own.high
             row.wishes[index].draft.say(wish.draft.said.name, own)
         }
+        return row
+    }
+
+    /// A raise to that amount first gives the recipes back what was taken from them. So minus and then plus changes no share.
+    func refillingRecipes(upTo amount: Amount) -> ItemRow {
+        var row = self
         for (index, wish) in wishes.enumerated() where wish.draft.origin == nil {
             guard let asked = wish.askedByRecipe, asked.converts(to: amount),
                 let listed = row.exactSums.first(where: { $0.amount.converts(to: amount) }),
@@ -75,4 +103,8 @@ extension ItemRow {
         }
         return row
     }
+}
+
+extension EntryID {
+    fileprivate var ofRaise: EntryID { EntryID(high: high, low: ~low) }
 }

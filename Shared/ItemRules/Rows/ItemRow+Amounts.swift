@@ -52,7 +52,23 @@ extension ItemRow {
     /// The last wishes change first, on every device. Plus and minus begin with the person's own,
     /// which nobody else's undo takes away.
     func drafts(_ amount: Amount, preferring author: Author? = nil) -> [ItemDraft] {
-        refillingRecipes(upTo: amount).sharing(amount, preferring: author)
+        let isSharedRange = amount.low != amount.high && isForRecipe && terms.count > 1
+        if isSharedRange, let drafts = drafts(range: amount) { return drafts }
+        return settlingRecipeRanges.refillingRecipes(upTo: amount).sharing(
+            amount, preferring: author)
+    }
+
+    /// The lower end is shared like any number, so that recipes keep their shares. One wish gets the rest of the range.
+    private func drafts(range: Amount) -> [ItemDraft]? {
+        var drafts = drafts(Amount(low: range.low, high: range.low, unit: range.unit))
+        let measured = drafts.indices.filter { drafts[$0].said.amount?.converts(to: range) == true }
+        guard let index = measured.last(where: { drafts[$0].recipeKey == nil }) ?? measured.last,
+            let own = drafts[index].said.amount
+        else { return nil }
+        var widened = Sum(own)
+        widened.add(Sum(Amount(low: 0, high: range.high - range.low, unit: range.unit)))
+        drafts[index].say(drafts[index].said.name, widened.amount)
+        return drafts
     }
 
     private func sharing(_ amount: Amount, preferring author: Author?) -> [ItemDraft] {
@@ -130,5 +146,18 @@ extension ItemRow {
 extension Amount {
     func converts(to other: Amount) -> Bool {
         ItemUnit(stored: unit).dimension == ItemUnit(stored: other.unit).dimension
+    }
+
+    /// By how much one amount is greater, at least 0. Nil if they cannot be compared.
+    static func excess(_ amount: Amount?, over other: Amount?) -> Amount? {
+        guard let amount, amount != other else { return Amount(0, nil) }
+        guard let other else { return amount }
+        var finest = ItemRow.Sum(amount)
+        let less = ItemRow.Sum(other)
+        guard finest.unit.dimension == less.unit.dimension, let size = finest.size,
+            let taken = less.size
+        else { return nil }
+        finest.add(less)
+        return finest.amount(of: max(0, size - taken))
     }
 }

@@ -7,8 +7,10 @@ extension ItemRow {
         let members = sums.map { $0.members }
         return summed.enumerated().map { index, sum in
             let wishes = index < members.count ? members[index].map { self.wishes[$0] } : wishes
-            let groups = groupedBySource(wishes)
-            guard groups.count > 1 else { return [sum] }
+            let groups = groupedBySource(wishes.flatMap { $0.apartFromRaise })
+            let isOnlyRaise =
+                !sum.draft.recipe.isBlank && groups[0][0].draft.recipe.isBlank && groups.count == 1
+            guard groups.count > 1 || isOnlyRaise else { return [sum] }
             return groups.compactMap { group in
                 var part = ItemRow(seen: group)?.part(of: sum)
                 if listKind.has(.products) { part?.draft.section = group[0].draft.section }
@@ -55,5 +57,20 @@ extension ItemRow {
         }
         if !measured.isEmpty { groups[0] += wishes.filter { $0.draft.said.amount == nil } }
         return groups
+    }
+}
+
+extension ItemDraft {
+    /// Whether the name, the amount and what was taken are the same, as in “1 kg flour” and “1000 g flour”.
+    package func asksForAsMuch(as other: ItemDraft) -> Bool {
+        guard said.name == other.said.name else { return false }
+        guard let amount = said.amount, let otherAmount = other.said.amount,
+            amount.converts(to: otherAmount)
+        else { return said.amount == other.said.amount && acquired == other.acquired }
+        let own = ItemRow.Sum(amount, acquired: acquired)
+        let theirs = ItemRow.Sum(otherAmount, acquired: other.acquired)
+        return amount.low.times(own.unit.size) == otherAmount.low.times(theirs.unit.size)
+            && amount.high.times(own.unit.size) == otherAmount.high.times(theirs.unit.size)
+            && own.taken == theirs.taken
     }
 }

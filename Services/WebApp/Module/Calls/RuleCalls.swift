@@ -131,7 +131,13 @@ private func said(_ amount: Amount) -> [JSON.Member] {
 }
 
 extension JSON {
-    var wishes: [Wish] { all.map { Wish(id: $0["id"].id, $0.draft) } }
+    var wishes: [Wish] {
+        all.map { item in
+            var wish = Wish(id: item["id"].id, item.draft)
+            wish.recipeAmount = item["recipeAmount"].string
+            return wish
+        }
+    }
 
     var kind: ListKind { ListKind(named: self["kind"].string) }
     var truth: Bool? { isNull ? nil : isTrue }

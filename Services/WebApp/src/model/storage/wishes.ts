@@ -23,7 +23,7 @@ export function wishOf(id: string, view: EntryView): Wish {
     const counter = view.fields.counters.get(fields.quantity);
     if (counter && counter.target > 0) [wish.target, wish.acquired] = [counter.target, counter.acquired];
     else if (counter?.acquired) wish.acquired = counter.acquired;
-    for (const field of ["within", "author", "language", "aisle", "calendarProperties"] as const) {
+    for (const field of ["within", "author", "language", "aisle", "calendarProperties", "recipeAmount"] as const) {
         const value = text(view, fields[field]);
         if (value) wish[field] = value;
     }
