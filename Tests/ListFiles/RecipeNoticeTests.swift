@@ -48,6 +48,27 @@ struct RecipeNoticeTests {
         #expect(doubts(file("- 1 egg\n- \(line)\n- 1 leek")) == [line])
     }
 
+    @Test("A list that begins again in nearly the same words gets a notice")
+    func twice() {
+        let first = "- 125 ml water\n- 250 g flour\n- 1 tsp salt\n"
+        let again = "- 125 ml water (warm)\n- 250 g flour\n- 1 tsp salt"
+        #expect(doubts(file(first + again)) == ["1 tsp salt"])
+    }
+
+    @Test("A title without an amount is an ingredient where other titles have one")
+    func titles() throws {
+        let text =
+            "---\ntitle: Rice\ningredients:\n- title: onions\n  amount: 2\n- title: salt\n---\n## Method\nFry."
+        let drafts = try #require(read(Array(text.utf8), "a.md").lists.first).drafts
+        #expect(drafts.map(\.name) == ["onions", "salt"])
+    }
+
+    @Test("The mark of a footnote does not hide a unit")
+    func footnote() throws {
+        let draft = try #require(file("- 750 ml bone broth**").lists.first?.drafts.first)
+        #expect(draft.said.amount?.words == "750 ml")
+    }
+
     @Test("A quoted title loses the escapes of YAML")
     func escaped() {
         let text =

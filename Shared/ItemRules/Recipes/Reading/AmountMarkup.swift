@@ -15,7 +15,7 @@ enum AmountMarkup {
         let replaced = replacements.reduce(unquoted ?? line) { $0.replacing($1.old, with: $1.new) }
         let steps: [(Text) -> Text] = [
             withoutBars, withPlainFraction, withoutQuestionMark, withOneDash,
-            withoutOpeningBrackets, withoutSignAfterCount, withSpaceAfterComma,
+            withoutOpeningBrackets, withoutSignAfterCount, withSpaceAfterComma, withStarsApart,
         ]
         return steps.reduce(replaced) { $1($0) }
     }
@@ -46,6 +46,16 @@ enum AmountMarkup {
             }
         }
         return spaced
+    }
+
+    /// The mark of a footnote would hide that “750 ml bone broth**” is a grocery.
+    private static func withStarsApart(_ line: Text) -> Text {
+        guard line.hasSuffix("*"), let number = TypedNumber(line),
+            let (_, name) = ItemUnit.first(in: number.rest.trimmed),
+            ItemWords.endsUnit(name.trimmed)
+        else { return line }
+        let bare = line.trimming { $0 == "*" }
+        return bare + " " + line.dropFirst(bare.count)
     }
 
     /// “salt,1 tsp”, as in a CSV file.

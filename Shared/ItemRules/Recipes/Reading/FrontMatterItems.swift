@@ -16,11 +16,17 @@ struct FrontMatterItems {
     private var group: Text?
     /// Those that begin several items. A key that begins only one is the name of an ingredient, as in “- lemons: 3”.
     private let repeatedKeys: Set<Text>
+    /// Whether a title has an amount below it. Then one without any is an ingredient too, and no heading.
+    private let hasTitlesAsNames: Bool
 
     init(_ yaml: [Text]) {
         let firstKeys = yaml.compactMap { $0.trimmed.after("- ").flatMap(Self.field)?.key }
         var seen: Set<Text> = []
         repeatedKeys = Set(firstKeys.filter { !seen.insert($0).inserted })
+        hasTitlesAsNames = zip(yaml, yaml.dropFirst()).contains { line, next in
+            line.trimmed.hasPrefix("- title:")
+                && Self.amountKeys.has(Self.field(next.trimmed)?.key ?? "")
+        }
         for index in yaml.indices {
             let next = index + 1 < yaml.count ? yaml[index + 1] : ""
             read(yaml[index], above: next)
@@ -101,7 +107,8 @@ struct FrontMatterItems {
 
     private mutating func finishItem() {
         guard !fields.isEmpty else { return }
-        if fields.count == 1, fields[0].key == "title" { return finishHeading() }
+        let isTitleAlone = fields.count == 1 && fields[0].key == "title"
+        if isTitleAlone, !hasTitlesAsNames { return finishHeading() }
         if fields.count > 1, let index = fields.firstIndex(where: { Self.groupKeys.has($0.key) }) {
             let name = fields.remove(at: index).value
             if name != group, !name.isEmpty { lines.append("  " + name + ":") }

@@ -115,8 +115,10 @@ package struct RecipeText {
         guard all.count > 1 else { return false }
         let before = all[all.count - 2].said
         let isSameName = Folding.words(before.name) == Folding.words(all[all.count - 1].said.name)
-        let opening = all.prefix(3).map { $0.name }
-        let beginsAgain = all.count >= 6 && all.suffix(3).map { $0.name } == opening
+        func gist(_ draft: ItemDraft) -> Text {
+            [draft.said.amount?.words ?? "", draft.said.name.words.first ?? ""].phrase
+        }
+        let beginsAgain = all.count >= 6 && all.suffix(3).map(gist) == all.prefix(3).map(gist)
         return before.amount == nil && isSameName || beginsAgain
     }
 
