@@ -273,3 +273,13 @@ def test_a_recipe_that_is_pasted_as_the_name_of_a_new_one_is_read(device, person
     cake = person.lists()["Lemon cake"]
     equals(lambda: len(rows(person, cake, "text")), 4, "it has its ingredients")
     assert person.read(cake)["servings"] == 8
+
+
+def test_the_servings_of_a_pasted_recipe_can_be_read_on_a_narrow_phone(open_device, person):
+    week = person.create_list("Week", kind="shopping")
+    narrow = {**PHONE, "viewport": {"width": 320, "height": 640}}
+    device = open_device(person, **narrow).open_list(week)
+    device.add_box().evaluate(PASTE, CAKE.replace("Serves 8", "Serves 24"))
+    servings = device.page.get_by_role("dialog").get_by_label("Servings", exact=True).first
+    expect(servings).to_have_value("24")
+    assert servings.evaluate("(field) => field.scrollWidth - field.clientWidth") == 0
