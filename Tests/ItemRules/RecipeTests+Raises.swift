@@ -41,7 +41,9 @@ extension RecipeTests {
             ("2 tbsp oil", "1 l", 0, "1 l oil", "1 l oil"),
             ("salt", "500 g", 100, "500 g salt", "500 g salt"),
             ("250 g flour", "1 kg", 0, "1 kg flour", "750 g flour"),
+            ("3 apples", "5-6", 0, "5–6 apples", "2–3 apples"),
             // Two shares add up in the finer of their units.
+            ("500 g flour", "1-2 kg", 0, "1000–2000 g flour", "500–1500 g flour"),
             ("8 oz mince", "2 lb", 0, "32 oz mince", "24 oz mince"),
         ] as [(String, String, Int64, String, String)])
     func copied(line: String, typed: String, taken: Int64, copied: String, left: String) throws {
@@ -55,8 +57,8 @@ extension RecipeTests {
             ofTemplate: list.wishes, today: list.today)
         let duplicate = Transfer.duplicates(
             of: list.wishes, keepingProgress: true, today: list.today, kind: .shopping)
-        let summed = try #require(ItemRow(seen: duplicate.map { Wish($0) })?.counted)
-        #expect(summed.fine.acquired == list.rows[0].counted?.fine.acquired)
+        let summed = try #require(ItemRow(seen: duplicate.map { Wish($0) }))
+        #expect(summed.counted?.fine.acquired == list.rows[0].counted?.fine.acquired)
         let file = FileWriter(.app, today: list.today).write(
             [FileList(name: "a", wishes: list.wishes)], as: .json)
         let reader = FileReader(
@@ -68,6 +70,35 @@ extension RecipeTests {
             takeOff(Identifier(high: 9, low: 1), on: &copy)
             #expect(copy.shown == [left])
         }
+    }
+
+    @Test("A template with a raise can be used twice, and the recipe taken off")
+    func templateTwice() throws {
+        var list = phone()
+        shop(for: recipe("Serves 4\n2 onions"), servings: 4, on: &list)
+        let amount = try #require(Amount(field: "5"))
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(amount: .typed(amount))))
+        let side = Transfer.Side(.zero, shops: [], members: [], kind: .shopping)
+        let lines = Transfer(from: side, to: side).lines(ofTemplate: list.wishes, today: list.today)
+        var other = phone(2)
+        for _ in 1...2 { other.run(.add(NewItems(.drafts(lines)))) }
+        #expect(other.shown == ["5 onions"])
+        takeOff(Identifier(high: 9, low: 1), on: &other)
+        #expect(other.shown == ["3 onions"])
+    }
+
+    @Test(
+        "An amount that is typed into a name stays when the recipe is taken off",
+        arguments: [
+            ("salt", "1 kg salt", "1 kg salt"), ("2 eggs", "1 dozen eggs", "10 eggs"),
+            ("leeks", "3 leeks", "3 leeks"), ("500 g flour", "1-2 kg flour", "500–1500 g flour"),
+        ])
+    func raisedByName(line: String, name: String, left: String) {
+        var list = phone()
+        shop(for: recipe("Serves 4\n" + line), servings: 4, on: &list)
+        list.run(.edit([ShownRow(list.rows[0])], RowEdit(name: Text(name))))
+        takeOff(Identifier(high: 9, low: 1), on: &list)
+        #expect(list.shown == [left])
     }
 
     @Test(

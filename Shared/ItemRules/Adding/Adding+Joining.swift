@@ -35,7 +35,10 @@ extension Adding {
         let hasNewDate = draft.due != nil && row.details.due == nil
         guard draft.repetition == nil, !hasNewDate else { return nil }
         if amount == nil { return wishes.first { Recall.isKept(in: $0.draft) } }
-        return hasEnough ? wishes.first { $0.draft.said.amount != nil } : nil
+        guard hasEnough else { return nil }
+        // Beside a recipe's wish, it would get a row of its own when the recipe is taken off.
+        let measured = wishes.filter { $0.draft.said.amount != nil }
+        return measured.first { $0.draft.recipe.isBlank } ?? measured.first
     }
 
     /// What repeats becomes due now.

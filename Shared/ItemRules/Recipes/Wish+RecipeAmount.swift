@@ -31,11 +31,14 @@ extension Wish {
         added.draft.recipeID = nil
         added.draft.acquired = 0
         var rest = ItemRow.Sum(amount, acquired: draft.acquired)
-        rest.add(ItemRow.Sum(Amount(low: -raise.high, high: -raise.high, unit: raise.unit)))
-        guard rest.amount.low > 0 else {
+        rest.add(ItemRow.Sum(Amount(low: -raise.low, high: -raise.high, unit: raise.unit)))
+        guard rest.amount.high > 0 else {
             added.draft.acquired = draft.acquired
             return [added]
         }
+        // A range that begins below the recipe's amount cannot be split at its lower end.
+        let isRange = (1...rest.amount.high).contains(rest.amount.low)
+        if !isRange { rest.amount.low = rest.amount.high }
         var share = self
         share.draft.say(draft.said.name, rest.amount)
         let storedSize = ItemUnit(stored: share.draft.said.amount?.unit ?? "").size
@@ -52,16 +55,19 @@ extension Wish {
         return Amount(low: parts, high: parts, unit: Array(words.dropFirst()).phrase)
     }
 
-    /// All of its amount, if that cannot be compared with the recipe's.
+    /// All of its amount, if that cannot be compared with the recipe's. A range above the recipe's amount leaves a range.
     private var raise: Amount? {
-        guard var amount = draft.said.amount, let asked = askedByRecipe else { return nil }
-        amount.low = amount.high
-        var more = Amount.excess(amount, over: asked.high == 0 ? nil : asked) ?? amount
-        // The list showed half an onion as one, so a raise to two adds one.
-        if ItemUnit(stored: more.unit).isBoughtWhole {
-            more.high -= more.high % Amount.parts
-            more.low = more.high
+        guard let amount = draft.said.amount, let asked = askedByRecipe else { return nil }
+        func excess(of end: Int64) -> Amount {
+            let single = Amount(low: end, high: end, unit: amount.unit)
+            var more = Amount.excess(single, over: asked.high == 0 ? nil : asked) ?? single
+            // The list showed half an onion as one, so a raise to two adds one.
+            if ItemUnit(stored: more.unit).isBoughtWhole { more.high -= more.high % Amount.parts }
+            return more
         }
+        var more = excess(of: amount.high)
+        let least = excess(of: amount.low).high
+        more.low = least > 0 ? least : more.high
         return more.high > 0 ? more : nil
     }
 }

@@ -31,16 +31,17 @@ extension ItemRow {
     /// Whether a new name begins with an amount that makes no sense beside the row's own, and so replaces it.
     /// Two of “500 g sugar” do make sense, and so do two of “7 Up”.
     package func isAmountReplaced(byName newName: Text) -> Bool {
-        guard newName != name, !amounts.isEmpty, let typed = TypedItem(newName), typed.isStorable
+        guard newName != name, !amounts.isEmpty || listKind.has(.amounts),
+            let typed = TypedItem(newName), typed.isStorable
         else { return false }
         // A fraction is stored before the name, where a second amount would make both unreadable: “½ 3 onions”.
         if wishes.contains(where: { $0.draft.isUneven }) { return true }
         guard TypedNumber(newName) != nil, TypedItem(name) == nil else { return false }
-        let isCounted = amounts.allSatisfy { ItemUnit(stored: $0.unit).isBoughtWhole }
-        if ItemUnit(stored: typed.amount.unit).isBoughtWhole {
+        let unit = ItemUnit(stored: typed.amount.unit)
+        if unit.isBoughtWhole || unit.dimension == "pcs" {
             return Sameness.thing(typed.name) == Sameness.thing(name)
         }
-        return !isCounted
+        return amounts.isEmpty || !amounts.allSatisfy { ItemUnit(stored: $0.unit).isBoughtWhole }
     }
 
     /// “2 kg + 2 tbsp flour”. Nil unless the row has several amounts, and the line as many.
