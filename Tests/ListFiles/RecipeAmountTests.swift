@@ -209,4 +209,41 @@ struct RecipeAmountTests {
         #expect(kept.contains { $0.contains("leek") })
         #expect(recipe.ingredients(for: 7).count == list.drafts.count)
     }
+
+    @Test(
+        "A part of one unit or package is no range",
+        arguments: [
+            ("½ a 400g tin tomatoes", "en", "½ tin | tomatoes (400g)"),
+            ("1/2 of a 14 oz can beans", "en", "½ can | beans (14 oz)"),
+            ("1/3 de una cucharada de sal", "es", "⅓ tbsp | sal"),
+        ])
+    func partOfOne(line: String, language: String, expected: String) throws {
+        #expect(try said(line, in: language) == expected)
+    }
+
+    @Test(
+        "A small spoon is a teaspoon, and brackets may touch a unit",
+        arguments: [
+            ("1 cucharada pequeña de comino", "es", "1 tsp | comino"),
+            ("1 cucchiaio piccolo di sale", "it", "1 tsp | sale"),
+            ("2 cuillières à soupe de sucre", "fr", "2 tbsp | sucre"),
+            ("1 colher(sopa) de manteiga", "pt", "1 colher de sopa | manteiga"),
+        ])
+    func spoons(line: String, language: String, expected: String) throws {
+        #expect(try said(line, in: language) == expected)
+    }
+
+    @Test(
+        "Neither the pieces into which something is cut nor a plural is its amount",
+        arguments: [
+            ("Lemon, cut into 4", "en", "none | Lemon, cut into 4"),
+            (
+                "1 4- to 5-pound chicken, cut into 8 pieces", "en",
+                "1 | 4 to 5-pound chicken, cut into 8 pieces"
+            ),
+            ("tranches de pain", "fr", "none | tranches de pain"),
+        ])
+    func noAmount(line: String, language: String, expected: String) throws {
+        #expect(try said(line, in: language) == expected)
+    }
 }

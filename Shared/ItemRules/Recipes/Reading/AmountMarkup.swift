@@ -3,7 +3,8 @@ internal import PlainText
 /// Takes the signs off an amount with which programs and hasty writers surround it.
 enum AmountMarkup {
     private static let replacements: [(old: Text, new: Text)] = [
-        ("ℓ", "l"), ("- ounce", "-ounce"), (" -> ", ": "), ("‑", "-"), ("\u{200B}", ""),
+        ("ℓ", "l"), ("- ounce", "-ounce"), (" -> ", ": "), ("‑", "-"), ("- to ", " to "),
+        ("\u{200B}", ""),
         (" TO ", " to "), ("cup-ish", "cup"), ("g+ ", "g "), ("m.-groß", "mittelgroß"),
         ("table spoon", "tablespoon"), ("Table Spoon", "tablespoon"), ("Table spoon", "tablespoon"),
         ("Tea Spoon", "teaspoon"), ("Tea spoon", "teaspoon"), ("( ", "("),
@@ -16,6 +17,7 @@ enum AmountMarkup {
         let steps: [(Text) -> Text] = [
             withoutBars, withPlainFraction, withoutQuestionMark, withOneDash,
             withoutOpeningBrackets, withoutSignAfterCount, withSpaceAfterComma, withStarsApart,
+            withSpaceAfterUnit,
         ]
         return steps.reduce(replaced) { $1($0) }
     }
@@ -56,6 +58,15 @@ enum AmountMarkup {
         else { return line }
         let bare = line.trimming { $0 == "*" }
         return bare + " " + line.dropFirst(bare.count)
+    }
+
+    /// “1 colher(sopa) de manteiga”. In “2 cup(s) rice”, the brackets belong to the word.
+    private static func withSpaceAfterUnit(_ line: Text) -> Text {
+        guard let (head, rest) = line.cut(at: "("), let number = TypedNumber(head),
+            head.last?.isLetter == true, ItemUnit.typed(number.rest.trimmed) != nil,
+            rest.cut(at: ")")?.head.count ?? 0 > 2
+        else { return line }
+        return head + " (" + rest
     }
 
     /// “salt,1 tsp”, as in a CSV file.

@@ -32,6 +32,8 @@ enum AmountSearch {
     private static func draft(head: Text, _ found: WrittenAmount) -> ItemDraft? {
         let label = head.trimming(isPunctuation)
         let words = Folding.words(label)
+        // “For the caramel: 150 g sugar”
+        let namesFood = mentionsGrocery(label) && !RecipeLine.partOpenings.has(words.first ?? "")
         let isLeadIn =
             RecipeLine.withoutBrackets(label).isEmpty || leadIns.has(words.phrase)
             || AmountForEach.perPerson.has(words.phrase)
@@ -39,7 +41,7 @@ enum AmountSearch {
             || words.count == 1 && RecipeLine.verbs.has(words[0]) && !mentionsGrocery(label)
                 && mentionsGrocery(found.rest)
             || leadIns.has(words.last ?? "") && leadIns.has(Array(words.dropLast()).phrase)
-            || head.hasSuffix(":") && !mentionsGrocery(label) && mentionsGrocery(found.rest)
+            || head.hasSuffix(":") && !namesFood && mentionsGrocery(found.rest)
         guard isLeadIn else { return draft(name: label, found, isSeparated: label != head) }
         let name = ItemWords.linking.dropping(from: found.rest) ?? found.rest
         guard name.first?.isLetter == true else { return nil }

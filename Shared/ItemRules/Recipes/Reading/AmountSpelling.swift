@@ -13,7 +13,8 @@ package enum AmountSpelling {
     /// Corrects what a list would read as another amount.
     static func corrected(_ line: Text) -> Text {
         let steps: [(Text) -> Text] = [
-            AmountMarkup.removed, HalfAmount.joined, SizedAmount.movedToFront,
+            AmountMarkup.removed, HalfAmount.joined, SizedAmount.partOfPackage,
+            SizedAmount.movedToFront,
             { SizedAmount.bracketed($0) ?? $0 },
             withoutFactorOfOne,
             UnitSpelling.corrected, withSpelledFraction, withSum,
@@ -69,7 +70,9 @@ package enum AmountSpelling {
         let written = measured.dropLast(after.count)
         // “g flour” has lost its number.
         let isWord = unit.kind != .symbol || unit.isKitchenMeasure && written.count > 2
-        let isPlural = unit.one != unit.many && ItemUnit.named(written)?.isSingular == false
+        let isPlural =
+            unit.one != unit.many && ItemUnit.named(written)?.isSingular == false
+            || written.before("s").flatMap(ItemUnit.typed)?.kind == .package
         guard isWord, !isPlural else { return nil }
         let isLinked = ItemWords.linking.dropping(from: after.trimmed) != nil
         let isName = Catalogue.first { $0.find(whole: line) } != nil
@@ -172,7 +175,7 @@ package enum AmountSpelling {
 
     /// “about 2”, “ok.950ml”, “+-200 g”
     static func withoutRoughly(_ text: Text) -> Text {
-        if let rest = text.after(any: ["~", "±", "≈", "+/-", "+-", ">", "≥"]) {
+        if let rest = text.after(any: ["~", "±", "≈", "+/-", "+-", ">", "≥", "<", "≤"]) {
             return rest.trimmed
         }
         var rest = text

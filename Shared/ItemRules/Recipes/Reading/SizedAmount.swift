@@ -48,6 +48,19 @@ enum SizedAmount {
         return [Text(number: count), "(" + written + ")", name].phrase
     }
 
+    /// “½ (400 g) tin tomatoes” for “½ of a 400 g tin tomatoes”. With “a” alone, that would be a range in Portuguese.
+    static func partOfPackage(_ line: Text) -> Text {
+        guard let (part, afterPart) = line.cut(at: " "),
+            TypedNumber(part)?.high ?? .max < Amount.parts
+        else { return line }
+        let linked = ItemWords.linking.dropping(from: afterPart) ?? afterPart
+        guard let whole = Recipe.one.dropping(from: linked) else { return line }
+        // “⅓ de una cucharada”
+        if ItemUnit.first(in: whole) != nil { return part + " " + whole }
+        guard let size = TypedNumber(whole), let name = package(size.rest) else { return line }
+        return [part, "(" + whole.dropLast(name.count).trimmed + ")", name].phrase
+    }
+
     /// “2 x 200 g feta” for “feta, 2 x 200 g”. Behind the name, only the size would be read.
     static func movedToFront(_ line: Text) -> Text {
         let words = line.replacing("×", with: " x ").words
