@@ -120,4 +120,26 @@ struct RecipePageTests {
                 == "4.9 from 312 votes\n\n1. Fry the leeks.\n2. Simmer them.\n\nPrep time: 10 mins")
         #expect(file.notices.map(\.code) == [.partLeftOut, .nameGuessed])
     }
+
+    @Test(
+        "The name of a step is kept if it says more than the text",
+        arguments: [
+            (#""name": "Grate the potato.", "text": "10 min""#, "Grate the potato. 10 min"),
+            (#""name": "Step 1", "text": "Grate it.""#, "Grate it."),
+            (#""name": "Grate it.", "text": "Grate it.""#, "Grate it."),
+        ])
+    func nameOfStep(members: String, expected: String) {
+        #expect(page(steps: "[{\(members)}]").lists.first?.settings.note == expected)
+    }
+
+    @Test("HTML that was split at its commas is read by its own lines")
+    func splitHTML() throws {
+        let json = """
+            {"name": "Soup", "recipeIngredient": ["<p>2 leeks", "sliced<br />salt", "to taste</p>"],
+            "recipeInstructions": ["<ol><li>Wash", "then cut.</li><li>Boil.</li></ol>"]}
+            """
+        let soup = try recipe(json, named: "soup.json")
+        #expect(soup.drafts.map(said) == ["2 leeks, sliced", "salt, to taste"])
+        #expect(soup.settings.note == "Wash, then cut.\nBoil.")
+    }
 }

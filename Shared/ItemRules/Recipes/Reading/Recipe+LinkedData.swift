@@ -72,15 +72,27 @@ extension Recipe {
         return nil
     }
 
-    /// Some pages have one text in place of a list.
+    /// Some pages have one text in place of a list, which may be HTML.
     private static func lines(_ value: JSON) -> [Text] {
-        guard let text = value.text else { return texts(value) }
-        return text.lines.flatMap { texts(.string($0)) }
+        guard let text = value.text ?? rejoinedHTML(value) else { return texts(value) }
+        let lineEnds: [Text] = ["<br", "</li>", "</p>"]
+        let broken = lineEnds.reduce(text) { $0.replacing($1, with: "\n" + $1) }
+        return broken.lines.flatMap { texts(.string($0)) }
+    }
+
+    /// Some programs make the list by splitting HTML at its commas, so the first part ends within a tag's content.
+    private static func rejoinedHTML(_ value: JSON) -> Text? {
+        let parts = (value.elements ?? []).compactMap { $0.text }
+        guard let first = parts.first, parts.count == value.elements?.count,
+            let tag = first.after("<")?.cut(at: ">")?.head, ["p", "ul", "ol"].contains(tag),
+            parts.count == 1 || !first.contains("</" + tag + ">")
+        else { return nil }
+        return parts.joined(", ")
     }
 
     /// A text with several lines is one ingredient, unless more than one of them has an amount.
     private static func ingredientLines(_ value: JSON) -> [Text] {
-        guard let elements = value.elements else { return lines(value) }
+        guard let elements = value.elements, rejoinedHTML(value) == nil else { return lines(value) }
         return elements.flatMap { element in
             let parts = lines(element)
             return parts.count { RecipeLine($0).isMeasured } > 1 ? parts : texts(element)
@@ -118,6 +130,11 @@ extension Recipe {
         return units.first { $0.code == code }?.unit ?? code
     }
 
+    /// The name of a step is mostly its number, or the beginning of its text. But it may be the step, with a time as its text.
+    private static func saysMore(_ name: Text, than text: Text) -> Bool {
+        Folding.words(name).count > Folding.words(text).count
+    }
+
     /// Pages do not keep to the case of the keys, nor always to their names.
     private static func texts(in members: [JSON.Member]) -> [Text] {
         func texts(at keys: [Text]) -> [Text] {
@@ -133,6 +150,8 @@ extension Recipe {
             words =
                 texts(at: ["@value", "value"]) + [unit].compactMap { $0 }
                 + texts(at: ["name", "description"])
+        } else if let name = texts(at: ["name"]).first, saysMore(name, than: words.phrase) {
+            words.insert(name.last?.isLetter == true ? name + ":" : name, at: 0)
         }
         if words.isEmpty, parts.isEmpty {
             let others = members.filter { $0.0.first != "@" && !technicalKeys.has($0.0) }

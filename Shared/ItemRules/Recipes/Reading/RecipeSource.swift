@@ -69,6 +69,7 @@ struct RecipeSource {
                 underline(line, by: next)
             }
         }
+        leftOut += table.leftOut
         if beginsWithButton, name == nil { takeRecipeOfPage() }
     }
 
@@ -132,6 +133,8 @@ struct RecipeSource {
         let closes = line.split(")").count > line.split("(").count
         if isOpen, closes, last.headingLevel == nil { return true }
         if !last.hasNumber, last.headingLevel == nil, !last.isSentence {
+            // “TOMATO AND”, above “EGGPLANT SOUP”
+            if last.isInCapitals, Conjunctions.has(last.words.last ?? "") { return true }
             if hasAmountsBelowNames, RecipeLine.isAmount(line) { return true }
             if Recipe.measure(line) != nil { return last.mentionsGrocery }
         }

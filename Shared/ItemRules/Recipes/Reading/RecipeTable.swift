@@ -2,10 +2,16 @@ internal import PlainText
 
 /// Makes lines of a recipe of the rows of its tables.
 struct RecipeTable {
+    private static let energy = WordList(folding: "recipes.energy")
+
     /// Of the table in which the last line stood.
     private var columnNames: [Text] = []
     private var isInTable = false
     private var hasAmountColumn = false
+    /// The place of a column such as “kcal”, whose numbers are no amounts.
+    private var energyColumn: Int?
+    /// The names of such columns.
+    private(set) var leftOut: [Text] = []
 
     /// Nil unless the line belongs to a table.
     /// - Parameter needsTitle: whether the table stands under no heading of ingredients.
@@ -14,14 +20,28 @@ struct RecipeTable {
             columnNames = []
             isInTable = false
             hasAmountColumn = false
+            energyColumn = nil
             return nil
         }
         isInTable = isInTable || RecipeMarkup.isRule(next)
         if isHeader(row, above: next) {
             columnNames = Self.cells(row)
+            findEnergyColumn(in: row)
             return headings(needsTitle: needsTitle)
         }
-        return RecipeMarkup.isRule(line) ? [] : lines(ofRow: row)
+        return RecipeMarkup.isRule(line) ? [] : lines(ofRow: withoutEnergy(row))
+    }
+
+    private mutating func findEnergyColumn(in header: Text) {
+        guard columnNames.contains(where: Self.isTitle) else { return }
+        let names = header.split("|").map { $0.trimmed }
+        energyColumn = names.firstIndex { Self.energy.has(Folding.words($0).first ?? "") }
+        if let energyColumn { leftOut.append(names[energyColumn]) }
+    }
+
+    private func withoutEnergy(_ row: Text) -> Text {
+        let cells = row.split("|")
+        return cells.indices.filter { $0 != energyColumn }.map { cells[$0] }.joined("|")
     }
 
     /// The bars at the ends of a row may be missing.
@@ -30,8 +50,15 @@ struct RecipeTable {
         if let row = Self.row(withSemicolons: line) { return row }
         let isHeader = RecipeMarkup.isRule(next) && next.contains("|")
         let cells = line.split("|")
-        let hasAmountCell = cells.count > 2 && RecipeLine.isAmount(cells[0].trimmed)
+        let hasAmountCell = cells.count > 2 && Self.hasAmount(inFirstOf: cells)
         return (isInTable || isHeader || hasAmountCell) && cells.count > 1 ? line : nil
+    }
+
+    /// “2 | cloves | garlic” and “Cinnamon | 1 tbsp |”
+    private static func hasAmount(inFirstOf cells: [Text]) -> Bool {
+        let endsInBar = cells.last?.trimmed.isEmpty == true
+        return RecipeLine.isAmount(cells[0].trimmed)
+            || endsInBar && TypedNumber(cells[1].trimmed) != nil
     }
 
     /// “200;g;potatoes” and “;;salt”
@@ -71,7 +98,9 @@ struct RecipeTable {
     /// A comma keeps a name apart from its amount or remark.
     private static func joined(_ cells: [Text]) -> Text {
         let first = RecipeLine(cells.first ?? "")
-        let beginsWithAmount = first.hasNumber || first.isVague || WrittenAmount(first.text) != nil
+        let beginsWithAmount =
+            first.hasNumber || first.isVague || WrittenAmount(first.text) != nil
+            || AmountSpelling.withOneUnitImplied(cells.phrase) != nil
         return cells.joined(beginsWithAmount ? " " : ", ")
     }
 
@@ -80,11 +109,20 @@ struct RecipeTable {
         return cells.filter { !$0.isEmpty && $0 != "-" }
     }
 
+    /// A table of ingredients may have a column “Prep” too.
+    private func hasServingsOrTimes(_ cells: [Text]) -> Bool {
+        let isOfIngredient =
+            columnNames.contains(where: Self.isTitle)
+            || cells.contains { Recipe.measure($0) != nil }
+                && RecipeLine(cells[0]).mentionsGrocery
+        return !isOfIngredient && columnNames.contains { RecipeLine.isLabel($0 + ":") }
+    }
+
     /// A table may have the servings and times. Otherwise a row is one ingredient, unless the columns
     /// have one name or each cell has its own amount.
     private mutating func lines(ofRow row: Text) -> [Text] {
         let cells = Self.cells(row)
-        if columnNames.contains(where: { RecipeLine.isLabel($0 + ":") }) {
+        if hasServingsOrTimes(cells) {
             return zip(columnNames, cells).map { $0 + ": " + $1 }
         }
         if cells.count == 2, RecipeLine.isLabel((cells[0].before(":") ?? cells[0]) + ":") {
