@@ -75,4 +75,42 @@ struct RecipeNoticeTests {
             "---\ntitle: \"The \\\"best\\\" pie\"\n---\n## Ingredients\n- 1 egg\n## Method\nMix."
         #expect(read(Array(text.utf8), "a.md").lists.first?.name == "The \"best\" pie")
     }
+
+    @Test(
+        "An amount that may mean something else gets a notice",
+        arguments: [
+            "Salt ¼ cup olive oil", "2/3 tomatoes", "3/4 garlic cloves", "3 m rice",
+            "200 tomato paste", "salmon (~200 g.?)",
+        ])
+    func otherMeaning(line: String) {
+        #expect(doubts(file("- 1 egg\n- \(line)\n- 1 leek")).count == 1)
+    }
+
+    @Test(
+        "The same forms get none where they are clear",
+        arguments: ["Butter 20 g for the tin", "2/3 cup tomatoes", "3/4 lemon", "≈400 g rice"])
+    func clearMeaning(line: String) {
+        #expect(doubts(file("- 1 egg\n- \(line)\n- 1 leek")).isEmpty)
+    }
+
+    @Test("A step in a column beside an ingredient gets a notice")
+    func secondColumn() {
+        let reader = file("1 egg\n30 g butter\t\tInto the pot\n1 leek")
+        #expect(doubts(reader).count == 1)
+    }
+
+    @Test("A list that begins again with other amounts gets a notice")
+    func halfBatch() {
+        let whole = "- 2 l stock\n- 2 onions\n- 4 carrots\n- 2 leeks\n"
+        let half = "- 1 l stock\n- 1 onions\n- 2 carrots\n- 1 leeks"
+        #expect(doubts(file(whole + half)) == ["1 leeks"])
+    }
+
+    @Test("Cooking that is told in sentences may be a recipe, and an errand is none")
+    func prose() {
+        let cooking = told("Take flour, milk, and butter. Mix it up. Fry it.", "a.txt")
+        #expect(cooking.contains("!may_be_recipe"))
+        let errand = told("Get flour, milk, and butter on the way back from the school.", "a.txt")
+        #expect(!errand.contains("!may_be_recipe"))
+    }
 }

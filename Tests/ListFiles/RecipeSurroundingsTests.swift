@@ -222,4 +222,43 @@ struct RecipeSurroundingsTests {
         #expect(list.drafts.count == 6)
         #expect(ListKind(proposedFor: list.drafts, named: "") != .recipe)
     }
+
+    private func crepes(above: String) -> FileReader {
+        let text = "# Crepes\n\n\(above)\n\n## Ingredients\n- 2 eggs\n## Method\nFry."
+        return read(Array(text.utf8), "a.md")
+    }
+
+    @Test(
+        "A yield may be dozens, or a number of the dish",
+        arguments: [
+            ("Makes half a dozen", 6), ("Makes a dozen", 12), ("5 crepes", 5),
+            ("* 5 crepes\n* 20 minutes", 5),
+        ])
+    func yieldInWords(line: String, count: Int64) {
+        #expect(crepes(above: line).lists.first?.settings.servings == count)
+    }
+
+    @Test(
+        "Servings that may be those of another batch get a notice",
+        arguments: [
+            "Half batch (the full recipe from the book makes 80, which is a lot for us)",
+            "Small tin (for 2 people)\n\nLarge tin (for 6 people)", "* Family of 5",
+        ])
+    func servingsOfOtherBatch(line: String) {
+        #expect(crepes(above: line).notices.contains { $0.code == .servingsInDoubt })
+    }
+
+    @Test("A title in capitals goes on below a conjunction")
+    func titleOnTwoLines() {
+        let text = "TOMATO AND\nLEEK SOUP\n\nIngredients\n2 leeks\n\nMethod\nBoil them."
+        #expect(read(Array(text.utf8), "a.txt").lists.first?.name == "TOMATO AND LEEK SOUP")
+    }
+
+    @Test("A group ends at a step that introduces other ingredients")
+    func endOfGroup() throws {
+        let text =
+            "# Mussels\n\nSauce:\n\n- 1 cup wine\n\nAdd and cover until they open:\n\n- 2 lb mussels"
+        let list = try #require(read(Array(text.utf8), "a.md") { $0.kind = .recipe }.lists.first)
+        #expect(list.drafts.map(\.category) == ["Sauce", nil])
+    }
 }

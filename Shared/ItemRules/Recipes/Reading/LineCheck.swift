@@ -68,7 +68,7 @@ struct LineCheck {
         let line = entry.line
         let isQuotedRemark = line.isQuoted && !quotesIngredients
         if entry.margin < Self.certainMargin || isQuotedRemark || line.endsInColon
-            || line.isEquation
+            || line.isEquation || line.hasDoubtfulAmount
         {
             return true
         }

@@ -128,9 +128,10 @@ extension Recipe {
                 || FurtherAmounts(in: resolved).isGuessed || UnitSpelling.mayBeUnknown(in: resolved)
         }
         let main = RecipeLine.withoutBrackets(name)
+        let bracketed = AmountSpelling.withoutRoughly(name.cut(at: "(")?.tail ?? "")
         let hasDigits =
             firstNumber(in: main) != nil || isMeasure(yield: name)
-            || name.cut(at: "(")?.tail.first?.digit != nil || name.before(")")?.last?.digit != nil
+            || bracketed.first?.digit != nil || name.before(")")?.last?.digit != nil
             || main.words.contains { TypedNumber($0) != nil }
             || TypedNumber.signs.contains { main.contains($0.sign) }
         let hasNumberWord = main.replacing(":", with: ",").split(",").contains { part in

@@ -95,7 +95,9 @@ extension RecipeLine {
     }
 
     /// A conversion or a price.
-    var isEquation: Bool { ["≅", "≈", " = ", "$"].contains(where: mainText.contains) }
+    var isEquation: Bool {
+        ["≅", "≈", " = ", "$"].contains(where: AmountSpelling.withoutRoughly(mainText).contains)
+    }
 
     private var hasUnit: Bool { words.contains { $0.count > 1 && Amount.isUnit($0) } }
 

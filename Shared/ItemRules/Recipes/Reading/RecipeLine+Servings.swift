@@ -47,6 +47,19 @@ extension RecipeLine {
     /// “(for about 6 pizzas)”, “Ingredients (22 dumplings)”. It is less certain than `servingsWithin`.
     var yield: Int64? { counts.first { $0.isAnnounced && $0.value > 1 }?.value }
 
+    /// “5 crepes”, in a recipe for crepes.
+    func count(of dish: Text?) -> Int64? {
+        beginsWithCount && words == [dish ?? ""] ? counts.first?.value : nil
+    }
+
+    /// “Family of 5”
+    var endsInFewCount: Bool {
+        guard words.count <= 2, !isAside, !text.contains(":"),
+            let count = text.words.last?.integer
+        else { return false }
+        return (2...12).contains(count) && ItemWords.linking.has(words.last ?? "")
+    }
+
     /// “A light meal for two.”
     var forNumberAlone: Int64? { counts.first { $0.isForNumberAlone }?.value }
 
@@ -80,9 +93,9 @@ extension RecipeLine {
 
     /// Whether a line that is no ingredient begins with a number that is no time, date or temperature.
     var beginsWithCount: Bool {
-        let first = words.first ?? ""
-        let isTime = Self.isOfCooking(first) || CalendarWords.month(first) != nil
         let number = TypedNumber(AmountSpelling.withoutRoughly(text))
+        let first = Folding.words(number?.rest ?? "").first ?? ""
+        let isTime = Self.isOfCooking(first) || CalendarWords.month(first) != nil
         return number?.isCount == true && !words.isEmpty && !isTime && !isAside
     }
 

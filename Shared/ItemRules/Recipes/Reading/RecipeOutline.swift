@@ -118,7 +118,7 @@ struct RecipeOutline {
         // “or 200 g frozen”, “and crushed”
         let goesOn = Conjunctions.has(line.words.first ?? "")
         return !line.hasNumber && !line.isNumbered
-            && (line.wordCount > 5 || line.beginsWithVerb || goesOn)
+            && (line.wordCount > 5 || line.beginsWithVerb || goesOn || line.mainText.isEmpty)
     }
 
     private mutating func enter(_ line: RecipeLine, as role: Role) {

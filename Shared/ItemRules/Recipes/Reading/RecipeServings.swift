@@ -42,7 +42,15 @@ struct RecipeServings {
             return
         }
         let line = entries[index].line
-        if line.isSentence || line.counts.contains(where: { $0.isRoundedDown }) {
+        let isInLongRemark = line.words.count > line.wordCount + Self.shortLineWordsMax
+        let isOutsideRemark = !YieldCount.all(in: line.mainText).isEmpty
+        // A table of baking times may have a row for each size.
+        let hasRival = outsideSteps.contains { place in
+            let others = entries[place].line.counts.filter { $0.isOfPeople }
+            return line.servings == nil && others.contains { $0.value > 1 && $0.value != count }
+        }
+        let isRounded = line.counts.contains { $0.isRoundedDown }
+        if line.isSentence || isInLongRemark && !isOutsideRemark || hasRival || isRounded {
             unclearLine = line.text
         }
     }
@@ -58,8 +66,10 @@ struct RecipeServings {
             let line = entries[place].line
             return line.wordCount <= Self.shortLineWordsMax && !line.beginsWithVerb
         }
+        let dish = entries.first { $0.role == .name }?.line.words.last
         _ =
-            take(from: announcing) { $0.yield } || take(from: above) { $0.forNumberAlone }
+            take(from: announcing) { $0.yield ?? $0.count(of: dish) }
+            || take(from: above) { $0.forNumberAlone }
             || take(from: texts) { $0.servingsInSentence }
         let hint =
             index ?? first(of: outsideSteps) { $0.mayGiveServings }
@@ -69,6 +79,7 @@ struct RecipeServings {
             ?? first(of: outsideSteps) { $0.isBareCount }
             ?? first(of: texts) { $0.text.contains(": ") && $0.isYieldAlone }
             ?? first(of: shortRemarks) { $0.forNumberAlone != nil }
+            ?? first(of: above.filter(texts.contains)) { $0.endsInFewCount }
         unclearLine = hint.map { entries[$0].line.text } ?? leftOut.first(where: Self.countsThings)
     }
 

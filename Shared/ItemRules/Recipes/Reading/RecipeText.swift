@@ -4,6 +4,9 @@ package import PlainText
 package struct RecipeText {
     private typealias Entry = RecipeOutline.Entry
 
+    /// Only so many words of a text without ingredients are looked up in the catalogue.
+    private static let proseWordsMax = 200
+
     package private(set) var recipe = Recipe(name: nil)
     /// Whether it has servings, the headings of a recipe, or what only cooks measure.
     package private(set) var looksLikeRecipe = false
@@ -76,7 +79,9 @@ package struct RecipeText {
         case .otherHeading
         where headsIngredients && line.mayNameGroup:
             section = (line.text.before(":") ?? line.text).string
-        case .otherHeading, .remarksHeading, .text: keep(entry)
+        case .otherHeading, .remarksHeading, .text:
+            if headsIngredients, line.endsInColon { section = nil }
+            keep(entry)
         case .ingredient: add(entry)
         case .note: addNote(at: index)
         }
@@ -114,12 +119,19 @@ package struct RecipeText {
         let all = recipe.ingredients
         guard all.count > 1 else { return false }
         let before = all[all.count - 2].said
-        let isSameName = Folding.words(before.name) == Folding.words(all[all.count - 1].said.name)
+        let last = all[all.count - 1].said
+        let isSameName = Folding.words(before.name).starts(with: Folding.words(last.name))
         func gist(_ draft: ItemDraft) -> Text {
             [draft.said.amount?.words ?? "", draft.said.name.words.first ?? ""].phrase
         }
         let beginsAgain = all.count >= 6 && all.suffix(3).map(gist) == all.prefix(3).map(gist)
-        return before.amount == nil && isSameName || beginsAgain
+        func lastWord(_ draft: ItemDraft) -> Text { Folding.words(draft.said.name).last ?? "" }
+        // A second list may be for half as much. Eight kinds of flour are no such list.
+        let opening = all.prefix(4).map(lastWord)
+        let beginsAgainWithOtherAmounts =
+            all.count >= 8 && all.suffix(4).map(lastWord) == opening
+            && opening.contains { $0 != opening[0] }
+        return before.amount == nil && isSameName || beginsAgain || beginsAgainWithOtherAmounts
     }
 
     private mutating func addNote(at index: Int) {
@@ -197,6 +209,7 @@ package struct RecipeText {
             textLines.contains { $0.text.contains("°") }
             && textLines.count { $0.words.contains(where: RecipeLine.isOfCooking) } > 1
         return hasMethod || hasSecondPart && mostlyGroceries || hasTemperature || hasStepBelowFood
+            || isCookingInProse
     }
 
     private mutating func judge() {
@@ -302,6 +315,14 @@ package struct RecipeText {
             return hasVerb && line.wordCount > 1 && !line.isGrocery
         }
         return foods > 1 && 3 * foods >= entries.count && hasStep
+    }
+
+    /// “Take flour, milk and butter. Mix it, and fry it.”
+    private var isCookingInProse: Bool {
+        let sentences = textLines.filter { $0.isSentence }
+        let words = Set(sentences.flatMap { $0.words }.prefix(Self.proseWordsMax))
+        return 2 * sentences.count >= entries.count && words.count(where: RecipeLine.verbs.has) > 1
+            && words.count(where: RecipeLine.isFood) > 2
     }
 
     private var isClearWithoutAmounts: Bool {

@@ -25,12 +25,16 @@ enum UnitSpelling {
         let (name, amount) = draft.said
         let words = name.words
         guard let amount, amount.unit.isEmpty, words.count > 1 else { return false }
+        let isLarge = amount.low > countMax * Amount.parts
+        let thing = name.split(",")[0].caseless.squeezed
+        // “200 tomato paste” has lost its unit, and “100 almonds” needs none.
+        if isLarge, Plurals.singular(thing) == thing { return true }
         let word = words[0].before(".") ?? words[0]
         guard !word.contains(where: { !$0.isLetter }), !word.hasArabicLetters,
             !ItemWords.sizes.has(words[0]), !RecipeLine.isFood(word.folded)
         else { return false }
         let isAbbreviation = word == word.caseless && !vowels.contains(where: word.folded.contains)
-        return isAbbreviation || amount.low > countMax * Amount.parts || resemblesUnit(words)
+        return isAbbreviation || isLarge || resemblesUnit(words)
     }
 
     /// It is not corrected, since “cucchiaio” and “cucchiaino” differ by one letter too.

@@ -55,6 +55,13 @@ struct YieldCount {
             }
             return number
         }
+        // “a dozen”, “half a dozen”
+        if let number = TypedNumber(words: text),
+            let (unit, _) = ItemUnit.first(in: number.rest.trimmed), unit.dimension == "pcs",
+            unit.size > 1
+        {
+            return number
+        }
         var rest = text
         let word = rest.pop { $0.isLetter }
         guard var number = TypedNumber(words: word + " x"), word.folded != "a", word.folded != "an"
