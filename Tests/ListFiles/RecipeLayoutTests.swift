@@ -34,6 +34,7 @@ struct RecipeLayoutTests {
             "# Soup\n[Source](https://soup.example)\n\n16 pieces (4 people)\n\n- 2 leeks\n- 1 tbsp oil",
             "---\ntitle: Soup\namount: 4 bowls\ningredients:\n  - leeks: 2\n  - oil: 1 tbsp\n---",
             "---\ntitle: Soup\nserves: 4\ningredients:\n  - { id: 7, name: leeks, amount: 2 }\n  - [\"oil\", 1, \"tbsp\"]\n---",
+            "---\ntitle: Soup\nserves: 4\ningredients:\n  - { name: leeks, qty: 2, category: produce }\n  - 1 tbsp oil\n---",
             "# Soup\nServes 4\n<table>\n<tr>\n<td>2</td>\n<td>leeks</td>\n</tr>\n<tr><td>1 tbsp</td><td>oil</td></tr>",
             "# Soup\n!!! note \"Ingredients for 4 people\"\n    * 2 leeks[^1]\n    * 1 tbsp oil\n\n## Our equipment\n- 1 pot\n## Method",
             "~ Soup ~\nA light meal for four.\n\n>> Ingredients\n🥬 2 leeks\n🫒 1 tbsp oil",

@@ -5,7 +5,7 @@ struct FrontMatterItems {
     private typealias Field = (key: Text, value: Text)
 
     /// Of fields that only a program needs.
-    private static let technicalKeys: Vocabulary = "id recipe plural"
+    private static let technicalKeys: Vocabulary = "id recipe plural category aisle"
     private static let durationKeys: Vocabulary = "timer time duration"
     private static let amountKeys: Vocabulary = "amount quantity qty"
     private static let groupKeys: Vocabulary = "group section"
