@@ -198,7 +198,10 @@ struct RecipeSurroundingsTests {
 
     @Test(
         "A recipe's own words tell its language, so that the app fetches its groceries",
-        arguments: [("\nالمكونات\nكوب عدس\nملح", "ar"), ("\nfarine\nlevure\noeuf", "fr")])
+        arguments: [
+            ("\nالمكونات\nكوب عدس\nملح", "ar"), ("\nfarine\nlevure\noeuf", "fr"),
+            ("4-5 porcji", "pl"), ("4 porzioni", "it"), ("4 raciones", "es"), ("4 porties", "nl"),
+        ])
     func language(text: String, code: String) {
         #expect(FileReader.language(of: Text(text))?.code == Text(code))
     }
