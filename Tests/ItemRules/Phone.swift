@@ -67,6 +67,14 @@ struct Phone {
         run(.write(changes.map { .change($0) } ?? .remove, to: EntryKey(collection, id)))
     }
 
+    /// Merges late edits, as after a sync. Only editors do so.
+    mutating func mend() {
+        edit(.zero, [.set(.role, .int(Role.editor.rawValue))], in: .members)
+        let editor = ListEditor(store, by: hand)
+        store.finishSync(of: [], with: editor)
+        store = editor.store
+    }
+
     mutating func hear(_ other: Phone) {
         store.join(other.document.delta(since: document.context), into: 0)
     }

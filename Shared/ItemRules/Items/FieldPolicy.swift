@@ -30,7 +30,7 @@ package struct FieldPolicy: Sendable {
         // These record how the entry was edited, for merging.
         case .amendedBy, .amendments, .countedSince, .formerUnit, .scale, .tickedTarget,
             .tickUndone, .amountUndone, .unticked, .amendedBefore, .reconciled, .adopted, .arrived,
-            .writtenFor, .converted, .scheduleMark, .concurrentTicks, .recipeAmount:
+            .writtenFor, .converted, .scheduleMark, .concurrentTicks, .recipeAmount, .takenOff:
             self.init(isCopied: false, isExported: false, isReverted: false)
         default: return nil
         }

@@ -12,11 +12,14 @@ package enum Mending: Sendable {
     /// Keeps only the amount that stands. So it waits until all else is mended, and is asked for
     /// again then: an undo of that amount may follow from another list.
     case rewrite(EntryEdit)
+    /// The wish leaves again, by `Wish.takingOffAgain`.
+    case takeOff(Wish, TakeOffRecord)
 
     /// What a list has under one id. It is empty if the person cannot edit that list.
     package struct Trace: Sendable {
         package let list: DocumentID
         package var wish, retired: Wish?
+        var takenOff: TakeOffRecord?
         package var movedTo: DocumentID?
         /// The time of that note's stamp. A wish that has arrived later has come back, and stays.
         package var moved: UInt64 = 0
@@ -28,7 +31,9 @@ package enum Mending: Sendable {
         ) throws(Failure) {
             self.list = list
             wish = try entry(EntryKey(.items, id)).map { Wish(ItemView(id, $0)) }
-            retired = try entry(EntryKey(.retired, id)).map { Wish(ItemView(id, $0)) }
+            let remembered = try entry(EntryKey(.retired, id))
+            takenOff = TakeOffRecord(remembered)
+            if takenOff == nil { retired = remembered.map { Wish(ItemView(id, $0)) } }
             let note = try entry(EntryKey(.moved, id))?.shown.register(.movedTo)
             (movedTo, moved) = (
                 note?.value.text.flatMap { DocumentID(hex: $0) }, note?.stamp.time ?? 0
@@ -63,6 +68,12 @@ package enum Mending: Sendable {
             !trail.contains(where: { $0.list == next })
         {
             self = .look(next, own.id.moved(from: here.list, to: next))
+        } else if let record = last.takenOff, let wish = here.wish, wish.isOpenForRecipe,
+            wish.arrived < record.time
+        {
+            self = .takeOff(wish, record)
+        } else if here.takenOff != nil, here.wish != nil {
+            self = .edit([TakeOffRecord.removing(own.id)])
         } else if here.wish?.isReconciled == true {
             self = .rewrite(Self.rewriting(own.id))
         } else {

@@ -16,10 +16,11 @@ extension Wish {
         var rest = draft
         rest.say(draft.said.name, raise)
         rest.sign(author)
-        // It stays marked as pasted, since nobody has said that this is the usual amount.
-        let released: [FieldChange] = [.text(.recipe, nil), .text(.recipeID, nil)]
-        return EntryEdit(id: id, changes: draft.amending(to: rest) + released)
+        return EntryEdit(id: id, changes: draft.amending(to: rest) + Self.leavingRecipe)
     }
+
+    /// It stays marked as pasted, since nobody has said that this is the usual amount.
+    static var leavingRecipe: [FieldChange] { [.text(.recipe, nil), .text(.recipeID, nil)] }
 
     /// The recipe's share and the raise as two wishes, or else only itself. A copy has no history by which to tell them apart.
     var apartFromRaise: [Wish] {

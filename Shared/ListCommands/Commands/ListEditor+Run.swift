@@ -21,7 +21,7 @@ extension ListEditor {
         case .resolveConflict(let row, let disputed, let choice):
             resolveConflict(of: disputed, in: row, as: choice, in: list)
         case .remove(let rows): remove(rows, from: list)
-        case .takeOffRecipe(let rows): return remove(rows, from: list, keepsRaises: true)
+        case .takeOffRecipe(let rows): return takeOffRecipe(rows, from: list)
         case .clearTicked(let rows): clearTicked(among: rows, in: list)
         case .reorder(let rows, let placement, let details):
             reorder(rows, to: placement, setting: details, in: list)

@@ -2,7 +2,7 @@ internal import ItemRules
 internal import ListCRDT
 internal import PlainText
 
-/// Ticking, taking and removing.
+/// Ticking and taking.
 extension ListEditor {
     func perform(_ action: RowAction, on shown: [ShownRow], in list: DocumentID) {
         for row in shown.compactMap({ row($0.items, in: list) }) {
@@ -56,58 +56,6 @@ extension ListEditor {
             $0.draft.checked || isCompleted($0.draft, in: list)
         }
         return ListCommandResult(hasTicked: count > 0 && isDone)
-    }
-
-    func clearTicked(among shown: [ShownRow]?, in list: DocumentID) {
-        guard !kind(of: list).has(.keepsTicked) else { return }
-        let listed = shown.map { wishes($0.flatMap { $0.items }, in: list) } ?? wishes(in: list)
-        remove(listed.filter { $0.draft.checked }, from: list)
-    }
-
-    /// - Parameter keepsRaises: whether what people have added to a recipe's amounts stays.
-    @discardableResult
-    func remove(_ shown: [ShownRow], from list: DocumentID, keepsRaises: Bool = false)
-        -> ListCommandResult
-    {
-        let leaving = wishes(shown.flatMap { $0.items }, in: list)
-        let ofRecipes = leaving.filter { $0.draft.recipeKey != nil }
-        let beside =
-            ofRecipes.isEmpty ? [] : wishes(for: ofRecipes.map { $0.draft.thing }, in: list)
-        let raises = keepsRaises ? ofRecipes.compactMap { $0.keepingRaise(by: author) } : []
-        let staying = Set(raises.map { $0.id })
-        apply(raises, to: list)
-        remove(leaving.filter { !staying.contains($0.id) }, from: list)
-        for old in ItemRow.all(beside, today: author.today, kind: kind(of: list))
-        where old.state == .open && ofRecipes.contains(where: { old.ids.contains($0.id) }) {
-            if !shown.contains(where: { $0.isSingleItem }) { keepLoweredAmount(of: old, in: list) }
-            keepAcquired(of: old, in: list)
-        }
-        return ListCommandResult(keptRaises: raises.count)
-    }
-
-    /// Lowering a row can take all of one recipe's share. If only that recipe is left, it gets the amount that was chosen.
-    private func keepLoweredAmount(of old: ItemRow, in list: DocumentID) {
-        guard let rest = row(old.ids, in: list), rest.amounts.isEmpty, old.amounts.count == 1,
-            rest.wishes.contains(where: { $0.draft.recipeKey != nil && $0.draft.target == 0 })
-        else { return }
-        perform(.change(amount: .typed(old.amounts[0])), on: [ShownRow(rest)], in: list)
-        apply(row(old.ids, in: list)?.recordingRecipeAmounts ?? [], to: list)
-    }
-
-    /// What was taken for a recipe is still in the trolley, so it counts for the rest of its row.
-    private func keepAcquired(of old: ItemRow, in list: DocumentID) {
-        guard let had = old.counted, let rest = row(old.ids, in: list), let has = rest.counted,
-            Text(had.unit ?? "") == Text(has.unit ?? "")
-        else { return }
-        let missing = min(had.acquired, has.target) - has.acquired
-        if missing > 0 { perform(.take(missing), on: [ShownRow(rest)], in: list) }
-    }
-
-    /// The list remembers the ticked ones as products.
-    func remove(_ wishes: [Wish], from list: DocumentID) {
-        let edits = Mending.removing(wishes)
-        apply(edits, to: list)
-        learnProducts(from: edits, to: wishes, in: list)
     }
 
     /// Whether somebody has ticked the occurrence that the person saw.

@@ -53,6 +53,9 @@ extension ListEditor {
                 continue
             case .edit(let edits):
                 guard apply(edits, to: list, isUndoable: false) else { return false }
+            case .takeOff(let wish, let record):
+                let edits = takingOffAgain(wish, after: record, from: list)
+                guard apply(edits, to: list, isUndoable: false) else { return false }
             case .rewrite(let edit):
                 guard isLastPass, apply([edit], to: list, isUndoable: false) else { return false }
             case .follow(let target):

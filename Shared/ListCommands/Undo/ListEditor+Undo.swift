@@ -56,6 +56,7 @@ extension ListEditor {
                 before: change.before?.wish(id), after: change.after?.wish(id),
                 now: item(id, in: list)?.wish(id))
         }
+        let takenOff = changes.filter { item($0.key.id, in: list)?.shown[.takenOff] != nil }
         for edit in Undo.edits(items, isRedo: isRedo) {
             let before = step.index(of: edit.key, in: list).flatMap { step.changes[$0].before }
             write(edit.intent(adopting: before), to: edit.key, in: list)
@@ -65,10 +66,22 @@ extension ListEditor {
                 apply(Mending.restoring(edit.id), to: list, isUndoable: false)
             }
         }
+        for change in takenOff { revertTakeOff(change) }
         for change in changes {
             guard let old = change.before?.position, let new = change.after?.position, old != new
             else { continue }
             update(change.key.id, [.set(.position, .bytes(old))], in: list)
+        }
+    }
+
+    /// For a wish that has come back after its recipe was taken off, by an undo or by a late edit.
+    private func revertTakeOff(_ change: UndoStep.Change) {
+        let id = change.key.id
+        let now = item(id, in: change.list)?.wish(id)
+        if let now, let earlier = change.before?.wish(id), change.after == nil {
+            apply(now.returningShare(of: earlier, by: author), to: change.list)
+        } else if now == nil, let restored = change.after?.wish(id), restored.isOpenForRecipe {
+            apply([restored.recordingTakeOff], to: change.list)
         }
     }
 

@@ -54,6 +54,7 @@ export const fieldNumbers = {
     recipe: 87,
     recipeID: 108,
     recipeAmount: 110,
+    takenOff: 111,
     guessedCategory: 88,
     laterGuess: 90,
     pasted: 89,

@@ -1,0 +1,65 @@
+import ItemRules
+import ListCRDT
+import ListCommands
+import PlainText
+import TestSupport
+import Testing
+
+/// Taking a recipe off while somebody else edits its rows.
+extension RecipeTests {
+    private static let lateActions: [RowAction] = [
+        .change(details: [.text(.note, "organic")]), .change(name: "brown eggs"), .step(up: true),
+        .step(up: true), .pick(1), .pick(2), .tick, .untick(anew: false),
+    ]
+
+    @Test(
+        "A recipe that is taken off during late edits leaves as much to buy as one that is taken off after them",
+        arguments: SeededRandom.some(300))
+    func lateEdits(seeded: SeededRandom) {
+        var random = seeded
+        var home = phone(1)
+        var shopper = phone(2)
+        let first = Identifier(high: 9, low: 1)
+        let sources = [1] + [0, 2].filter { _ in Bool.random(using: &random) }
+        for source in sources.shuffled(using: &random) {
+            let line = "\(Int.random(in: 1...4, using: &random)) eggs"
+            if source == 0 {
+                home.add(line)
+            } else {
+                shop(for: recipe("Serves 4\n" + line, id: UInt64(source)), servings: 4, on: &home)
+            }
+        }
+        meet(&home, &shopper)
+        for _ in 0..<Int.random(in: 1...4, using: &random) {
+            shopper.act(Self.lateActions[Int.random(in: Self.lateActions.indices, using: &random)])
+        }
+        var inOrder = shopper
+        takeOff(first, on: &inOrder)
+
+        takeOff(first, on: &home)
+        meet(&home, &shopper)
+        home.mend()
+        if Bool.random(using: &random) { meet(&home, &shopper) }
+        shopper.mend()
+        meet(&home, &shopper)
+
+        #expect(home.shown == inOrder.shown)
+        #expect(shopper.shown == inOrder.shown)
+        #expect(leftToBuy(on: home) == leftToBuy(on: inOrder))
+    }
+
+    @Test("Taking a recipe off twice leaves the raise")
+    func takenOffTwice() {
+        var list = phone()
+        shop(for: recipe("Serves 4\n2 eggs"), servings: 4, on: &list)
+        list.retype("6 eggs")
+        let seen = list.rows.map(ShownRow.init)
+        list.run(.takeOffRecipe(seen))
+        list.run(.takeOffRecipe(seen))
+        #expect(list.shown == ["4 eggs"])
+    }
+
+    private func leftToBuy(on phone: Phone) -> [Int64] {
+        phone.rows.compactMap(\.counted).map { max(0, $0.target - $0.acquired) }
+    }
+}
