@@ -43,6 +43,35 @@ struct ItemTextTests {
         }
     }
 
+    @Test("A recipe is taken off without what is ticked, or was added to its amounts")
+    func takeOffRecipe() async throws {
+        try await run { list in
+            _ = try await list.gateway.send(
+                "PATCH", list.path, #"{"kind":"shopping"}"#, token: list.token)
+            try await list.add(#"{"text":"1 l milk"}"#)
+            let first = try await list.add(
+                #"{"text":"Cake\nServes 8\n3 eggs\n200 ml milk\n2 lemons\n100 g sugar"}"#)
+            try await list.add(#"{"text":"Cake\nServes 4\n50 g sugar"}"#)
+            let rows = try await list.rows()
+            let eggs = try #require(rows.first { $0["name"] as? String == "eggs" })
+            let lemons = try #require(rows.first { $0["name"] as? String == "lemons" })
+            try await list.change(eggs, #""target":10"#)
+            try await list.change(lemons, #""checked":true"#)
+
+            let path = "\(list.path)/ingredients/\(try #require(first["recipeId"] as? String))"
+            let (stranger, _) = try await list.gateway.register("ben")
+            let before = try await list.shown()
+            #expect(try await list.gateway.send("DELETE", path, token: stranger).status == 404)
+            #expect(try await list.shown() == before)
+            #expect(try await list.gateway.send("DELETE", path, token: list.token).status == 204)
+            #expect(
+                try await list.shown().sorted() == [
+                    "1 l milk", "50 g sugar", "7 eggs", "✓ 2 lemons",
+                ])
+            #expect(try await list.gateway.send("DELETE", path, token: list.token).status == 404)
+        }
+    }
+
     @Test("A text is added as the add box adds it, and a name stays literal")
     func text() async throws {
         try await run { list in

@@ -147,6 +147,8 @@ struct RouteTour {
             "POST /v1/lists/{list}/transfer",
             #"{"to":"\#(other.text("id"))","items":["\#(figs.text("id"))"]}"#)
         try await step("POST /v1/lists/{list}/ingredients", #"{"recipe":"\#(recipe)"}"#)
+        values["recipe"] = recipe
+        try await step("DELETE /v1/lists/{list}/ingredients/{recipe}")
         try await step("GET /v1/lists/{list}/products")
         values["shop"] = try await step("POST /v1/lists/{list}/shops", #"{"name":"Market"}"#).text(
             "id")

@@ -194,6 +194,7 @@ struct TokenRoutesTests {
                     ("DELETE", "/members/{user}"), ("POST", "/invitations"), ("POST", "/transfer"),
                     ("POST", "/shopping"), ("POST", "/revert"), ("POST", "/links"),
                     ("DELETE", "/links/{link}"), ("POST", "/ingredients"),
+                    ("DELETE", "/ingredients/{recipe}"),
                     ("POST", "/shops"), ("PATCH", "/shops/{shop}"), ("DELETE", "/shops/{shop}"),
                     ("PUT", "/photos/{photo}"), ("PUT", "/items/{item}/photo"),
                     ("DELETE", "/items/{item}/photo"),

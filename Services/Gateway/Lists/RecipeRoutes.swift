@@ -8,7 +8,7 @@ internal import ListCRDT
 internal import ListCommands
 internal import Ring
 
-/// The route that adds the ingredients of a kept recipe to a list.
+/// The routes that add the ingredients of a kept recipe to a list, and take a recipe off it.
 package struct RecipeRoutes: Sendable {
     private struct Body: Decodable, Sendable {
         let recipe: String
@@ -27,8 +27,35 @@ package struct RecipeRoutes: Sendable {
                     try await add(body, to: call.list, once: request, by: caller)
                 }
                 return .json(try await handler.answer(call.list, for: caller))
-            }
+            },
+            .signedIn(.delete, ListRoutes.path + "/ingredients/{recipe}") { call, caller in
+                let recipe: Identifier = try call.identifier("recipe", orElse: .itemNotFound)
+                try await takeOff(recipe, from: call.list, by: caller)
+                return .noContent
+            },
         ]
+    }
+
+    private func takeOff(_ recipe: Identifier, from list: DocumentID, by caller: Caller)
+        async throws
+    {
+        func openItems(of document: Document) throws -> [EntryID] {
+            let ids = document.list.items.filter { $0.recipeID == recipe && !$0.checked }.map(\.id)
+            guard !ids.isEmpty else {
+                throw APIError(.itemNotFound, "Nothing on this list is open for that recipe.")
+            }
+            return ids
+        }
+        // The first reading says which items to lock.
+        let first = try await handler.library.whole(list, trace: caller.trace)
+        try Require.editor(caller, in: first)
+        let keys = try openItems(of: first.document).map { EntryKey(.items, $0) }
+        _ = try await handler.library.edit(
+            list, at: keys[0], and: keys, reading: .whole, by: caller
+        ) { edit in
+            try Require.editor(caller, in: edit.reading)
+            try edit.run(.takeOffRecipe([ShownRow(openItems(of: edit.document))]), by: caller.user)
+        }
     }
 
     private func add(

@@ -68,6 +68,7 @@ def items(send):
     recipe = send("POST", "/v1/lists", {"name": "Stew", "kind": "recipe"})["id"]
     send("POST", LIST + "/transfer", {"to": recipe, "items": ids[1:]})
     send("POST", LIST + "/ingredients", {"recipe": recipe})
+    send("DELETE", LIST + "/ingredients/{recipe}", recipe=recipe)
     shop = send("POST", LIST + "/shops", {"name": "Market"})["id"]
     send("PATCH", LIST + "/shops/{shop}", {"name": "Hall"}, shop=shop)
     send("DELETE", LIST + "/shops/{shop}")
