@@ -14,11 +14,9 @@ extension FileReader {
         list.picture = picture
         for part in recipe.missingParts { notice(.partLeftOut, part) }
         let named = notices.filter { $0.code == .ingredientInDoubt }.map { Text($0.value ?? "") }
-        for draft in recipe.ingredients {
-            list.wishes.append(try wish(draft, row: nil))
-            let line = [draft.said.amount?.words ?? "", draft.said.name].phrase
-            let isNamed = named.contains { $0.contains(draft.said.name) }
-            if Recipe.hasUnreadAmount(draft), !isNamed { notice(.ingredientInDoubt, line) }
+        for draft in recipe.ingredients { list.wishes.append(try wish(draft, row: nil)) }
+        for line in recipe.linesWithUnreadAmounts(besides: named) {
+            notice(.ingredientInDoubt, line)
         }
         _ = try wish(ItemDraft(name: list.name ?? "", note: list.settings.note), row: nil)
         lists.append(list)

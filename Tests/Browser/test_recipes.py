@@ -208,6 +208,15 @@ def test_several_lines_in_doubt_share_one_sentence(device):
     expect(dialog.get_by_text("Please check whether")).to_have_count(1)
 
 
+def test_a_recipe_that_is_pasted_into_a_shopping_list_names_what_is_in_doubt(device, person):
+    device.open_list(person.create_list("Week", kind="shopping"))
+    lines = ["1 leek, 2 carrots", "1 salmon fillet each"]
+    text = "\n".join(["Pie", "Ingredients", "200 g flour", *lines, "Method", "Bake it."])
+    device.add_box().evaluate(PASTE, text)
+    doubts = device.page.get_by_role("dialog").locator(".import-doubts li")
+    expect(doubts).to_have_text(lines)
+
+
 def test_a_french_recipe_is_scaled_in_the_english_app(device, person):
     tart = person.create_list("Tarte", kind="recipe")
     text = "Pour 4 personnes\n200 g de farine\nle jus d'un citron"

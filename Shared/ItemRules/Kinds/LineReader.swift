@@ -56,12 +56,14 @@ package struct LineReader: Sendable {
         if isRecipe != false, kind.has(.servings) || kind.has(.takesRecipes) {
             let isSure = isRecipe == true || kind.has(.servings)
             let mayBeText = isPasted || isRecipe == true
-            let found =
-                Recipe(linkedData: text) ?? (mayBeText ? recipe(in: text, isSure: isSure) : nil)
-            if let found, !found.ingredients.isEmpty {
-                return PastedItems(
-                    found, servings: kind.has(.servings) && found.servings != nil ? servings : nil,
-                    for: kind)
+            let linked = Recipe(linkedData: text)
+            let read = linked == nil && mayBeText ? recipe(in: text, isSure: isSure) : nil
+            if let found = linked ?? read?.recipe, !found.ingredients.isEmpty {
+                let isScaled = kind.has(.servings) && found.servings != nil
+                var items = PastedItems(found, servings: isScaled ? servings : nil, for: kind)
+                items.unclearLines = read?.doubts ?? []
+                items.unclearServings = read?.unclearServings
+                return items
             }
         }
         var section: String?
@@ -79,9 +81,9 @@ package struct LineReader: Sendable {
             })
     }
 
-    private func recipe(in text: Text, isSure: Bool) -> Recipe? {
+    private func recipe(in text: Text, isSure: Bool) -> RecipeText? {
         let read = RecipeText(text)
-        return isSure || read.looksLikeRecipe ? read.recipe : nil
+        return isSure || read.looksLikeRecipe ? read : nil
     }
 }
 
@@ -91,6 +93,14 @@ package struct PastedItems: Sendable {
     /// The ingredients that nobody buys.
     package private(set) var unbought: [ItemDraft] = []
     package private(set) var recipe: Recipe?
+    /// A line that may say the recipe's servings, but not clearly.
+    package fileprivate(set) var unclearServings: Text?
+    fileprivate var unclearLines: [Text] = []
+
+    /// The recipe's lines that may be no ingredient, or whose amount may be misread.
+    package var linesInDoubt: [Text] {
+        unclearLines + (recipe?.linesWithUnreadAmounts(besides: unclearLines) ?? [])
+    }
 
     package init(_ drafts: [ItemDraft]) { self.drafts = drafts }
 

@@ -66,7 +66,13 @@ private func answer(to request: JSON, today: CivilDate) -> JSON? {
     reader.isMonthFirst = request["isMonthFirst"].truth
     switch request["call"].text ?? "" {
     case "line": return JSON(draft: reader.item(text))
-    case "lines": return JSON(pasted: reader.items(text, isRecipe: request["isRecipe"].truth))
+    case "lines":
+        let pasted = reader.items(text, isRecipe: request["isRecipe"].truth)
+        let doubts: [JSON.Member] = [
+            ("linesInDoubt", .array(pasted.linesInDoubt.map { .string($0) })),
+            ("unclearServings", JSON(words: pasted.unclearServings ?? "")),
+        ]
+        return JSON(members: (JSON(pasted: pasted).members ?? []) + doubts)
     case "rows": return .array(ItemRow.all(wishes, today: today, kind: kind).map(JSON.init(row:)))
     case "firstDate":
         let repetition = Repetition(rule: text.string)

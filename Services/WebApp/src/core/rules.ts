@@ -104,6 +104,9 @@ export interface Pasted {
     drafts: Draft[];
     unbought: Draft[];
     recipe?: Recipe;
+    /** Only `lines` gives these two. */
+    linesInDoubt?: string[];
+    unclearServings?: string;
 }
 
 export const call = <Answer>(name: string, request: object): Answer => wasm.json(name, request);

@@ -115,6 +115,16 @@ extension Recipe {
         }
     }
 
+    /// - Parameter named: lines that have a notice already.
+    package func linesWithUnreadAmounts(besides named: [Text]) -> [Text] {
+        ingredients.compactMap { draft in
+            let (name, amount) = draft.said
+            let isNamed = named.contains { $0.contains(name) }
+            return Self.hasUnreadAmount(draft) && !isNamed
+                ? [amount?.words ?? "", name].phrase : nil
+        }
+    }
+
     /// Whether it seems to have an amount that was not understood: “flour x1/4”, “bay, one leaf”.
     package static func hasUnreadAmount(_ draft: ItemDraft) -> Bool {
         let resolved = CompoundAmount.resolved(in: draft)

@@ -3,7 +3,7 @@ import { direction, t } from "../../i18n/i18n";
 import type { Reading, Remark } from "../../io/files";
 import { Notice } from "../kit/Show";
 
-export function ImportRemarks({ reading: { problem, notices } }: { reading: Reading }) {
+export function ImportRemarks({ reading: { problem, notices } }: { reading: Pick<Reading, "problem" | "notices"> }) {
     const leftOut = notices.filter(({ code }) => code === "column_left_out");
     const doubts = notices.filter(({ code }) => code === "ingredient_in_doubt");
     // Several lines share one sentence, so that the preview stays in sight on a phone.

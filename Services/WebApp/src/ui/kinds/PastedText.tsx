@@ -7,7 +7,9 @@ import { randomHex } from "../../core/random";
 import { rules } from "../../core/rules";
 import type { Pasted, Reader, Recipe } from "../../core/rules";
 import { t } from "../../i18n/i18n";
+import type { Notice as ImportNotice } from "../../io/files";
 import type { ID, ItemDraft, Model } from "../../model/types";
+import { ImportRemarks } from "../dialogs/ImportRemarks";
 import { useSharing } from "../dialogs/useSharing";
 import { Checkbox, Field, Notice, toast } from "../kit";
 import { showOverlay } from "../overlay";
@@ -27,6 +29,16 @@ export const readerOf = ({ kind, servings, members }: Reader): Reader =>
 function pastedInto(list: Reader, recipe: Recipe): Pasted {
     const wanted = recipe.servings ? list.servings ?? undefined : undefined;
     return { drafts: rules.scaled(recipe, wanted), unbought: [], recipe };
+}
+
+/** As many as an import names. */
+const namedLinesMax = 8;
+
+function noticesOf({ linesInDoubt = [], unclearServings }: Pasted): ImportNotice[] {
+    const lines = [...new Set(linesInDoubt)];
+    const notices = lines.slice(0, namedLinesMax).map((value): ImportNotice => ({ code: "ingredient_in_doubt", value }));
+    if (lines.length > namedLinesMax) notices[namedLinesMax - 1].count = lines.length - namedLinesMax + 1;
+    return unclearServings ? [{ code: "servings_in_doubt", value: unclearServings }, ...notices] : notices;
 }
 
 interface PastedTextProps {
@@ -89,6 +101,7 @@ export function PastedText({ model, list, text, onAdd, onClose, children }: Past
                 {!model.account.guestOf && <Checkbox label={t("recipe.keep")} checked={keeps} onChange={setKeeps} />}
                 {keeps && sharing.fields}
             </>}
+            <ImportRemarks reading={{ notices: noticesOf(first) }} />
             {read.recipe?.note && !keepsMethod && <Notice icon="info">{t("recipe.methodNotKept")}</Notice>}
         </PasteDialog>
     );
