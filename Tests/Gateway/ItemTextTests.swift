@@ -61,7 +61,7 @@ struct ItemTextTests {
             let path = "\(list.path)/ingredients/\(try #require(first["recipeId"] as? String))"
             let (stranger, _) = try await list.gateway.register("ben")
             let before = try await list.shown()
-            #expect(try await list.gateway.send("DELETE", path, token: stranger).status == 404)
+            #expect(try await list.gateway.send("DELETE", path, token: stranger).status == 403)
             #expect(try await list.shown() == before)
             #expect(try await list.gateway.send("DELETE", path, token: list.token).status == 204)
             #expect(
