@@ -21,6 +21,8 @@ package struct ReplicaID: Hashable, Comparable, Sendable {
         rawValue >> 32 == ReplicaID.beginning(of: user)
     }
 
+    package var isOfGateway: Bool { rawValue >> 63 == 1 }
+
     package func hasOwner(of other: ReplicaID) -> Bool { rawValue >> 32 == other.rawValue >> 32 }
 
     private static func beginning(of user: UserID) -> UInt64 { user.high >> 32 & 0x7FFF_FFFF }

@@ -10,6 +10,7 @@ extension RecipeTests {
     private static let lateActions: [RowAction] = [
         .change(details: [.text(.note, "organic")]), .change(name: "brown eggs"), .step(up: true),
         .step(up: true), .pick(1), .pick(2), .tick, .untick(anew: false),
+        .change(amount: .typed(Amount(2, nil))), .step(up: false),
     ]
 
     @Test(
@@ -46,6 +47,25 @@ extension RecipeTests {
         #expect(home.shown == inOrder.shown)
         #expect(shopper.shown == inOrder.shown)
         #expect(leftToBuy(on: home) == leftToBuy(on: inOrder))
+    }
+
+    @Test("After a gateway has taken a recipe off, the author of a late edit takes it off again")
+    func takenOffByGateway() {
+        var gateway = phone(1 << 31)
+        var shopper = phone(2)
+        var other = phone(3)
+        shop(for: recipe("Serves 4\n2 eggs"), servings: 4, on: &gateway)
+        gateway.add("6 eggs")
+        meet(&gateway, &shopper)
+        shopper.act(.pick(1))
+        takeOff(Identifier(high: 9, low: 1), on: &gateway)
+        shopper.hear(gateway)
+        other.hear(shopper)
+        shopper.mend()
+        other.mend()
+        meet(&shopper, &other)
+        #expect(other.shown == ["6 eggs"])
+        #expect(leftToBuy(on: other) == [5])
     }
 
     @Test("Taking a recipe off twice leaves the raise")

@@ -3,6 +3,8 @@ package import ListCommands
 package import ReplicaCore
 
 extension MemoryStore: InMemoryListStore {
+    package var replica: ReplicaID? { device.replica }
+
     package func index(of list: DocumentID) -> Int? { lists.firstIndex { $0.standing.id == list } }
 
     package func document(_ list: DocumentID) -> Document {

@@ -38,6 +38,8 @@ final class PageStore: ListStore {
         set { changedMoves = newValue }
     }
 
+    var replica: ReplicaID? { device.replica }
+
     func syncState(of list: DocumentID) -> StoredDocument? { open(list)?.stored }
 
     func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {

@@ -12,7 +12,7 @@ package enum Mending: Sendable {
     /// Keeps only the amount that stands. So it waits until all else is mended, and is asked for
     /// again then: an undo of that amount may follow from another list.
     case rewrite(EntryEdit)
-    /// The wish leaves again, by `Wish.takingOffAgain`.
+    /// The wish was taken off with its recipe, and leaves again.
     case takeOff(Wish, TakeOffRecord)
 
     /// What a list has under one id. It is empty if the person cannot edit that list.
@@ -69,7 +69,7 @@ package enum Mending: Sendable {
         {
             self = .look(next, own.id.moved(from: here.list, to: next))
         } else if let record = last.takenOff, let wish = here.wish, wish.isOpenForRecipe,
-            wish.arrived < record.time
+            wish.arrived < record.stamp.time
         {
             self = .takeOff(wish, record)
         } else if here.takenOff != nil, here.wish != nil {

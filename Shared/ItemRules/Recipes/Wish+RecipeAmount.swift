@@ -10,17 +10,22 @@ extension Wish {
         return [.text(.recipeAmount, [Text(number: amount.high), amount.unit].phrase.string)]
     }
 
+    /// Writes its recipe's amount without changing it. So it outlives a concurrent removal.
+    var confirmingRecipeAmount: [FieldChange] {
+        recipeAmount.map { [.text(.recipeAmount, $0)] } ?? recordingRecipeAmount
+    }
+
     /// Makes it an item for no recipe, with the amount that was added. Nil if nothing was added.
     package func keepingRaise(by author: Author) -> EntryEdit? {
         guard let raise else { return nil }
         var rest = draft
         rest.say(draft.said.name, raise)
         rest.sign(author)
-        return EntryEdit(id: id, changes: draft.amending(to: rest) + Self.leavingRecipe)
+        // It stays marked as pasted, since nobody has said that this is the usual amount.
+        let released: [FieldChange] = [.text(.recipe, nil), .text(.recipeID, nil)]
+        // Like an undo, it yields to an amount that somebody sets meanwhile.
+        return EntryEdit(id: id, changes: draft.amending(to: rest, isUndo: true) + released)
     }
-
-    /// It stays marked as pasted, since nobody has said that this is the usual amount.
-    static var leavingRecipe: [FieldChange] { [.text(.recipe, nil), .text(.recipeID, nil)] }
 
     /// The recipe's share and the raise as two wishes, or else only itself. A copy has no history by which to tell them apart.
     var apartFromRaise: [Wish] {

@@ -83,7 +83,12 @@ extension ItemRow {
         to drafts: [ItemDraft], anew: Bool = false, and details: [FieldChange] = [],
         by author: Author
     ) -> [EntryEdit] {
-        zip(wishes, drafts).compactMap { wish, draft in
+        // A recipe that is lowered to nothing needs its host's amount, if the host's recipe is taken off meanwhile.
+        let hosts = zip(wishes, drafts).compactMap { wish, draft in
+            let isEmptied = draft.said.amount == nil && wish.draft.said.amount != nil
+            return isEmptied && wish.isOpenForRecipe ? draft.within : nil
+        }
+        return zip(wishes, drafts).compactMap { wish, draft in
             var draft = draft
             let isAmended = draft.said.amount != wish.draft.said.amount
             if isAmended { draft.sign(author) }
@@ -94,6 +99,9 @@ extension ItemRow {
             }
             var changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
             if isAmended, wish.recipeAmount.isNil { changes += wish.recordingRecipeAmount }
+            if changes.isEmpty, hosts.contains(wish.identity) {
+                changes = wish.confirmingRecipeAmount
+            }
             return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
         }
     }

@@ -23,30 +23,49 @@ extension ListEditor {
     /// What people have added to the recipe's amounts stays, and so does what is ticked.
     func takeOffRecipe(_ shown: [ShownRow], from list: DocumentID) -> ListCommandResult {
         let ofRecipe = wishes(shown.flatMap { $0.items }, in: list).filter { $0.isOpenForRecipe }
+        let (removed, transferred) = takeOff(ofRecipe, from: list)
+        let records = removed.suffix(Mending.rememberedMax).map {
+            $0.recordingTakeOff(isTransferred: transferred.contains($0.id))
+        }
+        apply(records, to: list)
+        return ListCommandResult(keptRaises: ofRecipe.count - removed.count)
+    }
+
+    /// For a wish that a late edit has brought back. It is no step of its own for an undo.
+    func takeOffAgain(_ late: Wish, after record: TakeOffRecord, from list: DocumentID) {
+        guard let replica = store.replica,
+            record.isRepeated(
+                by: replica, editedLastBy: item(late.id, in: list)?.latest?.dot.replica)
+        else { return }
+        let step = undoStep
+        defer { undoStep = step }
+        apply([late.resuming(after: record)], to: list)
+        guard let entry = item(late.id, in: list) else { return }
+        let wish = entry.wish(late.id)
+        let (removed, transferred) = takeOff([wish], from: list)
+        let edit =
+            removed.isEmpty
+            ? TakeOffRecord.removing(wish.id)
+            : wish.recordingTakeOff(isTransferred: transferred.contains(wish.id), after: record)
+        write(edit.intent(adopting: entry), to: edit.key, in: list)
+    }
+
+    /// Returns the wishes that had no raise, and the ids of those whose count has gone to the rest of their row.
+    private func takeOff(_ ofRecipe: [Wish], from list: DocumentID)
+        -> (removed: [Wish], transferred: Set<EntryID>)
+    {
         let rows = openRows(withRecipesAmong: ofRecipe, in: list)
         let raises = ofRecipe.compactMap { $0.keepingRaise(by: author) }
         let staying = Set(raises.map { $0.id })
         let leaving = ofRecipe.filter { !staying.contains($0.id) }
         apply(raises, to: list)
         remove(leaving, from: list)
-        apply(leaving.suffix(Mending.rememberedMax).map { $0.recordingTakeOff }, to: list)
+        var transferred: Set<EntryID> = []
         for old in rows {
             keepLoweredAmount(of: old, in: list)
-            keepAcquired(of: old, in: list)
+            if keepAcquired(of: old, in: list) { transferred.formUnion(old.ids) }
         }
-        return ListCommandResult(keptRaises: raises.count)
-    }
-
-    /// The edits for a wish that a late edit has brought back.
-    func takingOffAgain(_ wish: Wish, after record: TakeOffRecord, from list: DocumentID)
-        -> [EntryEdit]
-    {
-        let host = openRows(withRecipesAmong: [wish], in: list).first?.wishes.first { other in
-            let isLeaving =
-                TakeOffRecord(store.entry(EntryKey(.retired, other.id), in: list)) != nil
-            return other.id != wish.id && other.draft.said.amount != nil && !isLeaving
-        }
-        return wish.takingOffAgain(after: record, beside: host, by: author)
+        return (leaving, transferred)
     }
 
     /// The list remembers the ticked ones as products.
@@ -77,11 +96,14 @@ extension ListEditor {
     }
 
     /// What was taken for a recipe is still in the trolley, so it counts for the rest of its row.
-    private func keepAcquired(of old: ItemRow, in list: DocumentID) {
+    /// Returns whether the rest has got any of it.
+    @discardableResult
+    private func keepAcquired(of old: ItemRow, in list: DocumentID) -> Bool {
         guard let had = old.counted, let rest = row(old.ids, in: list), let has = rest.counted,
             Text(had.unit ?? "") == Text(has.unit ?? "")
-        else { return }
+        else { return false }
         let missing = min(had.acquired, has.target) - has.acquired
         if missing > 0 { perform(.take(missing), on: [ShownRow(rest)], in: list) }
+        return missing > 0
     }
 }

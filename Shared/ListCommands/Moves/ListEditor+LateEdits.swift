@@ -54,8 +54,9 @@ extension ListEditor {
             case .edit(let edits):
                 guard apply(edits, to: list, isUndoable: false) else { return false }
             case .takeOff(let wish, let record):
-                let edits = takingOffAgain(wish, after: record, from: list)
-                guard apply(edits, to: list, isUndoable: false) else { return false }
+                takeOffAgain(wish, after: record, from: list)
+                // Another device may have to do it.
+                if trace(address).wish?.isOpenForRecipe == true { return true }
             case .rewrite(let edit):
                 guard isLastPass, apply([edit], to: list, isUndoable: false) else { return false }
             case .follow(let target):

@@ -60,6 +60,9 @@ extension ListEditor {
         let write = EntryWrite(
             list: target, key: copy.key, intent: copy.intent(adopting: entry), gap: gap)
         guard let dot = perform(write, isUndoable: false)?.dot else { return false }
+        if !isLateEdit, TakeOffRecord(store.entry(EntryKey(.retired, copy.id), in: target)) != nil {
+            apply([TakeOffRecord.removing(copy.id)], to: target, isUndoable: false)
+        }
         // If the item was on its way from there, that move is over.
         moves.remove(of: ItemAddress(target, copy.id))
         let move = PendingMove(

@@ -11,6 +11,8 @@ package import ReplicaCore
 package protocol ListStore {
     /// In the order in which they began.
     var pendingMoves: [PendingMove] { mutating get set }
+    /// The device that writes. Nil for a host that repairs nothing.
+    var replica: ReplicaID? { get }
 
     /// Without operations and entries. Nil if the person does not have the list.
     mutating func syncState(of list: DocumentID) -> StoredDocument?
@@ -44,6 +46,8 @@ package protocol ListStore {
 }
 
 extension ListStore {
+    package var replica: ReplicaID? { nil }
+
     package mutating func products(for things: [Text]?, in list: DocumentID) -> Products {
         products(ids(of: .products, in: list), in: list)
     }

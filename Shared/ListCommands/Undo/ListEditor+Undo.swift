@@ -81,7 +81,7 @@ extension ListEditor {
         if let now, let earlier = change.before?.wish(id), change.after == nil {
             apply(now.returningShare(of: earlier, by: author), to: change.list)
         } else if now == nil, let restored = change.after?.wish(id), restored.isOpenForRecipe {
-            apply([restored.recordingTakeOff], to: change.list)
+            apply([restored.recordingTakeOff(isTransferred: true)], to: change.list)
         }
     }
 

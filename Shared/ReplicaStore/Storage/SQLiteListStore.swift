@@ -17,6 +17,8 @@ package struct SQLiteListStore: ListStore {
         set { attempt { try $0.db.replacePendingMoves(by: newValue) } }
     }
 
+    package var replica: ReplicaID? { writer.device.replica }
+
     package mutating func syncState(of list: DocumentID) -> StoredDocument? {
         attempt { try $0.row(list)?.stored }
     }
