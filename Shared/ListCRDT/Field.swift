@@ -104,7 +104,7 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// What that recipe asked for, as a number of `Amount.parts` and a unit: “12000 g” for 2 g. It is
     /// written with the first change of the item's amount.
     package static let recipeAmount = Field(rawValue: 110)
-    /// Makes a retired entry a `TakeOffRecord` of ItemRules. An item has it once it has come back from one.
+    /// Makes a retired entry a `TakeOffRecord` of ItemRules. An item has it once its recipe was taken off.
     package static let takenOff = Field(rawValue: 111)
     /// Set with a category that nobody has chosen. It holds until `category` is written again.
     package static let guessedCategory = Field(rawValue: 88)

@@ -68,6 +68,22 @@ extension RecipeTests {
         #expect(leftToBuy(on: other) == [5])
     }
 
+    @Test("A late lowering leaves the other recipe an amount")
+    func loweredLate() {
+        var home = phone(1)
+        var shopper = phone(2)
+        shop(for: recipe("Serves 4\n6 eggs", id: 1), servings: 4, on: &home)
+        shop(for: recipe("Serves 4\n2 eggs", id: 2), servings: 4, on: &home)
+        meet(&home, &shopper)
+        shopper.retype("6 eggs")
+        takeOff(Identifier(high: 9, low: 1), on: &home)
+        home.hear(shopper)
+        home.mend()
+        #expect(home.shown == ["6 eggs"])
+        takeOff(Identifier(high: 9, low: 2), on: &home)
+        #expect(home.shown.isEmpty)
+    }
+
     @Test("Taking a recipe off twice leaves the raise")
     func takenOffTwice() {
         var list = phone()

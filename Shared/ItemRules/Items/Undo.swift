@@ -69,7 +69,7 @@ package enum Undo {
         guard more.high > 0 else { return nil }
         var rest = now
         rest.say(now.said.name, more)
-        return now.amending(to: rest, isUndo: true)
+        return now.amending(to: rest, isUndo: true) + now.leavingRecipe
     }
 
     private static func amount(

@@ -5,8 +5,6 @@ internal import PlainText
 /// and one device then takes it off again. The record is stored among the retired items.
 package struct TakeOffRecord: Sendable {
     let stamp: Stamp
-    /// How much of the wish's count has gone to the rest of its row, in the smallest unit of its dimension.
-    let transferred: Int64
 
     /// Nil also for an item that was retired later, and only carries the field along.
     package init?(_ entry: Entry?) {
@@ -14,7 +12,6 @@ package struct TakeOffRecord: Sendable {
             register.stamp >= fields.register(.adopted)?.stamp ?? .zero
         else { return nil }
         stamp = register.stamp
-        transferred = max(0, register.value.integer ?? 0)
     }
 
     package static func removing(_ id: EntryID) -> EntryEdit {
@@ -32,50 +29,45 @@ extension Wish {
     /// Whether it leaves the list when its recipe is taken off.
     package var isOpenForRecipe: Bool { draft.recipeKey != nil && !draft.checked }
 
-    /// - Parameter isTransferred: whether its count has gone to the rest of its row.
-    package func recordingTakeOff(isTransferred: Bool) -> EntryEdit {
-        let transferred = isTransferred ? acquiredInSmallestUnit : 0
-        return EntryEdit(id: id, in: .retired, changes: [.set(.takenOff, .int(transferred))])
+    package var recordingTakeOff: EntryEdit {
+        EntryEdit(id: id, in: .retired, changes: [.set(.takenOff, .bool(true))])
     }
 
-    /// The same after a late edit. The record adopts the wish, so that an undo brings that edit back too.
-    package func recordingTakeOff(isTransferred: Bool, after earlier: TakeOffRecord) -> EntryEdit {
-        let count = isTransferred ? max(0, draft.acquired) : 0
-        let transferred = earlier.transferred.plus(count.times(draft.storedUnit.size))
+    /// The record adopts the wish, so that an undo brings the late edit back too.
+    package var recordingTakeOffAfterLateEdit: EntryEdit {
         var edit = EntryEdit(EntryKey(.retired, id), adopting: EntryKey(.items, id))
-        edit.changes = [.set(.takenOff, .int(transferred))]
-        if count > 0 { edit.changes?.append(.add(.quantity, -count)) }
+        edit.changes = recordingTakeOff.changes
         return edit
     }
 
-    /// Prepares a wish that has come back. What its row has got of its count must not count twice.
-    package func resuming(after record: TakeOffRecord) -> EntryEdit {
-        let counted = min(record.transferred, acquiredInSmallestUnit) / draft.storedUnit.size
-        let discount: [FieldChange] = counted > 0 ? [.add(.quantity, -counted)] : []
-        return EntryEdit(id: id, changes: [.set(.takenOff, .int(0))] + discount)
+    /// What its recipe asks for, with nothing taken.
+    package var recipeShare: ItemDraft? {
+        guard var share = apartFromRaise.first(where: { $0.isOpenForRecipe })?.draft else {
+            return nil
+        }
+        share.acquired = 0
+        return share
     }
 
-    /// Gives a late raise that has stayed on the list its recipe's share again.
+    /// Makes what has stayed of a wish an item for its recipe again.
     ///
     /// - Parameter earlier: the wish before its recipe was taken off.
-    package func returningShare(of earlier: Wish, by author: Author) -> [EntryEdit] {
-        guard earlier.isOpenForRecipe, draft.recipeKey == nil, !draft.checked else { return [] }
+    /// - Parameter includesShare: whether its amount is one that was set without seeing the recipe go.
+    package func rejoiningRecipe(of earlier: Wish, includesShare: Bool, by author: Author)
+        -> EntryEdit
+    {
         var whole = draft
-        if let share = earlier.draft.said.amount, let raise = draft.said.amount,
-            share.converts(to: raise)
-        {
+        whole.within = earlier.draft.within
+        if !includesShare, let share = earlier.recipeShare?.said.amount {
+            let raise = draft.said.amount ?? Amount(low: 0, high: 0, unit: share.unit)
             var sum = ItemRow.Sum(raise)
-            sum.add(ItemRow.Sum(share))
+            if share.converts(to: raise) { sum.add(ItemRow.Sum(share)) }
             whole.say(draft.said.name, sum.amount)
             whole.sign(author)
         }
         let recipe: [FieldChange] = [
             .text(.recipe, earlier.draft.recipe), .text(.recipeID, earlier.draft.recipeID?.hex),
         ]
-        return [EntryEdit(id: id, changes: draft.amending(to: whole) + recipe)]
-    }
-
-    private var acquiredInSmallestUnit: Int64 {
-        max(0, draft.acquired).times(draft.storedUnit.size)
+        return EntryEdit(id: id, changes: draft.amending(to: whole) + recipe)
     }
 }

@@ -20,11 +20,28 @@ extension Wish {
         guard let raise else { return nil }
         var rest = draft
         rest.say(draft.said.name, raise)
-        rest.sign(author)
-        // It stays marked as pasted, since nobody has said that this is the usual amount.
-        let released: [FieldChange] = [.text(.recipe, nil), .text(.recipeID, nil)]
-        // Like an undo, it yields to an amount that somebody sets meanwhile.
-        return EntryEdit(id: id, changes: draft.amending(to: rest, isUndo: true) + released)
+        return leavingRecipe(as: rest, by: author)
+    }
+
+    /// Makes it an item for no recipe that asks for nothing, and only holds what is in the trolley. Handing that
+    /// count to another wish would count it twice if two people take the recipe off. Nil if it has no count.
+    ///
+    /// - Parameter host: a wish with an amount that stays in its row.
+    package func keepingCount(within host: Wish, by author: Author) -> EntryEdit? {
+        guard draft.acquired > 0 else { return nil }
+        var rest = draft
+        rest.name = draft.said.name.string
+        rest.target = 0
+        rest.within = host.identity
+        return leavingRecipe(as: rest, by: author)
+    }
+
+    /// Like an undo, it yields to an amount that somebody sets meanwhile.
+    private func leavingRecipe(as rest: ItemDraft, by author: Author) -> EntryEdit {
+        var signed = rest
+        signed.sign(author)
+        let changes = draft.amending(to: signed, isUndo: true) + draft.leavingRecipe
+        return EntryEdit(id: id, changes: changes + [.set(.takenOff, .bool(true))])
     }
 
     /// The recipe's share and the raise as two wishes, or else only itself. A copy has no history by which to tell them apart.
@@ -82,6 +99,19 @@ extension ItemRow {
     /// None of its present amount counts as added to its recipes.
     package var recordingRecipeAmounts: [EntryEdit] { each { $0.recordingRecipeAmount } }
 
+    /// The wish of one recipe that these drafts leave with all of the row's amount, at the expense of another recipe.
+    func soleHost(in drafts: [ItemDraft]) -> EntryID? {
+        let measured = zip(wishes, drafts).filter { $1.said.amount != nil }
+        guard measured.count == 1, let (host, _) = measured.first, host.isOpenForRecipe else {
+            return nil
+        }
+        let emptiesAnother = wishes.contains {
+            $0.isOpenForRecipe && $0.draft.recipeKey != host.draft.recipeKey
+                && $0.draft.said.amount != nil
+        }
+        return emptiesAnother ? host.id : nil
+    }
+
     /// One number for the row settles a recipe's “2–3” at its upper end, so that it keeps its share.
     var settlingRecipeRanges: ItemRow {
         var row = self
@@ -114,6 +144,13 @@ extension ItemRow {
             if ownSize == 0 { row.wishes[index].draft.within = nil }
         }
         return row
+    }
+}
+
+extension ItemDraft {
+    /// It stays marked as pasted, since nobody has said that this is the usual amount.
+    var leavingRecipe: [FieldChange] {
+        recipeKey == nil ? [] : [.text(.recipe, nil), .text(.recipeID, nil)]
     }
 }
 

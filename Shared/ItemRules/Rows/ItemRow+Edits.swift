@@ -83,11 +83,8 @@ extension ItemRow {
         to drafts: [ItemDraft], anew: Bool = false, and details: [FieldChange] = [],
         by author: Author
     ) -> [EntryEdit] {
-        // A recipe that is lowered to nothing needs its host's amount, if the host's recipe is taken off meanwhile.
-        let hosts = zip(wishes, drafts).compactMap { wish, draft in
-            let isEmptied = draft.said.amount == nil && wish.draft.said.amount != nil
-            return isEmptied && wish.isOpenForRecipe ? draft.within : nil
-        }
+        // If its recipe is taken off meanwhile, the others still need that amount.
+        let host = soleHost(in: drafts)
         return zip(wishes, drafts).compactMap { wish, draft in
             var draft = draft
             let isAmended = draft.said.amount != wish.draft.said.amount
@@ -99,9 +96,7 @@ extension ItemRow {
             }
             var changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
             if isAmended, wish.recipeAmount.isNil { changes += wish.recordingRecipeAmount }
-            if changes.isEmpty, hosts.contains(wish.identity) {
-                changes = wish.confirmingRecipeAmount
-            }
+            if changes.isEmpty, wish.id == host { changes = wish.confirmingRecipeAmount }
             return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
         }
     }

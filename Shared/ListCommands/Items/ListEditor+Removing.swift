@@ -15,57 +15,62 @@ extension ListEditor {
         let rows = openRows(withRecipesAmong: leaving, in: list)
         remove(leaving, from: list)
         for old in rows {
-            if !shown.contains(where: { $0.isSingleItem }) { keepLoweredAmount(of: old, in: list) }
+            if !shown.contains(where: { $0.isSingleItem }) {
+                keepLoweredAmount(of: old, among: old.ids, in: list)
+            }
             keepAcquired(of: old, in: list)
         }
     }
 
     /// What people have added to the recipe's amounts stays, and so does what is ticked.
+    @discardableResult
     func takeOffRecipe(_ shown: [ShownRow], from list: DocumentID) -> ListCommandResult {
         let ofRecipe = wishes(shown.flatMap { $0.items }, in: list).filter { $0.isOpenForRecipe }
-        let (removed, transferred) = takeOff(ofRecipe, from: list)
-        let records = removed.suffix(Mending.rememberedMax).map {
-            $0.recordingTakeOff(isTransferred: transferred.contains($0.id))
-        }
-        apply(records, to: list)
-        return ListCommandResult(keptRaises: ofRecipe.count - removed.count)
+        let raiseCount = takeOff(ofRecipe, from: list)
+        let removed = ofRecipe.filter { item($0.id, in: list) == nil }
+        apply(removed.suffix(Mending.rememberedMax).map { $0.recordingTakeOff }, to: list)
+        return ListCommandResult(keptRaises: raiseCount)
     }
 
     /// For a wish that a late edit has brought back. It is no step of its own for an undo.
     func takeOffAgain(_ late: Wish, after record: TakeOffRecord, from list: DocumentID) {
-        guard let replica = store.replica,
-            record.isRepeated(
-                by: replica, editedLastBy: item(late.id, in: list)?.latest?.dot.replica)
+        guard let replica = store.replica, let entry = item(late.id, in: list),
+            record.isRepeated(by: replica, editedLastBy: entry.latest?.dot.replica)
         else { return }
         let step = undoStep
         defer { undoStep = step }
-        apply([late.resuming(after: record)], to: list)
-        guard let entry = item(late.id, in: list) else { return }
-        let wish = entry.wish(late.id)
-        let (removed, transferred) = takeOff([wish], from: list)
-        let edit =
-            removed.isEmpty
-            ? TakeOffRecord.removing(wish.id)
-            : wish.recordingTakeOff(isTransferred: transferred.contains(wish.id), after: record)
+        takeOff([late], from: list)
+        let hasLeft = item(late.id, in: list) == nil
+        let edit = hasLeft ? late.recordingTakeOffAfterLateEdit : TakeOffRecord.removing(late.id)
         write(edit.intent(adopting: entry), to: edit.key, in: list)
     }
 
-    /// Returns the wishes that had no raise, and the ids of those whose count has gone to the rest of their row.
-    private func takeOff(_ ofRecipe: [Wish], from list: DocumentID)
-        -> (removed: [Wish], transferred: Set<EntryID>)
-    {
+    /// Returns how many of the wishes had a raise.
+    @discardableResult
+    private func takeOff(_ ofRecipe: [Wish], from list: DocumentID) -> Int {
         let rows = openRows(withRecipesAmong: ofRecipe, in: list)
         let raises = ofRecipe.compactMap { $0.keepingRaise(by: author) }
-        let staying = Set(raises.map { $0.id })
-        let leaving = ofRecipe.filter { !staying.contains($0.id) }
         apply(raises, to: list)
-        remove(leaving, from: list)
-        var transferred: Set<EntryID> = []
+        var leaving = Set(ofRecipe.map { $0.id }).subtracting(raises.map { $0.id })
         for old in rows {
-            keepLoweredAmount(of: old, in: list)
-            if keepAcquired(of: old, in: list) { transferred.formUnion(old.ids) }
+            leaving.formUnion(old.wishes.filter { holdsOnlyCount($0, in: list) }.map { $0.id })
+            let rest = old.ids.filter { !leaving.contains($0) }
+            keepLoweredAmount(of: old, among: rest, in: list)
+            let host = wishes(rest, in: list).first { $0.draft.said.amount != nil }
+            for wish in old.wishes where leaving.contains(wish.id) {
+                let counting = host.flatMap { wish.keepingCount(within: $0, by: author) }
+                apply(counting.map { [$0] } ?? Mending.removing([wish]), to: list)
+                leaving.remove(wish.id)
+            }
         }
-        return (leaving, transferred)
+        remove(ofRecipe.filter { leaving.contains($0.id) }, from: list)
+        return raises.count
+    }
+
+    /// Whether it is what `Wish.keepingCount` has left of another recipe.
+    private func holdsOnlyCount(_ wish: Wish, in list: DocumentID) -> Bool {
+        wish.draft.recipeKey == nil && wish.draft.said.amount == nil && wish.draft.within != nil
+            && item(wish.id, in: list)?.shown[.takenOff] != nil
     }
 
     /// The list remembers the ticked ones as products.
@@ -79,7 +84,10 @@ extension ListEditor {
     private func openRows(withRecipesAmong all: [Wish], in list: DocumentID) -> [ItemRow] {
         let ofRecipes = all.filter { $0.draft.recipeKey != nil }
         guard !ofRecipes.isEmpty else { return [] }
-        let beside = wishes(for: ofRecipes.map { $0.draft.thing }, in: list)
+        var beside = wishes(for: ofRecipes.map { $0.draft.thing }, in: list)
+        // An index may lack those that have come back in this transaction.
+        let indexed = Set(beside.map { $0.id })
+        beside += ofRecipes.filter { !indexed.contains($0.id) }
         let ids = Set(ofRecipes.map { $0.id })
         return ItemRow.all(beside, today: author.today, kind: kind(of: list)).filter { row in
             row.state == .open && row.ids.contains(where: ids.contains)
@@ -87,23 +95,20 @@ extension ListEditor {
     }
 
     /// Lowering a row can take all of one recipe's share. If only that recipe is left, it gets the amount that was chosen.
-    private func keepLoweredAmount(of old: ItemRow, in list: DocumentID) {
-        guard let rest = row(old.ids, in: list), rest.amounts.isEmpty, old.amounts.count == 1,
+    private func keepLoweredAmount(of old: ItemRow, among ids: [EntryID], in list: DocumentID) {
+        guard let rest = row(ids, in: list), rest.amounts.isEmpty, old.amounts.count == 1,
             rest.wishes.contains(where: { $0.draft.recipeKey != nil && $0.draft.target == 0 })
         else { return }
         perform(.change(amount: .typed(old.amounts[0])), on: [ShownRow(rest)], in: list)
-        apply(row(old.ids, in: list)?.recordingRecipeAmounts ?? [], to: list)
+        apply(row(ids, in: list)?.recordingRecipeAmounts ?? [], to: list)
     }
 
     /// What was taken for a recipe is still in the trolley, so it counts for the rest of its row.
-    /// Returns whether the rest has got any of it.
-    @discardableResult
-    private func keepAcquired(of old: ItemRow, in list: DocumentID) -> Bool {
+    private func keepAcquired(of old: ItemRow, in list: DocumentID) {
         guard let had = old.counted, let rest = row(old.ids, in: list), let has = rest.counted,
             Text(had.unit ?? "") == Text(has.unit ?? "")
-        else { return false }
+        else { return }
         let missing = min(had.acquired, has.target) - has.acquired
         if missing > 0 { perform(.take(missing), on: [ShownRow(rest)], in: list) }
-        return missing > 0
     }
 }

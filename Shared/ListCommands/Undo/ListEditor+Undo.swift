@@ -36,7 +36,8 @@ extension ListEditor {
             if !isShelf {
                 let items = changes.filter { $0.key.collection == .items }
                 for change in items where change.isConversion { revertConversion(change) }
-                revertItems(items.filter { !$0.isConversion }, of: step, in: list, isRedo)
+                let others = revertTakeOff(among: items.filter { !$0.isConversion }, in: list)
+                revertItems(others, of: step, in: list, isRedo)
             }
             for change in changes where isShelf || change.key.collection != .items {
                 revert(change)
@@ -56,7 +57,6 @@ extension ListEditor {
                 before: change.before?.wish(id), after: change.after?.wish(id),
                 now: item(id, in: list)?.wish(id))
         }
-        let takenOff = changes.filter { item($0.key.id, in: list)?.shown[.takenOff] != nil }
         for edit in Undo.edits(items, isRedo: isRedo) {
             let before = step.index(of: edit.key, in: list).flatMap { step.changes[$0].before }
             write(edit.intent(adopting: before), to: edit.key, in: list)
@@ -66,22 +66,10 @@ extension ListEditor {
                 apply(Mending.restoring(edit.id), to: list, isUndoable: false)
             }
         }
-        for change in takenOff { revertTakeOff(change) }
         for change in changes {
             guard let old = change.before?.position, let new = change.after?.position, old != new
             else { continue }
             update(change.key.id, [.set(.position, .bytes(old))], in: list)
-        }
-    }
-
-    /// For a wish that has come back after its recipe was taken off, by an undo or by a late edit.
-    private func revertTakeOff(_ change: UndoStep.Change) {
-        let id = change.key.id
-        let now = item(id, in: change.list)?.wish(id)
-        if let now, let earlier = change.before?.wish(id), change.after == nil {
-            apply(now.returningShare(of: earlier, by: author), to: change.list)
-        } else if now == nil, let restored = change.after?.wish(id), restored.isOpenForRecipe {
-            apply([restored.recordingTakeOff(isTransferred: true)], to: change.list)
         }
     }
 
