@@ -92,6 +92,21 @@ def test_a_raise_stays_when_its_recipe_is_taken_off_and_undo_brings_all_back(dev
     equals(lambda: sorted(rows(person, week, "text", "recipes")), wanted, "the recipe is back")
 
 
+def test_what_a_recipe_leaves_in_the_trolley_is_nobodys_wish(device, person):
+    cake = keep(person, "Lemon cake", CAKE)
+    week = person.create_list("Week", kind="shopping")
+    added = person.call("POST", f"/lists/{week}/ingredients", {"recipe": cake})
+    eggs = next(item for item in added["items"] if item["name"] == "eggs")
+    person.edit(week, eggs["id"], acquire=2)
+    for text in "4 eggs", "6 eggs":
+        person.call("POST", f"/lists/{week}/items", {"text": text})
+    person.call("DELETE", f"/lists/{week}/ingredients/{cake}")
+    device.open_list(week)
+    with device.editor("eggs") as sheet:
+        expect(sheet.locator(".wish-amount")).to_have_text(["4", "6"])
+        sheet.get_by_role("button", name="Cancel").click()
+
+
 def test_a_household_shares_once_also_offline_and_one_tap_keeps_a_list_private(
     device, person, other
 ):

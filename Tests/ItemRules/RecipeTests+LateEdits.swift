@@ -84,6 +84,22 @@ extension RecipeTests {
         #expect(home.shown.isEmpty)
     }
 
+    @Test("Removing single wishes keeps a former recipe's count, and then leaves no row")
+    func countWithoutHost() {
+        var list = phone()
+        shop(for: recipe("Serves 4\n4 eggs", id: 1), servings: 4, on: &list)
+        shop(for: recipe("Serves 4\n3 eggs", id: 2), servings: 4, on: &list)
+        list.add("6 eggs")
+        list.run(.take([ShownRow(list.rows[0])], count: 3))
+        takeOff(Identifier(high: 9, low: 1), on: &list)
+        let wanted = list.wishes.filter { $0.draft.said.amount != nil }.map(\.id)
+        list.run(.remove([ShownRow([wanted[0]])]))
+        #expect(list.shown == ["6 eggs"])
+        #expect(leftToBuy(on: list) == [3])
+        list.run(.remove([ShownRow([wanted[1]])]))
+        #expect(list.shown.isEmpty)
+    }
+
     @Test("Taking a recipe off twice leaves the raise")
     func takenOffTwice() {
         var list = phone()

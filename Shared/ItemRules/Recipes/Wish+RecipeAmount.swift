@@ -36,11 +36,18 @@ extension Wish {
         return leavingRecipe(as: rest, by: author)
     }
 
+    /// Whether it is what `keepingCount` leaves.
+    package var holdsOnlyCount: Bool {
+        !recipeAmount.isNil && draft.recipeKey == nil && draft.said.amount == nil
+            && draft.within != nil
+    }
+
     /// Like an undo, it yields to an amount that somebody sets meanwhile.
     private func leavingRecipe(as rest: ItemDraft, by author: Author) -> EntryEdit {
         var signed = rest
         signed.sign(author)
-        let changes = draft.amending(to: signed, isUndo: true) + draft.leavingRecipe
+        let changes =
+            draft.amending(to: signed, isUndo: true) + confirmingRecipeAmount + draft.leavingRecipe
         return EntryEdit(id: id, changes: changes + [.set(.takenOff, .bool(true))])
     }
 

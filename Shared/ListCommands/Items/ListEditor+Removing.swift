@@ -12,13 +12,19 @@ extension ListEditor {
 
     func remove(_ shown: [ShownRow], from list: DocumentID) {
         let leaving = wishes(shown.flatMap { $0.items }, in: list)
-        let rows = openRows(withRecipesAmong: leaving, in: list)
+        let ofRecipes = leaving.filter { $0.draft.recipeKey != nil }
+        let mayHostCounts = kind(of: list).has(.products)
+        let rows = openRows(of: mayHostCounts ? leaving : ofRecipes, in: list)
+        let recipeIDs = Set(ofRecipes.map { $0.id })
         remove(leaving, from: list)
         for old in rows {
-            if !shown.contains(where: { $0.isSingleItem }) {
+            let hadRecipe = old.ids.contains(where: recipeIDs.contains)
+            if hadRecipe, !shown.contains(where: { $0.isSingleItem }) {
                 keepLoweredAmount(of: old, among: old.ids, in: list)
             }
-            keepAcquired(of: old, in: list)
+            let rest = wishes(old.ids, in: list)
+            reduceToCounts(rest.filter { $0.holdsOnlyCount }, beside: old.ids, in: list)
+            if hadRecipe { keepAcquired(of: old, in: list) }
         }
     }
 
@@ -48,29 +54,29 @@ extension ListEditor {
     /// Returns how many of the wishes had a raise.
     @discardableResult
     private func takeOff(_ ofRecipe: [Wish], from list: DocumentID) -> Int {
-        let rows = openRows(withRecipesAmong: ofRecipe, in: list)
+        let rows = openRows(of: ofRecipe, in: list)
         let raises = ofRecipe.compactMap { $0.keepingRaise(by: author) }
         apply(raises, to: list)
         var leaving = Set(ofRecipe.map { $0.id }).subtracting(raises.map { $0.id })
         for old in rows {
-            leaving.formUnion(old.wishes.filter { holdsOnlyCount($0, in: list) }.map { $0.id })
-            let rest = old.ids.filter { !leaving.contains($0) }
+            let going = old.wishes.filter { leaving.contains($0.id) || $0.holdsOnlyCount }
+            let rest = old.ids.filter { id in !going.contains { $0.id == id } }
             keepLoweredAmount(of: old, among: rest, in: list)
-            let host = wishes(rest, in: list).first { $0.draft.said.amount != nil }
-            for wish in old.wishes where leaving.contains(wish.id) {
-                let counting = host.flatMap { wish.keepingCount(within: $0, by: author) }
-                apply(counting.map { [$0] } ?? Mending.removing([wish]), to: list)
-                leaving.remove(wish.id)
-            }
+            reduceToCounts(going, beside: rest, in: list)
+            leaving.subtract(old.ids)
         }
         remove(ofRecipe.filter { leaving.contains($0.id) }, from: list)
         return raises.count
     }
 
-    /// Whether it is what `Wish.keepingCount` has left of another recipe.
-    private func holdsOnlyCount(_ wish: Wish, in list: DocumentID) -> Bool {
-        wish.draft.recipeKey == nil && wish.draft.said.amount == nil && wish.draft.within != nil
-            && item(wish.id, in: list)?.shown[.takenOff] != nil
+    /// Of these wishes only what is in the trolley stays, and only if one of `rest` has an amount.
+    private func reduceToCounts(_ going: [Wish], beside rest: [EntryID], in list: DocumentID) {
+        guard !going.isEmpty else { return }
+        let host = wishes(rest, in: list).first { $0.draft.said.amount != nil }
+        for wish in going {
+            let counting = host.flatMap { wish.keepingCount(within: $0, by: author) }
+            apply(counting.map { [$0] } ?? Mending.removing([wish]), to: list)
+        }
     }
 
     /// The list remembers the ticked ones as products.
@@ -80,15 +86,14 @@ extension ListEditor {
         learnProducts(from: edits, to: wishes, in: list)
     }
 
-    /// The open rows of those of these wishes that are for a recipe.
-    private func openRows(withRecipesAmong all: [Wish], in list: DocumentID) -> [ItemRow] {
-        let ofRecipes = all.filter { $0.draft.recipeKey != nil }
-        guard !ofRecipes.isEmpty else { return [] }
-        var beside = wishes(for: ofRecipes.map { $0.draft.thing }, in: list)
+    private func openRows(of all: [Wish], in list: DocumentID) -> [ItemRow] {
+        let open = all.filter { !$0.draft.checked }
+        guard !open.isEmpty else { return [] }
+        var beside = wishes(for: open.map { $0.draft.thing }, in: list)
         // An index may lack those that have come back in this transaction.
         let indexed = Set(beside.map { $0.id })
-        beside += ofRecipes.filter { !indexed.contains($0.id) }
-        let ids = Set(ofRecipes.map { $0.id })
+        beside += open.filter { !indexed.contains($0.id) }
+        let ids = Set(open.map { $0.id })
         return ItemRow.all(beside, today: author.today, kind: kind(of: list)).filter { row in
             row.state == .open && row.ids.contains(where: ids.contains)
         }

@@ -47,7 +47,7 @@ export interface Draft {
 /** One entry of a list: what one person added. */
 export interface Wish extends Draft {
     id: string;
-    /** What its recipe asks for, once somebody has changed its amount. Only the rules read it. */
+    /** What its recipe asks for, once somebody has changed its amount. */
     recipeAmount?: string;
     /** A replica of the person who added it, if the id does not begin with one. */
     author?: string;

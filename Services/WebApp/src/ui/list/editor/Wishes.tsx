@@ -1,18 +1,22 @@
 // Who wanted what of a row that has several wishes. Each can be taken off by itself.
-import { rules } from "../../../core/rules";
+import { rules, type Wish } from "../../../core/rules";
 import { t } from "../../../i18n/i18n";
 import type { ID, Item } from "../../../model/types";
 import { Avatar, IconButton } from "../../kit";
 import { formatSaid } from "../rows/format";
 import { cut } from "../words";
 
+/** As `Wish.holdsOnlyCount`: a recipe that was taken off has left it, and nobody wants it. */
+const holdsOnlyCount = (wish: Wish): boolean => Boolean(wish.recipeAmount && !wish.recipe && wish.within && !rules.said(wish).amount);
+
 /** `onRemove` is null for those who may not edit the list. */
 export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) => void) | null }) {
-    if (item.wishes.length < 2) return null;
-    const identities = item.wishes.map(({ wish }) => wish.origin ?? wish.id);
+    const wishes = item.wishes.filter(({ wish }) => !holdsOnlyCount(wish));
+    if (wishes.length < 2) return null;
+    const identities = wishes.map(({ wish }) => wish.origin ?? wish.id);
     return (
         <ul className="wishes" aria-label={t("list.wishesOf", { name: cut(item.name) })}>
-            {item.wishes.map(({ wish, by }, index) => {
+            {wishes.map(({ wish, by }, index) => {
                 const { name, amount } = rules.said(wish);
                 // Beside an amount, only a wording that says more than the row: "onions, chopped".
                 const words = amount && name.length <= item.name.length ? "" : cut(name);
