@@ -119,7 +119,15 @@ package struct SigningKey: Sendable, CustomStringConvertible, CustomReflectable 
     private static func createAtomically(_ content: Data, at path: String, mode: Int) throws {
         guard !FileManager.default.fileExists(atPath: path) else { return }
         let temporary = "\(path).\(UInt64.random(in: .min ... .max))"
-        let attributes: [FileAttributeKey: Any] = [.posixPermissions: mode]
+        var attributes: [FileAttributeKey: Any] = [.posixPermissions: mode]
+        // A restore runs as root, and the gateways have to read its key, however it ends.
+        if geteuid() == 0 {
+            let folder = URL(filePath: path).deletingLastPathComponent().resolvingSymlinksInPath()
+            let theirs = try FileManager.default.attributesOfItem(atPath: folder.path)
+            for owner in [FileAttributeKey.ownerAccountID, .groupOwnerAccountID] {
+                attributes[owner] = theirs[owner]
+            }
+        }
         guard
             FileManager.default.createFile(atPath: temporary, contents: nil, attributes: attributes)
         else {

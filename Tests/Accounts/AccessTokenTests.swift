@@ -208,6 +208,16 @@ struct SigningKeyTests {
         #expect(!"\(key)".contains("PRIVATE"))
     }
 
+    @Test("It belongs to the owner of its folder, also if root has made it")
+    func owner() throws {
+        let path = try path()
+        let user = geteuid() == 0 ? 10_001 : geteuid()
+        try #require(chown(URL(filePath: path).deletingLastPathComponent().path, user, .max) == 0)
+        _ = try SigningKey.loadOrCreate(path: path)
+        var file = stat()
+        #expect(stat(path, &file) == 0 && file.st_uid == user)
+    }
+
     @Test("Many programs that start at once have one key")
     func concurrentCreation() async throws {
         let path = try path()
