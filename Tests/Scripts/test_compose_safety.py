@@ -217,6 +217,8 @@ def test_a_restore_gives_only_a_new_clone_the_settings_of_the_backup(first):
     settings = dict(line.split("=", 1) for line in text.split())
     assert (settings["LARDER_HISTORY_DAYS"], settings["LARDER_LOG_LEVEL"]) == ("7", "debug")
     assert "LARDER_MACHINE" not in settings
+    assert "Stop it with compose/down" in first.run(f"restore {backup}", 1)
+    first.run("down")
     assert ".env.from-backup" in first.run(f"restore {backup}")
     assert (first.folder / ".env").read_text() == text
 

@@ -18,7 +18,7 @@ To start an empty server: $1"
   fi
   restore=(restore "${backups[-1]}")
   [ $# -eq 1 ] || restore=(machine "${restore[@]}" "${@:2}")
-  echo "The deployment \"$PROJECT\" has no data, but there are backups of an earlier one. The newest:" >&2
+  echo "The deployment \"$PROJECT\" has no data, but there are backups of an earlier one, the newest last:" >&2
   printf '  %s\n' "${backups[@]}" | tail -n 3 >&2
   if can_ask; then
     if confirm "Restore ${backups[-1]##*/}?"; then "./${restore[0]}" "${restore[@]:1}"; exit; fi
