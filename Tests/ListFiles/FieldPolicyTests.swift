@@ -16,7 +16,7 @@ struct FieldPolicyTests {
         uses lastUsed hidden mergedInto overruled username passwordVerifier userID administrator locked
         suspended registration identity allowsLinks tokenGeneration usedToken issuedTokens seenMilliseconds device
         address endedMilliseconds sessionsDocument receipt readOnly lists subscription storedBytes jobData
-        content household
+        content household closedLink formerGuests
         """.split(whereSeparator: \.isWhitespace))
 
     private static func declared() throws -> [(name: Substring, field: Field)] {

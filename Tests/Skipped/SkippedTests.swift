@@ -22,7 +22,7 @@ struct SkippedTests {
     func inNode() {}
 
     @Test(
-        "Browser, CalDAV, Compatibility, HomeAssistant, Integration, Manual, Scripts",
+        "Access, Browser, CalDAV, Compatibility, HomeAssistant, Integration, Manual, Scripts",
         .disabled("they need all services: run scripts/test"))
     func system() {}
 }
