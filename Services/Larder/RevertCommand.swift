@@ -103,7 +103,7 @@ struct RevertCommand: AsyncParsableCommand {
         if answer.unknown > 0 {
             lines.append(
                 Terminal.yellow(
-                    "The history no longer has the earlier state of \(counted(answer.unknown, "item"))."
+                    "The history no longer has the earlier state of \(counted(answer.unknown, "item")), or who changed it."
                 ))
         }
         if let token = answer.undo {

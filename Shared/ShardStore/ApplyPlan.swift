@@ -52,7 +52,7 @@ package struct ApplyPlan {
     package private(set) var entries: [EntryPlace: Entry]
     /// Operations to add to the log: those that their documents had not seen before this batch.
     package private(set) var operations: [(document: DocumentID, operation: LoggedOperation)] = []
-    /// Versions that a device has returned, as operations for the history.
+    /// What devices have returned, as operations for the history.
     package private(set) var returned: [(document: DocumentID, operation: LoggedOperation)] = []
     package private(set) var touchedDocuments: [DocumentID] = []
     package private(set) var touchedEntries: [EntryPlace] = []
@@ -133,12 +133,7 @@ package struct ApplyPlan {
             operations.append((request.document, operation))
         }
         if let state = request.payload.state {
-            if let returner = request.payload.returned {
-                returned += returner.operations(in: state, since: version.context).map {
-                    (request.document, $0)
-                }
-            }
-            join(state, into: request.document, &version)
+            join(state, returnedBy: request.payload.returned, into: request.document, &version)
         }
         versions[request.document] = version
         if former[request.document] == nil {
@@ -148,14 +143,16 @@ package struct ApplyPlan {
         return .committed
     }
 
-    /// Joins a part of the document's state. Nothing is added to the log.
+    /// Joins a part of the document's state. Only a return is added to the log.
     private mutating func join(
-        _ state: Delta, into id: DocumentID, _ version: inout DocumentVersion
+        _ state: Delta, returnedBy returner: WritePayload.Return?, into id: DocumentID,
+        _ version: inout DocumentVersion
     ) {
         let before = entries.filter { $0.key.document == id }
         var document = Document(
             kind: version.kind, context: version.context,
             entries: Dictionary(uniqueKeysWithValues: before.map { ($0.key.key, $0.value) }))
+        returned += returner?.operations(joining: state, into: document).map { (id, $0) } ?? []
         document.merge(state)
         version.context = document.context
         let after = [document.entries, document.hidden].lazy.flatMap { $0 }

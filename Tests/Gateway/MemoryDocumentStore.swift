@@ -185,8 +185,7 @@ final class MemoryDocumentStore: DocumentStore {
                     return WriteResult(.staleReplica)
                 }
                 let returner = submission.payload(of: write, atMilliseconds: state.clock).returned
-                kept.log +=
-                    returner?.operations(in: write.delta, since: kept.document.context) ?? []
+                kept.log += returner?.operations(joining: write.delta, into: kept.document) ?? []
                 kept.document.merge(write.delta)
                 kept.log += operations
                 state.kept[write.document] = kept

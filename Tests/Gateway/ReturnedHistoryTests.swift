@@ -33,9 +33,41 @@ struct ReturnedHistoryTests {
 
             let since = #""since":"\#(timeText(stamp.milliseconds - 60_000))""#
             let reverted = try await list.asAda("POST", "/revert", #"{\#(since),"by":"bob"}"#)
-            #expect(list.names == ["rice", "tea"] && reverted.json["unknown"] as? Int == 1)
+            #expect(list.names == ["rice", "tea"] && reverted.json["unknown"] as? Int == 2)
             try await list.asAda("POST", "/revert", "{\(since)}")
             #expect(list.names == [])
+        }
+    }
+
+    @Test(
+        "A returned removal is told and can be taken back, also if two may have made it",
+        arguments: [false, true])
+    func removals(hasOtherRemoved: Bool) async throws {
+        try await GatewayHarness.run { gateway in
+            let list = try await RestoredList(gateway)
+            let bob = try await list.member("bob", "editor")
+            let rice = try #require(EntryID(hex: try await list.add("rice")))
+            let tea = try await list.add("tea")
+            let backup = list.stored
+            let since = #""since":"\#(gateway.ring.nextTime)""#
+            if hasOtherRemoved { try await list.asAda("DELETE", "/items/\(tea)") }
+            var copy = list.restore(backup)
+            _ = copy.remove(EntryKey(.items, rice), dot: Dot(ReplicaID(of: bob.user, random: 2), 1))
+            try await list.offer(copy, as: bob)
+            #expect(list.names == (hasOtherRemoved ? [] : ["tea"]))
+
+            let changes = try await list.asAda("GET", "/history").array("changes")
+            let told = changes.filter { $0["field"] as? String == "removed" }.map { change in
+                ["from", "by"].compactMap { change[$0] as? String }.joined(separator: " ")
+            }
+            let both = ["rice (unknown)", "tea (unknown)"]
+            #expect(told.sorted() == (hasOtherRemoved ? both : ["rice bob"]))
+
+            let reverted = try await list.asAda("POST", "/revert", #"{\#(since),"by":"bob"}"#)
+            #expect(reverted.json["unknown"] as? Int == (hasOtherRemoved ? 2 : 0))
+            #expect(list.names == (hasOtherRemoved ? [] : ["rice", "tea"]))
+            try await list.asAda("POST", "/revert", "{\(since)}")
+            #expect(list.names == ["rice", "tea"])
         }
     }
 }

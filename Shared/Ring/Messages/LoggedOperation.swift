@@ -12,7 +12,7 @@ package struct LoggedOperation: Sendable, Equatable {
     /// The encoded form of `delta`, which is sent and stored.
     package let encodedDelta: [UInt8]
     /// Whether a device of `author` gave it back after the servers had lost it. Anybody may have made
-    /// it, and its delta does not tell what it replaced. Only a `ReadResult` carries this.
+    /// it, and only a removal tells what it replaced. Only a `ReadResult` carries this.
     package var isReturned = false
 
     /// - Parameter encodedDelta: the encoded form of `delta`, if the caller has it already.

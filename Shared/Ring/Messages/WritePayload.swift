@@ -19,19 +19,6 @@ package struct WritePayload: Sendable, Equatable {
             by = user
             self.atMilliseconds = atMilliseconds
         }
-
-        /// The versions that a document with this context lacks, as operations for its history.
-        package func operations(in state: Delta, since context: Context) -> [LoggedOperation] {
-            state.entries.flatMap { key, entry in
-                entry.versions.filter { !context.contains($0.dot) }.map { version in
-                    var operation = LoggedOperation(
-                        dot: version.dot, key: key, author: by, atMilliseconds: atMilliseconds,
-                        delta: EntryDelta(covered: Context(version.dot), versions: [version]))
-                    operation.isReturned = true
-                    return operation
-                }
-            }
-        }
     }
 
     package init(

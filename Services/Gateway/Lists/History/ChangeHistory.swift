@@ -78,7 +78,8 @@ struct ChangeHistory {
                 ended.formUnion(earlier.delta.replaced)
             }
             versions.removeAll { ended.contains($0.dot) }
-            told.removeAll { made($0) <= start }
+            // Nobody knows when a returned removal was made.
+            told.removeAll { made($0) <= start || $0.isReturned && $0.delta.versions.isEmpty }
         }
         self.operations = told
         fields = Dictionary(versions.map { ($0.dot, $0.fields) }) { first, _ in first }

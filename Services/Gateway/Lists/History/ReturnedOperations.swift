@@ -9,13 +9,15 @@ extension UserID {
 /// The log has a returned operation under the person who returned it, and the time of that.
 extension LoggedOperation {
     /// With its maker, and the time at which the servers first took it in. For a returned one, its
-    /// replica and its stamp have to do.
+    /// replica and its stamp have to do. A removal has no stamp, and keeps the time of its return.
     ///
     /// - Parameter people: everybody whom the list or its log names.
     func asMade(among people: LoggedPeople) -> LoggedOperation {
         guard isReturned else { return self }
         var made = self
-        if !dot.replica.belongs(to: author) {
+        if delta.covered.contains(.ofUnknownMaker) {
+            made.author = .unknownMaker
+        } else if !dot.replica.belongs(to: author) {
             made.author = people.names.keys.filter(dot.replica.belongs).min() ?? .unknownMaker
         }
         made.atMilliseconds = delta.latestStamp?.milliseconds ?? atMilliseconds

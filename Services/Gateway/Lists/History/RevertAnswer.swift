@@ -36,7 +36,7 @@ struct RevertAnswer: JSONObject {
         let plan = prepared.plan
         self.list = list
         edits = plan.steps.count
-        unknown = plan.unknownCount
+        unknown = plan.unknown.count
         for step in plan.steps where step.key.collection != .products {
             let words = Wish(ItemView(step.key.id, step.result ?? step.last)).words
             guard !words.isEmpty else { continue }

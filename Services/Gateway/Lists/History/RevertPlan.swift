@@ -50,8 +50,8 @@ package struct RevertPlan {
 
     /// Removals come first, because they make room.
     package private(set) var steps: [Step] = []
-    /// How many entries stay as they are, because the log lacks what they were.
-    private(set) var unknownCount = 0
+    /// The entries with edits that stay, because the log lacks what was before them or who made them.
+    var unknown: Set<EntryKey> = []
     /// The items that were moved here by the reverted operations, and stay.
     private(set) var movedHere: [EntryID] = []
     /// The items that were moved away, and stay on the list that has them now.
@@ -82,7 +82,7 @@ package struct RevertPlan {
             guard !LoggedOperation.joinsKeptEdits(operations, reverting: isReverted),
                 let past = EntryPast(entryLog, now: now)
             else {
-                unknownCount += 1
+                unknown.insert(key)
                 continue
             }
             if let intent = Self.intent(for: key, past, exists: now != nil, by: author) {

@@ -33,6 +33,16 @@ struct RevertRequest: Decodable, Sendable {
         }
     }
 
+    /// The entries with returned edits in the chosen time that may be the chosen person's.
+    func doubtful(in log: ListLog) throws -> [EntryKey] {
+        guard by != nil else { return [] }
+        let isInTime = try RevertRequest(since: since, version: version).selection(in: log)
+        return log.operations.filter {
+            $0.isReturned && $0.author == .unknownMaker && isInTime($0)
+                && [.head, .items].contains($0.key.collection)
+        }.map(\.key)
+    }
+
     private static func context(_ text: String, _ field: String) throws -> Context {
         guard let bytes = Data(base64Encoded: text),
             let context = try? Context(decoding: Array(bytes))

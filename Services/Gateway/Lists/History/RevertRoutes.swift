@@ -66,9 +66,11 @@ package struct RevertRoutes: Sendable {
         var plan = try await turns.withLock(.init(document: .zero, entry: .head)) {
             let log = try await ListLog(
                 of: list, reading.document, in: handler.library, for: caller)
-            return RevertPlan(
+            var plan = RevertPlan(
                 reverting: try request.selection(in: log), in: log.operations, of: reading.document,
                 by: Author(caller.user, on: today))
+            plan.unknown.formUnion(try request.doubtful(in: log))
+            return plan
         }
 
         var lists = [list: reading.document]
