@@ -66,8 +66,9 @@ extension SyncHandler {
         of result: ReadResult, for part: SyncRequest.Part, status: SyncStatus, _ sender: Sender
     ) async -> SyncStatus? {
         // A return that is taken was judged by a new read, or by an owner's consent.
-        let isTakenReturn = part.isReturn && status == .ok
-        guard part.kind == .list, result.delta?.isEmpty == false, !isTakenReturn else { return nil }
+        // `tellUnheard` has read the roles too.
+        let isJudged = part.isReturn && status == .ok || status == .staleReplica
+        guard part.kind == .list, result.delta?.isEmpty == false, !isJudged else { return nil }
         var latest = access.known(part.id, validAt: result.context)
         if latest == nil, case .found(let found) = await lookup(part, anew: true, sender) {
             latest = found
@@ -199,6 +200,10 @@ extension SyncHandler {
     func tellUnheard(_ part: SyncRequest.Part, _ sender: Sender) async -> Step {
         guard case .found(let latest) = await lookup(part, anew: true, sender) else {
             return .settled(.init(id: part.id, status: .notConfirmed))
+        }
+        // A list that is being returned may have no members yet.
+        if part.kind == .list, !part.isReturn, latest.document.role(of: sender.caller) == nil {
+            return .settled(.init(id: part.id, status: .forbidden))
         }
         var unheard = Context()
         unheard.insert(sender.replica, part.acknowledgedCounter + 1...Dot.maxCounter)
