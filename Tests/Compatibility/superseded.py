@@ -48,6 +48,14 @@ SUPERSEDED: list[tuple[str, str, str]] = [
         )
         for release in ("d81dc795", "2d788332", "4c8ab949")
     ),
+    *(
+        (
+            release,
+            r"variable compose LARDER_SIGNING_KEY",
+            "No setting of .env: compose.yaml sets it, and only the programs read it now.",
+        )
+        for release in ("4ff584e", "d2f27eb", "d81dc795", "2d788332", "4c8ab949")
+    ),
 ]
 
 

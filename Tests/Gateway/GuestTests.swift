@@ -172,7 +172,7 @@ struct GuestTests {
             }
             let stored = try #require(gateway.ring.document(list.id))
             #expect(stored.role(of: bob.user) == (hasMember ? .owner : nil))
-            #expect((stored.closed == nil) == hasMember)
+            #expect(stored.context.hasDeletionMark == !hasMember)
             gateway.gateway.access.forget(list.id)
             #expect(try await list.add("tea", as: guest.token).status == (hasMember ? 201 : 401))
         }

@@ -84,7 +84,11 @@ final class MemoryDocumentStore: DocumentStore {
 
     /// Puts a document back to what a backup had.
     func restore(_ id: DocumentID, to backup: Document?) {
-        state.withLock { $0.kept[id] = backup.map { Kept(document: $0) } }
+        state.withLock { state in
+            let log = state.kept[id]?.log ?? []
+            state.kept[id] = backup.map { Kept(document: $0) }
+            state.kept[id]?.log = log.filter { backup?.context.contains($0.dot) == true }
+        }
     }
 
     func forgetCounts() {

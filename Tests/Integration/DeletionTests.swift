@@ -177,6 +177,18 @@ extension Stack {
         }
         for name in layout.services { try start(name) }
         for name in layout.services { try await awaitReady(name) }
+        // In real time these would have been done long before the date. A delayed job's score is 4,096
+        // times its time.
+        let due = String(Int(date.timeIntervalSince1970 * 1_000) * 4_096)
+        try await eventually(within: .seconds(30), "the jobs that are due are done") {
+            var counts: [String] = []
+            for queue in ["bull:trash", "bull:membership"] {
+                counts.append(try await askRedis("ZCOUNT", "\(queue):delayed", "0", due))
+                counts.append(try await askRedis("LLEN", "\(queue):wait"))
+                counts.append(try await askRedis("LLEN", "\(queue):active"))
+            }
+            return counts.allSatisfy { $0 == "0" }
+        }
         _ = try await runUpkeep("history")
     }
 }
