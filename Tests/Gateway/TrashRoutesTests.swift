@@ -46,7 +46,7 @@ struct TrashRoutesTests {
         }
     }
 
-    @Test("An old entry leaves no bytes in a stream, and only its neighbours go with it")
+    @Test("An old entry leaves no bytes in a stream, and no newer one goes with it")
     func streams() async throws {
         try await GatewayHarness.run { gateway in
             let redis = gateway.redis
@@ -62,14 +62,17 @@ struct TrashRoutesTests {
             }
             _ = try await redis.send(RedisCommand("CONFIG", "SET", "rdbcompression", "no"))
             try await add("pregnancy test", at: now - RedisPruner.keptMilliseconds - 1)
-            for number in 0..<150 as Range<UInt64> {
+            for number in 0..<5 as Range<UInt64> {
                 try await add("tea", at: now - 60_000 + number)
             }
             #expect(try await isInDump())
+            let newer = RedisCommand("XRANGE", stream, .string("\(now - 60_000)"), "+")
+            let before = try await redis.send(newer)
 
             try await RedisPruner(redis: redis).prune()
             #expect(try await !isInDump())
-            #expect(try await redis.send(RedisCommand("XLEN", stream)).int == 51)
+            #expect(try await redis.send(RedisCommand("XLEN", stream)).int == 5)
+            #expect(try await redis.send(newer) == before)
         }
     }
 }

@@ -22,8 +22,10 @@ package struct AccountKeeper: Sendable {
         removeOnFail: .newest(1_000))
     /// For lists of restored servers, see `leave`.
     private static let dayMilliseconds: UInt64 = 24 * 3_600 * 1_000
-    /// Those take returns for 90 days. The job tries daily, and a deleted list is gone after two more.
-    private static let daysAfterRestoreMax = 93
+    /// Those take returns for 90 days. The job tries daily, and a deleted list is gone after three more.
+    private static let daysAfterRestoreMax = 94
+    /// The job of a list in the trash names an owner for 30 days, and Redis has it for three more.
+    private static let daysMin = 33
     private static let removalsMax = 500
 
     private struct AccountJob: Codable {
@@ -117,7 +119,8 @@ package struct AccountKeeper: Sendable {
         try? await forget(person, account.identity)
         let id = DocumentID.accountDocument(username)
         let mayWait = await library.ring.takesReturns(of: id, .account, from: person) != false
-        let days = max(min(historyDays, 36_500) + 1, mayWait ? Self.daysAfterRestoreMax : 2)
+        let days = max(
+            min(historyDays, 36_500) + 1, mayWait ? Self.daysAfterRestoreMax : Self.daysMin)
         // The shards prune once an hour.
         return library.now() + UInt64(days) * Self.dayMilliseconds + 3_600_000
     }

@@ -27,7 +27,7 @@ package final class TrashKeeper: Sendable {
 
     package static let queue = "trash"
     /// So long after a deletion, neither Postgres nor Redis has anything that the list said.
-    package static let goneMilliseconds = 2 * dayMilliseconds
+    package static let goneMilliseconds = 3 * dayMilliseconds
     private static let dayMilliseconds: UInt64 = 24 * 3_600 * 1_000
     private static let keptMilliseconds = 30 * dayMilliseconds
     /// Much longer than a gateway believes in a role, and than a write can be under way.

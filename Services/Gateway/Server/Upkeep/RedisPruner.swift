@@ -9,10 +9,10 @@ internal import WebPush
 package struct RedisPruner: Sendable {
     package static let keptMilliseconds: UInt64 = 24 * 3_600_000
 
+    private static let publicStreams = [Keys.changes, Keys.access]
     /// The beginnings of the streams' names.
-    private static let streams = [
-        Keys.changes, Keys.access, Keys.dead, Keys.ring, Keys.shardPrefix, Keys.reply(""),
-    ]
+    private static let streams =
+        publicStreams + [Keys.dead, Keys.ring, Keys.shardPrefix, Keys.reply("")]
     private static let queues = [
         (name: SyncJob.queue, hasParts: true), (name: BulkJob.queue, hasParts: true),
         (name: ShelfKeeper.queue, hasParts: false), (name: NotificationJob.queue, hasParts: false),
@@ -53,18 +53,39 @@ package struct RedisPruner: Sendable {
     }
 
     /// Redis keeps a stream in nodes of some kilobytes. Trimming within a node only marks entries as
-    /// deleted: their bytes stay in memory and in every dump. So a node that has old and newer entries
-    /// goes as a whole, as soon as readers have had its newest.
+    /// deleted: their bytes stay in memory and in every dump until the whole node goes.
     private func prune(stream: String) async throws {
-        let oldest = RedisArgument.string("\(BusClock.now - Self.keptMilliseconds)")
+        let time = BusClock.now - Self.keptMilliseconds
+        let oldest = RedisArgument.string("\(time)")
         _ = try await trim(stream, ["~", oldest, "LIMIT", 0])
         guard try await trim(stream, [oldest]) > 0 else { return }
-        // The node is in use only until it is full.
+        if Self.publicStreams.contains(stream) {
+            _ = try await redis.run(
+                Self.rewriting, keys: [stream],
+                arguments: [.int(Int64(Self.nodeEntriesMax)), .string("\(time - 1)")])
+            return
+        }
+        // Of an internal stream the node goes as soon as readers have had its newest entry. It is in
+        // use only until it is full.
         for _ in 0...Self.nodeEntriesMax {
             if try await removeFirstNode(of: stream) { return }
             try await Task.sleep(for: .milliseconds(Self.readMilliseconds))
         }
     }
+
+    /// Writes a short stream anew, with the same ids. In a longer one the first node is full, and so
+    /// goes within a day.
+    private static let rewriting = RedisScript(
+        "rewrite-stream",
+        source: """
+            local entries = redis.call('XRANGE', KEYS[1], '-', '+', 'COUNT', ARGV[1] + 1)
+            if #entries == 0 or #entries > tonumber(ARGV[1]) then return end
+            redis.call('XTRIM', KEYS[1], 'MAXLEN', 0)
+            redis.call('XSETID', KEYS[1], ARGV[2])
+            for _, entry in ipairs(entries) do
+                redis.call('XADD', KEYS[1], entry[1], unpack(entry[2]))
+            end
+            """)
 
     /// Redis removes no node that has more entries than the limit. So the lowest limit that removes
     /// anything removes exactly one.
