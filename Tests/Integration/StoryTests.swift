@@ -133,10 +133,13 @@ extension Integration {
                 #expect(imported.status == 0, "\(imported.errors)")
                 let verified = try await stack.larder("shards", "verify", "--wait", "30")
                 #expect(verified.status == 0, "\(verified.output)\(verified.errors)")
-                // Besides the lists there are the shelf, the account, its sessions, the ledger of
-                // its quota and the directory.
-                let count =
-                    try String(contentsOf: file, encoding: .utf8).split(separator: "\n").count + 5
+                // Besides the lists there are the shelf, the account, its sessions and the directory.
+                // The ledger of the quota is written only once enough has been stored.
+                let lists =
+                    try String(contentsOf: file, encoding: .utf8).split(separator: "\n").count
+                let told = try #require(verified.output.firstMatch(of: /documents +(\d+)/))
+                let count = try #require(Int(told.1))
+                #expect([lists + 4, lists + 5].contains(count))
                 #expect(
                     verified.output.contains("byte-identical on all homes  \(count)"),
                     "\(verified.output)")

@@ -98,9 +98,16 @@ struct ShardHandlerTests {
         try await ShardBench.run { bench in
             let owner = try await bench.own(as: "one")
             let last = UInt64(TrashFinder.listsMax) + 5
-            try await bench.ask(.apply, 1...last)
-            let dot = Dot(ReplicaID(rawValue: 1_000), 1)
             var list = Document(kind: .list)
+            let start = Dot(ReplicaID(rawValue: 1_000), 1)
+            let founding = list.edit(
+                EntryKey(.members, UserID(high: 1, low: 1)),
+                [.set(.role, .int(Role.owner.rawValue)), .set(.memberName, .string("ada"))],
+                dot: start, stamp: Stamp(time: 1 << 16, replica: start.replica))
+            try await bench.ask(
+                .apply, 1...last,
+                payload: WritePayload(kind: .list, operations: [], state: founding).encoded)
+            let dot = Dot(start.replica, 2)
             let delta = list.edit(
                 .head, [.set(.trashed, .bool(true))], dot: dot,
                 stamp: Stamp(time: 1 << 16, replica: dot.replica))

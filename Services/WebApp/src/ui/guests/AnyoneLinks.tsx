@@ -58,7 +58,7 @@ function OneLink({ model, content, isAway, link }: LinksProps & { link: AnyoneLi
                 <li>
                     <span className="people-icon"><Icon name="link" size={20} /></span>
                     <span className="people-name">
-                        {isClosed ? `${t("share.link")}: ${t(`role.${role}`)}` : t(`anyone.${role}`)}
+                        {isClosed ? <>{t("share.link")}: {t(`role.${role}`)}</> : t(`anyone.${role}`)}
                         <small>{facts.filter(Boolean).join(" · ")}</small>
                     </span>
                     <Button kind="ghost" label={t("share.revoke")} disabled={isAway} onClick={() => void revoke()} />
