@@ -62,8 +62,8 @@ package struct LiveAccess: Sendable {
     }
 
     enum Admission: Sendable {
-        /// With a view for a guest.
-        case admitted(GuestView?)
+        /// A guest has a view, and their link may expire.
+        case admitted(GuestView?, untilMilliseconds: UInt64?)
         case refused(LiveEnding)
     }
 
@@ -73,15 +73,16 @@ package struct LiveAccess: Sendable {
     }
 
     func admission(of person: AccessClaims) async -> Admission {
-        guard let guest = person.guest else { return .admitted(nil) }
+        guard let guest = person.guest else { return .admitted(nil, untilMilliseconds: nil) }
         async let settings = read(.directory, ReadPayload(.account, .access))
         guard case .found(let list) = await lookup(guest.list),
             case .found(let directory) = AccessLookup(await settings, .account, askedAt: 0)
         else { return .refused(.uncheckedToken) }
         let link = try? list.document.link(
             guest.link, for: person.user, directory: directory.document, now: BusClock.now)
-        if link == nil { return .refused(.endedLink) }
-        return .admitted(GuestView(of: person.user, guest: guest, in: list.document))
+        guard let link else { return .refused(.endedLink) }
+        let view = GuestView(of: person.user, guest: guest, in: list.document)
+        return .admitted(view, untilMilliseconds: link.expiresMilliseconds)
     }
 
     /// Reads who may follow the document now. Whether it is a list or a shelf depends only on its

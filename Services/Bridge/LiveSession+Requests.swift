@@ -64,8 +64,9 @@ extension LiveSession {
         do throws(AccessTokenError) {
             let claims = try await verifier.verify(token, now: BusClock.now, anew: true)
             let view: GuestView?
+            let until: UInt64?
             switch await hub.access.admission(of: claims) {
-            case .admitted(let found): view = found
+            case .admitted(let found, let time): (view, until) = (found, time)
             case .refused(let ending): return end(ending)
             }
             let last = state.withLock { state in
@@ -73,6 +74,7 @@ extension LiveSession {
                 if last?.user ?? claims.user == claims.user {
                     state.claims = claims
                     state.guestView = view
+                    state.linkExpiresMilliseconds = until
                     state.token = token
                 }
                 return last

@@ -18,6 +18,7 @@ package final class LiveSession: Sendable {
     struct State {
         var claims: AccessClaims?
         var guestView: GuestView?
+        var linkExpiresMilliseconds: UInt64?
         /// The token that the claims are of.
         var token: String?
         /// When the last check of the token began that the ring answered.
@@ -181,6 +182,9 @@ package final class LiveSession: Sendable {
     /// Writes what is waiting. Changes that arrive while a write is slow are merged.
     private func write(to line: some LiveLine) async {
         while await signal.wait() {
+            if let expiry = state.withLock(\.linkExpiresMilliseconds), BusClock.now >= expiry {
+                end(.endedLink)
+            }
             do {
                 let (ending, isWelcome) = state.withLock { ($0.ending, $0.claims != nil) }
                 if let ending { return try await line.close(ending, isWelcome: isWelcome) }

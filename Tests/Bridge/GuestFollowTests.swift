@@ -67,6 +67,38 @@ struct GuestFollowTests {
         }
     }
 
+    @Test("No change is sent after the link has expired")
+    func expiry() async throws {
+        var history = History()
+        _ = history.set(.head, [.set(.name, .string("Party"))])
+        let expiry = Date.now + 3
+        let link = ListLink(
+            id: Self.link, role: .viewer, maker: QuietBridge.ana, createdMilliseconds: 1,
+            expiresMilliseconds: UInt64(expiry.timeIntervalSince1970 * 1_000))
+        _ = history.set(EntryKey(.members, Self.link), link.changes)
+        let stored = history.document
+        let bridge = try QuietBridge { id, _ in
+            id == Self.list
+                ? ReadResult(.found, context: stored.context, delta: stored.asDelta)
+                : ReadResult(.found)
+        }
+        async let _ = bridge.hub.runChecks()
+        let token = try await bridge.token(
+            of: Guest(list: Self.list, link: Self.link, host: QuietBridge.ana, username: Guest.mark)
+        )
+        try await bridge.connect(await bridge.session()) { device in
+            device.say(#"{"token":"\#(token)"}"#)
+            _ = await device.next()
+            device.say(#"{"follow":[{"list":"\#(Self.list.hex)"}]}"#)
+            _ = await device.next()
+            try await Task.sleep(for: .seconds(expiry.timeIntervalSinceNow + 0.01))
+            let tea = EntryKey(.items, EntryID(high: 1, low: 3))
+            bridge.hub.pass(history.set(tea, [.set(.name, .string("tea"))]).frames)
+            let told = await device.next()
+            #expect(!told.contains("delta"), "\(told)")
+        }
+    }
+
     /// The names in the delta of a message.
     private static func names(in message: String) throws -> [String] {
         let text = try #require(message.firstMatch(of: /"delta":"([^"]*)"/), "\(message)").1
