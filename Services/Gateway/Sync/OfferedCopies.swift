@@ -30,7 +30,7 @@ package struct OfferedCopies: Sendable {
 
     private let library: Library
     private let documents: UnloggedStore
-    private let shelves: ShelfKeeper
+    let shelves: ShelfKeeper
 
     package init(library: Library, shelves: ShelfKeeper) {
         self.library = library

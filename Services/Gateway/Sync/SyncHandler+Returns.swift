@@ -29,7 +29,8 @@ extension SyncHandler {
             }
         case .allowed:
             switch await isTaken(part, sender) {
-            case true?: return await admit(state, part, access, sender)
+            case true? where state.loose.isEmpty: return await admit(state, part, access, sender)
+            case true?: return await writeKeepingShelves(state, part, access, sender)
             case false?: return Self.notTaken(part)
             case nil: return .settled(.init(id: part.id, status: .notConfirmed))
             }
@@ -44,6 +45,43 @@ extension SyncHandler {
                 ? refuse(part, status, reason, access, sender) : Self.notTaken(part)
         case .unknownDots, .allowedIfOwnReplica: return Self.notTaken(part)
         }
+    }
+
+    /// A shelf and its lists come back from different devices, or only one of them does: a deletion
+    /// cannot be returned, but the removal from the shelf can. So whatever a return removes of a shelf
+    /// or of a list's members is compared with the other side.
+    private func writeKeepingShelves(
+        _ state: Delta, _ part: SyncRequest.Part, _ access: Access, _ sender: Sender
+    ) async -> Step {
+        guard let shelves = copies?.shelves else { return await admit(state, part, access, sender) }
+        let unconfirmed = Step.settled(.init(id: part.id, status: .notConfirmed))
+        let caller = sender.caller
+        var removed: [(user: UserID, name: String, list: DocumentID)] = []
+        if part.kind == .shelf {
+            let shelf = await read(part, .whole, sender)
+            guard shelf.status == .found else { return unconfirmed }
+            for (key, entry) in shelf.delta?.entries ?? []
+            where key.collection == .items && state[key] == nil
+                && entry.versions.contains(where: { state.loose.contains($0.dot) })
+            {
+                removed.append((caller.user, caller.username, key.id))
+            }
+        } else {
+            var after = access.document
+            after.merge(state)
+            for member in access.document.list.accounts where after.role(of: member.user) == nil {
+                removed.append((member.user, member.name, part.id))
+            }
+        }
+        if removed.isEmpty { return await admit(state, part, access, sender) }
+        let (step, isCommitted) = await writeAtOnce(state, part, access, sender)
+        guard isCommitted else { return step }
+        do {
+            for (user, name, list) in removed {
+                try await shelves.keep(user, list, username: name, by: caller)
+            }
+            return step
+        } catch { return unconfirmed }
     }
 
     /// Nil if too few shards have answered.
