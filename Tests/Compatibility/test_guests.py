@@ -145,6 +145,20 @@ def test_the_command_line_joins_without_an_account_and_takes_edits_along(today, 
     assert "no longer works" in refusal(CommandLine(TODAY, tmp_path / "late"), "join", made["url"])
 
 
+def test_the_command_line_removes_its_copy_of_a_deleted_list(today, owner, tmp_path):
+    anna = CommandLine(TODAY, tmp_path / "anna")
+    anna("login", owner.username, "--server", today.url)
+    anna("new", "Outing")
+    anna("add", "Outing", "crisps", "--offline")
+    outing = owner.lists()["Outing"]
+    owner.call("DELETE", f"/lists/{outing}")
+    owner.call("DELETE", f"/trash/{outing}")
+    assert "1 unsent change" in refusal(anna, "delete", "Outing")
+    assert anna("delete", "Outing", "--yes")["lists"] == [outing]
+    anna.sync()
+    assert "Outing" not in str(anna("lists", "--all"))
+
+
 def test_the_command_line_keeps_what_a_guest_may_no_longer_send(today, owner, party, tmp_path):
     link = Link.make(owner, party)
     gil, hal = CommandLine(TODAY, tmp_path / "gil"), CommandLine(TODAY, tmp_path / "hal")
