@@ -231,6 +231,25 @@ def test_a_guest_who_gets_an_account_keeps_the_list_and_unsent_edits(
     guest.wait_saved()
 
 
+def test_a_guest_whose_link_has_ended_logs_in_and_a_new_link_brings_the_edits(
+    guest, person, other, groceries, link
+):
+    add_as(guest, "Gil", "crisps")
+    guest.wait_saved()
+    guest.go_offline()
+    guest.add("melon")
+    link.revoke()
+    guest.expects(REFUSED)
+    guest.go_online()
+    choose(guest, "Log in or register")
+    guest.person = other
+    guest.log_in()
+    expect(guest.page.get_by_text("is not in this account yet")).to_be_visible()
+    guest.open(Link.make(person, groceries).path)
+    guest.wait_names(*GROCERIES, "crisps", "melon")
+    equals(lambda: len(profile_copy.rows(guest.page, "larder", "account")), 1, "the guest is gone")
+
+
 def test_who_is_logged_in_joins_as_themselves(other_device, other, person, groceries):
     other_device.open(Link.make(person, groceries, "viewer").path)
     other_device.wait_names(*GROCERIES)

@@ -21,6 +21,7 @@ export class BrowserAccounts implements Accounts {
     readonly known = new Cell<readonly Account[]>([]);
     readonly current = new Cell<Model | null>(null);
     readonly updateReady = new Cell(false);
+    readonly keptGuest = new Cell<ID | null>(null);
     readonly isHeldUp = isHeldUp;
     private opened: OpenAccount | null = null;
     /** The last log-in, switch or log-out. The next one waits for it. */
@@ -103,7 +104,7 @@ export class BrowserAccounts implements Accounts {
             if (account.signedIn) {
                 if (known) await this.amend(known.user, { heir: account.user });
                 // Who has the list needs no working link to it, and no network.
-                const joined = this.opened!.model.joinByLink(token).then(() => this.inherit());
+                const joined = this.opened!.model.joinByLink(token).then(() => this.inherit(token));
                 await (isHere ? void joined.catch((error: unknown) => console.info("The link has changed nothing:", error)) : joined);
             }
             if (account.signedIn || isHere) return list;
@@ -128,8 +129,12 @@ export class BrowserAccounts implements Accounts {
         return list;
     }
 
-    /** Gives the open account the lists that its person had as a guest. What fails is tried again at the next start. */
-    private async inherit(): Promise<void> {
+    /**
+     * Gives the open account the lists that its person had as a guest. What fails is tried again at the next start.
+     *
+     * @param token a link that was just opened. A guest of its list goes on by it.
+     */
+    private async inherit(token?: string): Promise<void> {
         const heir = this.opened;
         for (const { user } of heir ? (await this.loadKnown()).filter((known) => known.heir === heir.user) : []) {
             try {
@@ -137,7 +142,9 @@ export class BrowserAccounts implements Accounts {
                 const guest = await OpenAccount.open(user, null, {
                     onSignedOut: () => void this.amend(user, { signedIn: false }), onLeft: () => undefined, onOutdated: () => this.updateReady.set(true),
                 });
-                if (await handOver(guest, heir!)) await this.registry.run((store) => store.delete(user));
+                const isGone = await handOver(guest, heir!, token);
+                if (isGone) await this.registry.run((store) => store.delete(user));
+                this.keptGuest.set(isGone ? null : user);
                 await this.amend(user, { heir: undefined });
             } catch (error) {
                 console.info("A guest's list is taken over later:", error);

@@ -1,6 +1,7 @@
 // Passes a guest's list on to an account.
 import { fromBase64, toHex } from "../../core/bytes";
 import { ModelError, type ID } from "../types";
+import { askAnonymously, type SessionAnswer } from "./gateway";
 import type { OpenAccount } from "./openAccount";
 
 const isLinkRefusal = (error: unknown): boolean => error instanceof ModelError && error.code.startsWith("link");
@@ -16,9 +17,14 @@ export function listOfLink(token: string): ID {
  * is removed from this browser. One whose link has ended stays, so that the list can still be copied.
  * Throws if it has to be tried again.
  */
-export async function handOver(guest: OpenAccount, heir: OpenAccount): Promise<boolean> {
+export async function handOver(guest: OpenAccount, heir: OpenAccount, token?: string): Promise<boolean> {
+    const list = guest.model.account.guestOf!;
     try {
-        if (await guest.hasUnsent()) await guest.deliver(guest.model.account.guestOf!);
+        if (token && listOfLink(token) === list) {
+            const { refreshToken } = await guest.gateway.load();
+            await guest.signIn(await askAnonymously<SessionAnswer>("POST", "/v1/guests", { token, refreshToken }));
+        }
+        if (await guest.hasUnsent()) await guest.deliver(list);
         await heir.model.joinByLink((await guest.gateway.load()).refreshToken!);
         if (await guest.hasUnsent()) return false;
         guest.remove();

@@ -49,6 +49,8 @@ export interface Accounts {
      * Whether a newer version of the app is installed. It is used once the page is loaded again.
      */
     readonly updateReady: Store<boolean>;
+    /** The guest whose list the open account could not take over. */
+    readonly keptGuest: Store<ID | null> & { set(guest: null): void };
 }
 
 /**

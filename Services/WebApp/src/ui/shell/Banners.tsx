@@ -2,7 +2,8 @@
 // has ended, changes that were refused, or that the server had lost.
 import { useEffect, useRef } from "react";
 import { plural, t } from "../../i18n/i18n";
-import type { Model } from "../../model/types";
+import type { Accounts, Model } from "../../model/types";
+import { KeptGuest } from "../guests/KeptGuest";
 import { Button } from "../kit/Button";
 import { Notice } from "../kit/Show";
 import { useStore } from "../kit/store";
@@ -18,7 +19,7 @@ import { Link, loginPath } from "../router";
 
 const LinkEnded = onDemand("LinkEnded");
 
-export function Banners({ model }: { model: Model }) {
+export function Banners({ model, accounts }: { model: Model; accounts: Accounts }) {
     const { failure } = useStore(model.storage);
     const { phase, problem, photoProblem, setAside, returned, syncedMilliseconds } = useStore(model.sync);
     const { guestOf } = model.account;
@@ -55,6 +56,7 @@ export function Banners({ model }: { model: Model }) {
             )}
             {photoProblem && <Notice icon="alert" kind="warning">{problemText(photoProblem)}</Notice>}
             {setAside.length > 0 && <Notice icon="alert" kind="warning" action={details}>{t("sync.setAside", { count: setAside.length })}</Notice>}
+            <KeptGuest accounts={accounts} />
             {returned > 0 && <ReturnedNotice model={model} />}
             <PlainHttpNotice />
         </div>

@@ -57,7 +57,7 @@ export function Shell({ model, accounts }: { model: Model; accounts: Accounts })
             <a className="skip" href="#main" onClick={(event) => { event.preventDefault(); focusScreen(main.current!); }}>{t("shell.skip")}</a>
             {wide ? <Sidebar model={model} accounts={accounts} route={route} /> : <TopBar model={model} accounts={accounts} route={route} />}
             <div className="pane">
-                <Banners model={model} />
+                <Banners model={model} accounts={accounts} />
                 <main id="main" ref={main} tabIndex={-1}><Screen model={model} accounts={accounts} route={route} /></main>
             </div>
             <Overlays model={model} accounts={accounts} />
