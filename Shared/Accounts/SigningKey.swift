@@ -119,15 +119,7 @@ package struct SigningKey: Sendable, CustomStringConvertible, CustomReflectable 
     private static func createAtomically(_ content: Data, at path: String, mode: Int) throws {
         guard !FileManager.default.fileExists(atPath: path) else { return }
         let temporary = "\(path).\(UInt64.random(in: .min ... .max))"
-        var attributes: [FileAttributeKey: Any] = [.posixPermissions: mode]
-        // A restore runs as root, and the gateways have to read its key, however it ends.
-        if geteuid() == 0 {
-            let folder = URL(filePath: path).deletingLastPathComponent().resolvingSymlinksInPath()
-            let theirs = try FileManager.default.attributesOfItem(atPath: folder.path)
-            for owner in [FileAttributeKey.ownerAccountID, .groupOwnerAccountID] {
-                attributes[owner] = theirs[owner]
-            }
-        }
+        let attributes: [FileAttributeKey: Any] = [.posixPermissions: mode]
         guard
             FileManager.default.createFile(atPath: temporary, contents: nil, attributes: attributes)
         else {
@@ -137,6 +129,15 @@ package struct SigningKey: Sendable, CustomStringConvertible, CustomReflectable 
         // The file is still empty while its mode is set, so nobody can read the key in between.
         try FileManager.default.setAttributes(attributes, ofItemAtPath: temporary)
         try content.write(to: URL(fileURLWithPath: temporary))
+        // A restore runs as root, and the gateways have to read its key, however it ends. This comes
+        // last, because in a container root may not change the mode of another's file.
+        if geteuid() == 0 {
+            let folder = URL(filePath: path).deletingLastPathComponent().resolvingSymlinksInPath()
+            let owner = try FileManager.default.attributesOfItem(atPath: folder.path).filter {
+                [.ownerAccountID, .groupOwnerAccountID].contains($0.key)
+            }
+            try FileManager.default.setAttributes(owner, ofItemAtPath: temporary)
+        }
         guard link(temporary, path) == 0 || errno == EEXIST else {
             throw KeyFileError(description: String(cString: strerror(errno)))
         }
