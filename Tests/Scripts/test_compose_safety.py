@@ -192,6 +192,14 @@ def test_after_a_loss_of_volumes_the_restore_is_offered(host, first, lost):
     assert f"backup restore /restore/{BACKUP} --backup-to /backups" in calls(host)
 
 
+def test_a_failed_restore_is_offered_again(host, first):
+    backup = first.add_backup()
+    (host / "restore-fails").touch()
+    first.run(f"restore {backup}", 1)
+    assert f"To repeat it: compose/restore {backup}\n" in first.run("up", 1)
+    assert not (host / "containers/gateway").exists()
+
+
 def test_a_volume_that_was_emptied_counts_as_lost(host, first):
     first.as_left_by_the_last_release(running=False)
     (host / "volumes/larder_postgres-z1").write_text("emptied")

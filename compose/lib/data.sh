@@ -1,7 +1,8 @@
 # The deployment's volumes and backups. To be sourced by common.sh.
 # shellcheck shell=bash
 
-# Has the id of the image whose programs last ran on the data, or `deleted` after compose/down -v.
+# Has the id of the image whose programs last ran on the data, `deleted` after compose/down -v, or
+# `restoring FOLDER` while an empty machine is being restored.
 SERVED=.env.served
 
 image_id() { "$ENGINE" image inspect -f '{{.Id}}' "$(image larder)" 2>/dev/null || true; }

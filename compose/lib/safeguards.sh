@@ -6,7 +6,11 @@ was_deleted() { [[ -e "$SERVED" && "$(<"$SERVED")" = deleted ]]; }
 # Keeps an empty server from silently taking the place of one whose volumes are lost. With addresses,
 # the backup is restored onto these machines.
 offer_restore() { # COMMAND-TO-START-EMPTY [ADDRESS...]
-  local backups restore
+  local backups restore state=''
+  [ ! -e "$SERVED" ] || state="$(<"$SERVED")"
+  [[ "$state" != "restoring "* ]] || die "a restore has not finished, and nothing was started.
+To repeat it: compose/restore $(quoted "${state#* }")
+To start without it: $1"
   is_empty || return 0
   if [[ -n "$MACHINE" && $# -eq 1 ]]; then refuse_empty_machine; return; fi
   mapfile -t backups < <(list_backups)
