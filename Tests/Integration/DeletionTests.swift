@@ -175,8 +175,12 @@ extension Stack {
             let seconds = try await askRedis("TIME").prefix { $0.isNumber }
             return Double(seconds) ?? 0 > date.timeIntervalSince1970 - 60
         }
-        for name in layout.services { try start(name) }
-        for name in layout.services { try await awaitReady(name) }
+        // A job that a gateway begins before the shards are served is put off by a minute.
+        let gateways = layout.services.filter { $0.hasPrefix("gateway") }
+        for names in [layout.services.filter { !gateways.contains($0) }, gateways] {
+            for name in names { try start(name) }
+            for name in names { try await awaitReady(name) }
+        }
         // In real time these would have been done long before the date. A delayed job's score is 4,096
         // times its time.
         let due = String(Int(date.timeIntervalSince1970 * 1_000) * 4_096)
