@@ -74,7 +74,10 @@ struct DeletionOptions: ParsableArguments {
         let names = lists.map { "“\($0.name.visible)”" }.joined(separator: ", ")
         if !lists.isEmpty { try confirm("This deletes \(names) for all members.") }
         var farewell: FarewellAnswer?
-        for list in lists { farewell = try await store.deleteForGood(list.id) }
+        for list in lists {
+            farewell = try await store.deleteForGood(list.id)
+            try await store.discardCopy(of: list.id)
+        }
         _ = try await store.sync(.only([Shelf.document(of: store.user)]), patience: .zero)
         try device.write(
             Report(lists: lists.map(\.id.hex), goneAt: farewell?.goneAt),

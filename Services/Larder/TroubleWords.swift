@@ -25,6 +25,7 @@ enum TroubleWords {
             case .notConfirmed: "The server no longer has all of this list."
             default: "The server does not take what was changed in this list."
             }
-        return "\(what) This device keeps its copy. \(trouble.advice)"
+        let until = trouble.status == .forbidden ? " until you run larder delete" : ""
+        return "\(what) This device keeps its copy\(until). \(trouble.advice)"
     }
 }

@@ -85,6 +85,29 @@ struct LarderClientTests {
         }
     }
 
+    @Test("Edits stop waiting for room when their list is deleted")
+    func quotaOfDeletedList() async throws {
+        try await GatewayHarness.run(accountBytes: 1 << 18) { harness in
+            let store = try await SignIn.enter(
+                folder, server: "http://127.0.0.1:\(harness.port)", username: "ada",
+                password: "correct horse", registering: true)
+            let engine = SyncEngine(store: store, transport: GatewayTransport(store))
+            let list = try await store.edit { try $0.newList(named: "Camp", username: "ada") }
+            let note = String(repeating: "n", count: 9_000)
+            for numbers in [1...30, 31...60] {
+                let drafts = numbers.map { ItemDraft(name: "heavy no\($0)", note: note) }
+                _ = try await store.edit { try $0.add(NewItems(.drafts(drafts)), to: list) }
+                _ = try await engine.run(.everything, patience: .seconds(30))
+            }
+            #expect(try await store.listsWaitingForRoom() == [list])
+            try await store.edit { try $0.edit(list, .head, [.set(.trashed, .bool(true))]) }
+            _ = try await engine.run(.everything, patience: .seconds(30))
+            _ = try await store.deleteForGood(list)
+            _ = try await engine.run(.everything, patience: .seconds(30))
+            #expect(try await store.listsWaitingForRoom().isEmpty)
+        }
+    }
+
     @Test("Edits that meet the quota are refused together, and sent once there is room")
     func quota() async throws {
         try await GatewayHarness.run(accountBytes: 1 << 18) { harness in

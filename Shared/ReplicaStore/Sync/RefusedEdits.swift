@@ -2,6 +2,7 @@ package import ListCRDT
 internal import GRDB
 internal import ListCommands
 internal import ReplicaCore
+internal import SyncProtocol
 
 /// The edits that were set aside because a list or the account was full.
 extension ReplicaStore {
@@ -12,6 +13,18 @@ extension ReplicaStore {
             ).map {
                 try $0.identifier("document")
             }
+        }
+    }
+
+    /// Those of a list that the person no longer has count as refused for good.
+    func endWaitingOfLostLists() async throws {
+        guard try await !listsWaitingForRoom().isEmpty else { return }
+        try await edit { writer in
+            try writer.db.run(
+                """
+                UPDATE setAside SET waitsForRoom = 0, status = ? WHERE waitsForRoom
+                    AND document NOT IN (SELECT id FROM document WHERE \(Database.shownLists))
+                """, [SyncStatus.forbidden.rawValue])
         }
     }
 

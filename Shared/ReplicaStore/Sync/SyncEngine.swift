@@ -51,6 +51,7 @@ package struct SyncEngine: Sendable {
         var machine = SyncMachine(limits, seed: .random(in: 1...(.max)))
         machine.want(try await store.documents(in: scope), isPull: isPull, now: now)
         var report = try await drive(&machine, adding: Report(), progress)
+        try await store.endWaitingOfLostLists()
         for list in isPull ? [] : try await store.listsWaitingForRoom()
         where report.outcome == .complete {
             let left = min(limits.requestTimeout, limits.deadline - min(limits.deadline, now))
