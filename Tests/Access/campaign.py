@@ -56,6 +56,8 @@ def main() -> None:
         played = play(build, group, events)
         failed = [world.seed for world in played if world.findings]
         print(f"    {len(played)} seeds in {time.monotonic() - began:.0f} s, failed: {failed}")
+        if failed and options.count > SEEDS_IN_ROUND:
+            print(summary(played))
         worlds += played
     if options.count == 1:
         print("\n".join(worlds[0].story))
