@@ -100,7 +100,10 @@ def leave(world: World) -> str | None:
         return None
     account = world.random.choice(members)
     world.ask(world.session_of(account), "DELETE", f"/members/{account.id}").json()
+    was_owner = account.role == "owner"
     account.exclude("has left")
+    if was_owner:
+        _close_links(world, account, "an owner's leaving")
     return f"{account.name} leaves"
 
 
