@@ -203,12 +203,16 @@ def test_lists_in_the_trash_are_deleted_for_good_after_a_question(device, person
     assert on_server() == {"Groceries", "Party", "Diary"}
     choose_of(device, "Party", "Delete for good")
     question.get_by_role("button", name="Delete for good").click()
-    expect(device.page.get_by_text("The server forgets the last of it by")).to_be_visible()
+    done = device.page.get_by_text("The server forgets the last of it by")
+    expect(done).to_be_visible()
     assert shown(device) == ["Diary"]
 
+    # The shelf may change before the device has removed its copy, which the next notice tells.
+    device.page.reload()
     device.page.get_by_role("button", name="Empty trash").click()
     expect(question).to_contain_text("Diary")
     question.get_by_role("button", name="Delete for good").click()
+    expect(done).to_be_visible()
     expect(device.page.get_by_text("The trash is empty")).to_be_visible()
     assert on_server() == {"Groceries"}
     device.open(f"/list/{diary}")
