@@ -37,7 +37,10 @@ struct LinksCommand: AsyncParsableCommand {
         let lines: [TerminalText] = links.map { link in
             let who = link.closed == true ? "admits nobody new; its guests" : "anyone"
             return
-                "\(link.id.prefix(8))  \(who) can \(link.words), \(counted(link.guests, "guest")), made \(Terminal.date(link.createdAt.milliseconds))"
+                """
+                \(link.id.prefix(8))  \(who) can \(link.words), \(counted(link.guests, "guest")), \
+                made \(Terminal.date(link.createdAt.milliseconds))
+                """
         }
         try device.write(
             ["links": links],

@@ -158,7 +158,10 @@ struct MembersCommand: AsyncParsableCommand {
         async throws
     {
         Terminal.err(
-            "The link \(link.id.hex.prefix(8)) admits nobody new from now on. Those who are in stay until you revoke it, also guests without a name."
+            """
+            The link \(link.id.hex.prefix(8)) admits nobody new from now on. \
+            Those who are in stay until you revoke it, also guests without a name.
+            """
         )
         guard Terminal.canAsk, !options.device.json, Terminal.asks("Make a new link like it?")
         else {

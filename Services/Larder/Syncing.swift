@@ -41,7 +41,10 @@ extension ReplicaStore {
         // Earlier servers and personal tokens get no answer. The refusal itself is told all the same.
         if let use = try? await storageUse(), use.isFull {
             Terminal.err(
-                "Your account is full (\((use.quotaBytes ?? 0) >> 20) MiB). Remove items or empty the trash to make room. larder status has what was refused."
+                """
+                Your account is full (\((use.quotaBytes ?? 0) >> 20) MiB). Remove items \
+                or empty the trash to make room. larder status has what was refused.
+                """
             )
         }
         return report

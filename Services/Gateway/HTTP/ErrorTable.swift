@@ -75,7 +75,10 @@ extension APIError {
     package static func storageFull(_ bytesMax: Int) -> APIError {
         APIError(
             .limitExceeded,
-            "Your account is full: it has stored \(bytesMax >> 20) MiB. Remove items or photos, shorten notes, or empty the trash to make room. Ticking still works."
+            """
+            Your account is full: it has stored \(bytesMax >> 20) MiB. Remove items or \
+            photos, shorten notes, or empty the trash to make room. Ticking still works.
+            """
         )
     }
     package static let noSuchItem = APIError(.itemNotFound, "There is no such item on this list.")

@@ -9,7 +9,10 @@ import ShardStore
 /// the backup, and what the servers themselves still have, as far as `RecordChoice` agrees.
 struct AccessReplay: Sendable {
     private static let returning =
-        "revoked links, invitations and tokens, ended sessions, old passwords, former roles, removed members, locked and deleted accounts, and lists that were deleted for good"
+        """
+        revoked links, invitations and tokens, ended sessions, old passwords, former roles, \
+        removed members, locked and deleted accounts, and lists that were deleted for good
+        """
 
     private let recorder: AccessRecorder
     private let isWanted: Bool

@@ -44,7 +44,8 @@ struct BackupMakeCommand: AsyncParsableCommand {
         commandName: "make", abstract: "Make a backup of all servers while they are in use.",
         discussion: """
             Whoever has the backup can read all lists and log in as anybody, so keep it as safe as the servers. Exit status 1 when it \
-            lacks a shard that could not be read; what was saved is in the others too. It also updates the record of access, as `record` does.
+            lacks a shard that could not be read; what was saved is in the \
+            others too. It also updates the record of access, as `record` does.
             """)
 
     @Argument(

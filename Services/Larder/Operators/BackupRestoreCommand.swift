@@ -13,7 +13,8 @@ struct BackupRestoreCommand: AsyncParsableCommand {
         commandName: "restore", abstract: "Replace what the servers have by a backup.",
         discussion: """
             If the servers have data, it says how much, asks on a terminal, and backs that up first. It replays the record of \
-            access, so that access which has ended does not return. Devices then return what was changed since the backup. If the command is interrupted, run it again.
+            access, so that access which has ended does not return. Devices then return \
+            what was changed since the backup. If the command is interrupted, run it again.
             """)
 
     @Argument(help: "The backup's own folder.", completion: .directory) var backup: String
