@@ -1,6 +1,9 @@
+import Bus
 import Foundation
 internal import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
+import Ring
 import SyncProtocol
 import Testing
 
@@ -118,6 +121,31 @@ struct HistoryRoutesTests {
             let wrong = try await gateway.send(
                 "GET", "/v1/lists/\(list)/history?item=milk", token: token)
             #expect(wrong.status == 422 && wrong.code == "invalid_field")
+        }
+    }
+
+    @Test("A change tells what it replaced, however many others lie between")
+    func longLog() async throws {
+        try await GatewayHarness.run { gateway in
+            let list = try await RestoredList(gateway)
+            let (milk, tea) = (try await list.add("Milk"), try await list.add("Tea"))
+            var device = Device(Caller(user: list.ada.user, username: "ada"), replica: 11)
+            device.documents[list.id] = list.stored
+            for number in 1...UInt64(ReadPayload.historyMax) {
+                let key = EntryKey(.items, EntryID(high: 7, low: number))
+                device.edit(list.id, key, [.set(.name, .string("peg"))], now: BusClock.now)
+            }
+            let delta = try #require(device.request([list.id]).documents[0].delta)
+            let pegs = Submission(
+                author: list.ada.user, username: "ada", replica: device.replica, trace: 0,
+                writes: [.init(document: list.id, delta: delta)])
+            #expect(await gateway.ring.write(pegs).map(\.status) == [.committed])
+
+            try await list.asAda("PATCH", "/items/\(tea)", #"{"target":3}"#)
+            try await list.asAda("DELETE", "/items/\(milk)")
+            let changes = try await list.asAda("GET", "/history?limit=2").array("changes")
+            #expect(changes.first?["from"] as? String == "Milk")
+            #expect(changes.last?["to"] as? Int == 3)
         }
     }
 

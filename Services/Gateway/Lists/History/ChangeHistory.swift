@@ -55,7 +55,7 @@ struct ChangeHistory {
 
     private let operations: [LoggedOperation]
     private let people: LoggedPeople
-    private let fields: [Dot: Fields]
+    private var fields: [Dot: Fields]
     /// The items that were put away ticked. Devices merge late edits with those ticks (`Mending`).
     private let retired: Set<EntryID>
 
@@ -84,6 +84,17 @@ struct ChangeHistory {
         self.operations = told
         fields = Dictionary(versions.map { ($0.dot, $0.fields) }) { first, _ in first }
         retired = Set(operations.filter { $0.key.collection == .retired }.map(\.key.id))
+    }
+
+    /// The versions that the operations have replaced, and that are older than all of them.
+    var unreadDots: Context {
+        let replaced = operations.reduce(into: Context()) { $0.formUnion($1.delta.replaced) }
+        return replaced.subtracting(WritePayload(kind: .list, operations: operations).dots)
+    }
+
+    /// Takes what was there before from operations that are not told themselves.
+    mutating func noteReplaced(_ older: [LoggedOperation]) {
+        for version in older.flatMap(\.delta.versions) { fields[version.dot] = version.fields }
     }
 
     /// The changes, newest first. Shops are left out, because devices learn their order from every

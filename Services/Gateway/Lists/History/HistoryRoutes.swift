@@ -48,10 +48,16 @@ package struct HistoryRoutes: Sendable {
         _ = try Require.role(of: caller, in: reading)
         let operations = try await readPastConversions(result, of: list, for: caller)
         let view = reading.document.guestView(of: caller)
-        let changes = ChangeHistory(operations, reading.document, view: view).changes(of: subject)
+        var history = ChangeHistory(operations, reading.document, view: view)
+        // An older version may have left the list before a guest's link was made.
+        if view == nil {
+            let older = try await LogPart(
+                history.unreadDots, of: list, in: handler.library, for: caller)
+            history.noteReplaced(older.operations)
+        }
+        let changes = history.changes(of: subject).prefix(limit)
         let since = result.knownSinceMilliseconds
-        return Answer(
-            changes: Array(changes.prefix(limit)), knownSince: since > 0 ? timeText(since) : nil)
+        return Answer(changes: Array(changes), knownSince: since > 0 ? timeText(since) : nil)
     }
 
     /// A change of kind makes an operation for each item, and people are told of none. So these do not count
