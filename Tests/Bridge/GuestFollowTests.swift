@@ -9,6 +9,8 @@ import Testing
 struct GuestFollowTests {
     private static let list = DocumentID(high: 5, low: 5)
     private static let link = EntryID(high: 6, low: 6)
+    private static let guest = Guest(
+        list: list, link: link, host: QuietBridge.ana, username: Guest.mark)
 
     /// The nth operation is made at the time n.
     private struct History {
@@ -46,9 +48,7 @@ struct GuestFollowTests {
                 .found, context: stored.context, delta: isOfLog ? delayed.delta : stored.asDelta)
         }
         async let _ = bridge.hub.runChecks()
-        let token = try await bridge.token(
-            of: Guest(list: Self.list, link: Self.link, host: QuietBridge.ana, username: Guest.mark)
-        )
+        let token = try await bridge.token(of: Self.guest)
         try await bridge.connect(await bridge.session()) { device in
             device.say(#"{"token":"\#(token)"}"#)
             _ = await device.next()
@@ -83,9 +83,7 @@ struct GuestFollowTests {
                 : ReadResult(.found)
         }
         async let _ = bridge.hub.runChecks()
-        let token = try await bridge.token(
-            of: Guest(list: Self.list, link: Self.link, host: QuietBridge.ana, username: Guest.mark)
-        )
+        let token = try await bridge.token(of: Self.guest)
         try await bridge.connect(await bridge.session()) { device in
             device.say(#"{"token":"\#(token)"}"#)
             _ = await device.next()

@@ -39,3 +39,24 @@ def test_edits_wait_by_name_until_there_is_room(device, person, groceries):
     expect(dialog.locator(".set-aside")).to_have_count(0)
     device.wait_saved()
     assert person.names(groceries) == ["milk", "bread", "apples", "tea", "rice"]
+
+
+def test_edits_stop_waiting_when_their_list_is_deleted(device, person):
+    heavy = person.create_list("Heavy")
+    with pytest.raises(Refused, match="account is full"):
+        for number in range(100):
+            person.add(heavy, f"no{number}", note="字" * 10_000)
+    device.open_list(heavy)
+    device.add("tea")
+    device.sync_button().click()
+    dialog = device.page.get_by_role("dialog", name="Sync")
+    advice = dialog.get_by_text("to make room")
+    expect(advice).to_be_visible()
+
+    device.expects(r"status of 403")
+    person.call("DELETE", f"/lists/{heavy}")
+    person.call("DELETE", f"/trash/{heavy}")
+    equals(lambda: device.page.locator("nav").get_by_text("Heavy").count(), 0, "it is off the shelf")
+    dialog.get_by_role("button", name="Sync now").click()
+    expect(advice).to_have_count(0)
+    expect(dialog.locator(".set-aside strong")).to_have_text(["tea"])

@@ -53,7 +53,7 @@ function State({ model, content }: { model: Model; content: ListContent }) {
                     <strong>{t(`trouble.${trouble}`)}</strong><br />{t(`trouble.${trouble}.text`)}<br />{t("trouble.restored")}
                 </Notice>
             )}
-            {content.trashed && !model.account.guestOf && (
+            {content.trashed && trouble !== "forbidden" && !model.account.guestOf && (
                 <Notice icon="trash" action={content.role === "owner" && (
                     <Button icon="restore" label={t("lists.restore")} onClick={() => void run(model.setTrashed(content.id, false))} />
                 )}>{t("list.trashed")}</Notice>
