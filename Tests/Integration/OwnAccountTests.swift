@@ -39,6 +39,11 @@ extension Integration {
                     "account", "delete", "--yes", as: "bob", environment: password)
                 #expect(deleted.status == 0 && deleted.output.contains("forgets"), "\(deleted)")
                 #expect(try await stack.larder("lists", as: "bob").status == 1)
+                // As in a restore, the job is lost before it has begun.
+                try await stack.end("gateway", SIGKILL)
+                _ = try await stack.askRedis("DEL", "bull:membership:delayed")
+                try stack.start("gateway")
+                try await stack.awaitReady("gateway")
                 try await members(of: "Groceries", become: ["ana"], at: stack)
                 for name in ["bob", "robert"] {
                     let late = try await stack.larder(

@@ -203,8 +203,17 @@ package struct GatewayCommand: AsyncParsableCommand {
         let worker = JobWorker(
             queue: try JobQueue(redis: redis, name: Upkeep.queue, events: .none) { BusClock.now },
             options: options.unhurried, logger: context.logger, each: upkeep.work)
+        let sweep = StartingChore(name: "sessions", logger: context.logger) {
+            _ = try await sessions.sweep()
+        }
+        // After a restore, a deleted account must not keep its lists until the next scheduled run.
+        let duties = StartingChore(name: "duties", logger: context.logger) {
+            _ = try await gateway.redoDuties()
+            try await Task.sleep(for: .milliseconds(Duties.delayMilliseconds))
+            _ = try await gateway.redoDuties()
+        }
         return [
-            NamedService("sessions", sessions),
+            NamedService("sessions", sweep), NamedService("duties", duties),
             NamedService(
                 "upkeep", GuardedWorker(worker, schedules: Upkeep.schedules, logger: context.logger)
             ),

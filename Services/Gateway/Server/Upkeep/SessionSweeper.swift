@@ -3,34 +3,12 @@ internal import Bus
 internal import GatewayHTTP
 internal import Logging
 internal import Redis
-internal import ServiceLifecycle
 
-/// Takes into the ring the sessions that only Redis knows: as a service when the gateway starts, and
+/// Takes into the ring the sessions that only Redis knows: when the gateway starts, and
 /// as `Upkeep` later, since gateways of earlier versions may still serve beside this one.
-struct SessionSweeper: Service {
-    private static let retryPause = Duration.seconds(2)
-
+struct SessionSweeper: Sendable {
     let sessions: Sessions
     let logger: Logger
-
-    func run() async throws {
-        await cancelWhenGracefulShutdown {
-            while await !isSwept(), (try? await Task.sleep(for: Self.retryPause)) != nil {}
-        }
-        try await gracefulShutdown()
-    }
-
-    private func isSwept() async -> Bool {
-        // By this machine's own clock, sessions could be stored as expired.
-        guard BusClock.isSet else { return false }
-        do {
-            _ = try await sweep()
-            return true
-        } catch {
-            logger.info("The sweep of sessions is retried", metadata: ["error": "\(error)"])
-            return false
-        }
-    }
 
     /// Returns how many sessions it took.
     func sweep() async throws -> Int {
