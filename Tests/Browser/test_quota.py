@@ -47,7 +47,8 @@ def test_edits_stop_waiting_when_their_list_is_deleted(device, person):
         for number in range(100):
             person.add(heavy, f"no{number}", note="字" * 10_000)
     device.open_list(heavy)
-    device.add("tea")
+    device.add_box().fill("tea")
+    device.add_box().press("Enter")
     device.sync_button().click()
     dialog = device.page.get_by_role("dialog", name="Sync")
     advice = dialog.get_by_text("to make room")

@@ -94,6 +94,12 @@ struct InvitationTests {
             #expect(told.text("invitedBy") == "ada" && told.text("role") == "viewer")
             #expect(told.text("expiresAt") == first.text("expiresAt"))
 
+            for isTrashed in [true, false] {
+                let change = #"{"trashed":\#(isTrashed)}"#
+                _ = try await gateway.send("PATCH", "/v1/lists/\(list)", change, token: ada)
+                #expect(try await read(second.text("token")).status == (isTrashed ? 404 : 200))
+            }
+
             let member = "/v1/lists/\(list)/members/\(first.text("id"))"
             #expect(try await gateway.send("DELETE", member, token: ada).status == 204)
             let strange = first.text("token").replacing(

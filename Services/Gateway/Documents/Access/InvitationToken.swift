@@ -37,7 +37,9 @@ package struct InvitationToken: Hashable, Sendable {
 
     /// The invitation of this token. Throws if there is none, or if it has run out.
     package func invitation(in list: Document, now: UInt64) throws -> InvitationView {
-        guard let invitation = list.list.invitations.first(where: { $0.id == key.id }) else {
+        guard list.trashed == nil,
+            let invitation = list.list.invitations.first(where: { $0.id == key.id })
+        else {
             throw Self.unknown
         }
         guard now < invitation.expiresMilliseconds ?? 0 else {
