@@ -84,7 +84,9 @@ export class SyncReport {
     /** Shows the changes that the server has refused. */
     async showSetAside(): Promise<void> {
         const rows = await this.replica.read((transaction) => transaction.all<AsideRow>("aside"));
-        if (rows.length !== this.status.get().setAside.length) this.say({ setAside: rows });
+        const shown = this.status.get().setAside;
+        const isSame = rows.length === shown.length && rows.every((row, index) => row.waitsForRoom === shown[index].waitsForRoom);
+        if (!isSame) this.say({ setAside: rows });
     }
 
     async forgetSetAside(): Promise<void> {

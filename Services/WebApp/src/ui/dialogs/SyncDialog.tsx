@@ -81,7 +81,7 @@ function useFullQuota(model: Model, isSuspected: boolean): number | null {
         model.ask<{ usedBytes: number; quotaBytes: number | null }>("GET", "/v1/storage")
             .then(({ usedBytes, quotaBytes }) => setQuota(quotaBytes && usedBytes >= quotaBytes ? quotaBytes : null), () => setQuota(null));
     }, [isSuspected]);
-    return quota;
+    return isSuspected ? quota : null;
 }
 
 function SetAside({ model }: { model: Model }) {
