@@ -10,13 +10,13 @@ import Testing
 
 @Suite("A device's sync")
 struct SyncHandlerTests {
-    private let ring = MemoryDocumentStore()
-    private let list = DocumentID(high: 3, low: 3)
-    private let item = EntryKey(.items, EntryID(high: 4, low: 4))
-    private let now: UInt64 = 1_800_000_000_000
+    let ring = MemoryDocumentStore()
+    let list = DocumentID(high: 3, low: 3)
+    let item = EntryKey(.items, EntryID(high: 4, low: 4))
+    let now: UInt64 = 1_800_000_000_000
 
     /// A gateway's sync handler with an empty access cache.
-    private func handler() -> SyncHandler {
+    func handler() -> SyncHandler {
         let now = now
         return SyncHandler(
             ring: ring, access: AccessCache(ring: ring) { now },
@@ -26,7 +26,7 @@ struct SyncHandlerTests {
 
     /// Changes a user's role in the list, as the HTTP API does when somebody accepts an invitation.
     /// Without a role it removes the member.
-    private func seat(_ caller: Caller, as role: Role?) async throws {
+    func seat(_ caller: Caller, as role: Role?) async throws {
         var gateway = Device(caller, as: GatewayReplica().current().replica)
         gateway.documents[list] = ring.document(list)
         let key = EntryKey(.members, caller.user)
@@ -43,9 +43,9 @@ struct SyncHandlerTests {
         #expect(await ring.write(submission).map(\.status) == [.committed])
     }
 
-    private func owner() -> Device { Device(.test(1, "ada"), replica: 11) }
+    func owner() -> Device { Device(.test(1, "ada"), replica: 11) }
 
-    private func founded(_ handler: SyncHandler) async -> Device {
+    func founded(_ handler: SyncHandler) async -> Device {
         var device = owner()
         device.found(list, now: now)
         #expect(await device.sync(list, with: handler).status == .ok)
@@ -304,86 +304,5 @@ struct SyncHandlerTests {
         #expect(again.documents.map(\.delta) == [request.documents[0].delta])
         #expect(again.documents.map(\.context) == [Context(Dot(device.replica, 3))])
         #expect(ring.document(list)?.list.items.isEmpty == true)
-    }
-
-    @Test("Nobody comes into a list by a push, and nobody goes")
-    func membersByPush() async throws {
-        let handler = handler()
-        let device = await founded(handler)
-        let (bob, eve) = (Caller.test(2, "bob"), Caller.test(3, "eve"))
-        try await seat(bob, as: .editor)
-        let before = ring.document(list)
-        for (member, changes) in [
-            (eve, [.set(.role, .int(2)), .set(.memberName, .string("whoever"))]),
-            (bob, [.set(.role, .int(3))]),
-            (bob, nil), (device.caller, nil),
-        ] as [(Caller, [FieldChange]?)] {
-            var owner = Device(device.caller, replica: 12)
-            _ = await owner.sync(list, with: handler)
-            let key = EntryKey(.members, member.user)
-            if let changes {
-                owner.edit(list, key, changes, now: now)
-            } else {
-                owner.remove(list, key)
-            }
-            #expect(await owner.sync(list, with: handler).status == .forbidden)
-        }
-        #expect(ring.document(list) == before)
-    }
-
-    @Test("Whoever pushes as another's replica cannot make that one's next edit vanish")
-    func stolenDot() async throws {
-        let handler = handler()
-        _ = await founded(handler)
-        let (bob, eve, vic) = (Caller.test(2, "bob"), Caller.test(3, "eve"), Caller.test(4, "vic"))
-        for (caller, role) in [(bob, Role.editor), (eve, .editor), (vic, .viewer)] {
-            try await seat(caller, as: role)
-        }
-        var editor = Device(bob, replica: 21)
-        var leaver = Device(vic, as: editor.replica)
-        leaver.remove(list, EntryKey(.members, vic.user))
-        #expect(await leaver.sync(list, with: handler).status == .forbidden)
-        var rival = Device(eve, as: editor.replica)
-        rival.edit(
-            list, EntryKey(.items, EntryID(high: 4, low: 9)), [.set(.name, .string("Beer"))],
-            now: now)
-        #expect(await rival.sync(list, with: handler).status == .staleReplica)
-        editor.edit(list, item, [.set(.name, .string("Milk"))], now: now)
-        #expect(await editor.sync(list, with: handler).status == .ok)
-        #expect(ring.document(list)?.list.items.map(\.name) == ["Milk"])
-    }
-
-    @Test("An edit whose dot names another one already is not acknowledged")
-    func twoLives() async throws {
-        let handler = handler()
-        let device = await founded(handler)
-        var reader = Device(device.caller, replica: 12)
-        _ = await reader.sync(list, with: handler)
-        let names = ["Milk", "Bread", "Tea"]
-        var statuses: [SyncStatus?] = []
-        for (number, name) in names.enumerated() {
-            var life = device
-            let key = EntryKey(.items, EntryID(high: 4, low: UInt64(number)))
-            life.edit(list, key, [.set(.name, .string(name))], now: now)
-            let response = await handler.answer(life.request([list]), of: life.caller)
-            statuses.append(response.documents.first?.status)
-        }
-        #expect(statuses == [.ok, .staleReplica, .staleReplica])
-        #expect(ring.document(list)?.list.items.map(\.name) == ["Milk"])
-    }
-
-    @Test("Once the role is gone, so is the right to edit, as soon as the gateway hears of it")
-    func revoked() async throws {
-        _ = await founded(self.handler())
-        let bob = Caller.test(2, "bob")
-        try await seat(bob, as: .editor)
-        var other = Device(bob, replica: 21)
-        let handler = self.handler()
-        _ = await other.sync(list, with: handler)
-        other.edit(list, item, [.set(.name, .string("Milk"))], now: now)
-        #expect(await other.sync(list, with: handler).status == .ok)
-        try await seat(bob, as: nil)
-        other.edit(list, item, [.set(.name, .string("Beer"))], now: now)
-        #expect(await other.sync(list, with: self.handler()).status == .forbidden)
     }
 }
