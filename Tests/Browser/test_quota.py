@@ -57,7 +57,7 @@ def test_edits_stop_waiting_when_their_list_is_deleted(device, person):
     device.expects(r"status of 403")
     person.call("DELETE", f"/lists/{heavy}")
     person.call("DELETE", f"/trash/{heavy}")
-    equals(lambda: device.page.locator("nav").get_by_text("Heavy").count(), 0, "it is off the shelf")
+    expect(device.page.locator("nav").get_by_text("Heavy")).to_have_count(0)
     dialog.get_by_role("button", name="Sync now").click()
     expect(advice).to_have_count(0)
     expect(dialog.locator(".set-aside strong")).to_have_text(["tea"])

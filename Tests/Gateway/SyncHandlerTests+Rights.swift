@@ -8,33 +8,8 @@ import SyncProtocol
 import Synchronization
 import Testing
 
-/// What a push may not do to members and to others' edits.
+/// Pushes under a dot or a role that is not the sender's.
 extension SyncHandlerTests {
-    @Test("Nobody comes into a list by a push, and nobody goes")
-    func membersByPush() async throws {
-        let handler = handler()
-        let device = await founded(handler)
-        let (bob, eve) = (Caller.test(2, "bob"), Caller.test(3, "eve"))
-        try await seat(bob, as: .editor)
-        let before = ring.document(list)
-        for (member, changes) in [
-            (eve, [.set(.role, .int(2)), .set(.memberName, .string("whoever"))]),
-            (bob, [.set(.role, .int(3))]),
-            (bob, nil), (device.caller, nil),
-        ] as [(Caller, [FieldChange]?)] {
-            var owner = Device(device.caller, replica: 12)
-            _ = await owner.sync(list, with: handler)
-            let key = EntryKey(.members, member.user)
-            if let changes {
-                owner.edit(list, key, changes, now: now)
-            } else {
-                owner.remove(list, key)
-            }
-            #expect(await owner.sync(list, with: handler).status == .forbidden)
-        }
-        #expect(ring.document(list) == before)
-    }
-
     @Test("Whoever pushes as another's replica cannot make that one's next edit vanish")
     func stolenDot() async throws {
         let handler = handler()

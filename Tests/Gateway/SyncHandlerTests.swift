@@ -305,4 +305,29 @@ struct SyncHandlerTests {
         #expect(again.documents.map(\.context) == [Context(Dot(device.replica, 3))])
         #expect(ring.document(list)?.list.items.isEmpty == true)
     }
+
+    @Test("Nobody comes into a list by a push, and nobody goes")
+    func membersByPush() async throws {
+        let handler = handler()
+        let device = await founded(handler)
+        let (bob, eve) = (Caller.test(2, "bob"), Caller.test(3, "eve"))
+        try await seat(bob, as: .editor)
+        let before = ring.document(list)
+        for (member, changes) in [
+            (eve, [.set(.role, .int(2)), .set(.memberName, .string("whoever"))]),
+            (bob, [.set(.role, .int(3))]),
+            (bob, nil), (device.caller, nil),
+        ] as [(Caller, [FieldChange]?)] {
+            var owner = Device(device.caller, replica: 12)
+            _ = await owner.sync(list, with: handler)
+            let key = EntryKey(.members, member.user)
+            if let changes {
+                owner.edit(list, key, changes, now: now)
+            } else {
+                owner.remove(list, key)
+            }
+            #expect(await owner.sync(list, with: handler).status == .forbidden)
+        }
+        #expect(ring.document(list) == before)
+    }
 }
