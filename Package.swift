@@ -185,8 +185,8 @@ let package = Package(
         module("PlainText"),
         .plugin(name: "EmbedLanguages", capability: .buildTool(), path: "Shared/Languages/Plugin"),
         .target(
-            name: "ItemRules", dependencies: ["ListCRDT", "PlainText"], path: "Shared/ItemRules",
-            exclude: pages(in: "Shared/ItemRules"), swiftSettings: settings,
+            name: "ItemRules", dependencies: ["ListCRDT", "PlainText"], path: "Shared/Lists/ItemRules",
+            exclude: pages(in: "Shared/Lists/ItemRules"), swiftSettings: settings,
             plugins: ["EmbedLanguages"]),
         module("ListCommands", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
         module("ListFiles", ["ItemRules", "ListCRDT", "PlainText"]),
@@ -235,16 +235,16 @@ let package = Package(
         .target(
             name: "LarderKit",
             dependencies: ["ItemRules", "ListCRDT", "PlainText", "ReplicaStore", "SyncProtocol"],
-            path: "Shared/LarderKit", exclude: ["README.md", "Example"], swiftSettings: settings),
+            path: "Shared/Devices/LarderKit", exclude: ["README.md", "Example"], swiftSettings: settings),
         // It sees only what other packages see.
         .executableTarget(
             name: "larder-kit-example", dependencies: ["LarderKit"],
-            path: "Shared/LarderKit/Example", packageAccess: false),
+            path: "Shared/Devices/LarderKit/Example", packageAccess: false),
         system("CMimalloc", in: "Launch", apt: "libmimalloc-dev"),
-        .plugin(name: "StampCommit", capability: .buildTool(), path: "Shared/Launch/Plugin"),
+        .plugin(name: "StampCommit", capability: .buildTool(), path: "Shared/Cluster/Launch/Plugin"),
         .target(
             name: "Launch", dependencies: ["CMimalloc", "Observability", argumentParser],
-            path: "Shared/Launch", exclude: ["README.md", "CMimalloc", "Plugin", "stamp-commit"],
+            path: "Shared/Cluster/Launch", exclude: ["README.md", "CMimalloc", "Plugin", "stamp-commit"],
             swiftSettings: settings, plugins: ["StampCommit"]),
     ]
 

@@ -16,19 +16,19 @@ MODULE = "Services/WebApp/Module"
 
 # The name in TypeScript, the Swift file, and the type in it.
 CONSTANTS = [
-    ("fieldNumbers", "Shared/ListCRDT/Field.swift", "Field"),
-    ("collections", "Shared/ListCRDT/EntryKey.swift", "DocumentCollection"),
+    ("fieldNumbers", "Shared/Lists/ListCRDT/Field.swift", "Field"),
+    ("collections", "Shared/Lists/ListCRDT/EntryKey.swift", "DocumentCollection"),
 ]
 ENUMS = [
-    ("documentKinds", "Shared/ListCRDT/EntryKey.swift", "DocumentKind"),
-    ("roles", "Shared/ListCRDT/Role.swift", "Role"),
-    ("statuses", "Shared/SyncProtocol/SyncStatus.swift", "SyncStatus"),
-    ("moveEndings", "Shared/ReplicaCore/MoveEnding.swift", "MoveEnding"),
-    ("occasions", "Shared/ReplicaCore/SyncOccasion.swift", "SyncOccasion"),
-    ("policies", "Shared/ReplicaCore/SyncOccasion.swift", "Policy"),
-    ("listKinds", "Shared/ItemRules/Kinds/ListKind.swift", "ListKind"),
-    ("traits", "Shared/ItemRules/Kinds/ListKind.swift", "Trait"),
-    ("commandErrors", "Shared/ListCommands/Commands/ListCommand.swift", "CommandError"),
+    ("documentKinds", "Shared/Lists/ListCRDT/EntryKey.swift", "DocumentKind"),
+    ("roles", "Shared/Lists/ListCRDT/Role.swift", "Role"),
+    ("statuses", "Shared/Devices/SyncProtocol/SyncStatus.swift", "SyncStatus"),
+    ("moveEndings", "Shared/Devices/ReplicaCore/MoveEnding.swift", "MoveEnding"),
+    ("occasions", "Shared/Devices/ReplicaCore/SyncOccasion.swift", "SyncOccasion"),
+    ("policies", "Shared/Devices/ReplicaCore/SyncOccasion.swift", "Policy"),
+    ("listKinds", "Shared/Lists/ItemRules/Kinds/ListKind.swift", "ListKind"),
+    ("traits", "Shared/Lists/ItemRules/Kinds/ListKind.swift", "Trait"),
+    ("commandErrors", "Shared/Lists/ListCommands/Commands/ListCommand.swift", "CommandError"),
     ("moduleCalls", f"{MODULE}/Exports.swift", "Call"),
     ("storeQueries", f"{MODULE}/PageStore.swift", "Query"),
     ("syncCalls", f"{MODULE}/SyncSession.swift", "Call"),

@@ -11,7 +11,7 @@ struct Finding: CustomStringConvertible, Equatable {
 
 /// A source file with what the rules look at.
 struct SourceFile {
-    /// The path within the project, for example `Shared/Ring/Quorum/ReadQuorum.swift`.
+    /// The path within the project, for example `Shared/Cluster/Ring/Quorum/ReadQuorum.swift`.
     let path: String
     let lines: [String]
 
@@ -20,7 +20,7 @@ struct SourceFile {
         lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     }
 
-    /// The name of the module's folder: `Ring` for `Shared/Ring/…`.
+    /// The name of the module's folder: `Ring` for `Shared/Cluster/Ring/…`.
     var module: String {
         let parts = path.split(separator: "/")
         return parts.count > 2 ? String(parts[1]) : ""
@@ -58,16 +58,16 @@ enum Lint {
     /// Folders and files whose code is pure: it knows no clock, no randomness and no network. Each
     /// may import only the modules listed, besides the standard library.
     static let pure: [(path: String, imports: Set<String>)] = [
-        ("Shared/ListCRDT/", []),
-        ("Shared/SyncProtocol/", ["ListCRDT"]),
-        ("Shared/ReplicaCore/", ["ListCRDT", "SyncProtocol"]),
-        ("Shared/Ring/", ["ListCRDT"]),
-        ("Shared/PlainText/", []),
-        ("Shared/ItemRules/", ["ListCRDT", "PlainText", "Synchronization"]),
-        ("Shared/ListCommands/", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
-        ("Shared/ListFiles/", ["ItemRules", "ListCRDT", "PlainText"]),
+        ("Shared/Lists/ListCRDT/", []),
+        ("Shared/Devices/SyncProtocol/", ["ListCRDT"]),
+        ("Shared/Devices/ReplicaCore/", ["ListCRDT", "SyncProtocol"]),
+        ("Shared/Cluster/Ring/", ["ListCRDT"]),
+        ("Shared/Reading/PlainText/", []),
+        ("Shared/Lists/ItemRules/", ["ListCRDT", "PlainText", "Synchronization"]),
+        ("Shared/Lists/ListCommands/", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
+        ("Shared/Reading/ListFiles/", ["ItemRules", "ListCRDT", "PlainText"]),
         // Foundation for JSON and base64.
-        ("Shared/SocketIO/", ["Foundation"]),
+        ("Shared/Adapters/SocketIO/", ["Foundation"]),
         ("Services/RingRouter/RouterCore", ["HeapModule", "ListCRDT", "Ring"]),
         ("Services/RingRouter/Coordinator", ["Ring"]),
         ("Services/RingRouter/Decision", ["Ring"]),

@@ -28,7 +28,7 @@ struct LintTests {
 
     @Test(
         "The tests by which a page shows that its points are met exist",
-        arguments: [("Shared/Manual/reference/security.md", 50), ("Shared/JobQueue/README.md", 20)])
+        arguments: [("Shared/Manual/reference/security.md", 50), ("Shared/Cluster/JobQueue/README.md", 20)])
     func shownPoints(path: String, least: Int) throws {
         let page = try String(contentsOf: Self.root.appending(path: path), encoding: .utf8)
         let tests = try Self.files(in: "Tests") { $0.hasSuffix(".swift") || $0.hasSuffix(".py") }
@@ -49,38 +49,38 @@ struct LintTests {
         "Each rule can be broken",
         arguments: [
             (
-                "Shared/Ring/Quorum/A.swift", "import Foundation\n",
-                "Shared/Ring/ must not import Foundation"
+                "Shared/Cluster/Ring/Quorum/A.swift", "import Foundation\n",
+                "Shared/Cluster/Ring/ must not import Foundation"
             ),
             (
-                "Shared/ListCRDT/A.swift", "package import Ring\n",
-                "Shared/ListCRDT/ must not import Ring"
+                "Shared/Lists/ListCRDT/A.swift", "package import Ring\n",
+                "Shared/Lists/ListCRDT/ must not import Ring"
             ),
-            ("Shared/Bus/A.swift", "import Gateway\n", "only its own program may import Gateway"),
+            ("Shared/Cluster/Bus/A.swift", "import Gateway\n", "only its own program may import Gateway"),
             (
                 "Services/Bridge/A.swift", "import GatewaySync\n",
                 "only its own program may import GatewaySync"
             ),
-            ("Shared/Bus/A.swift", "internal import CHiredis\n", "only Redis may import CHiredis"),
-            ("Shared/Bus/A.swift", "let a = try! b()\n", "no try!"),
-            ("Shared/Bus/A.swift", "    fatalError(\"x\")\n", "no fatalError("),
-            ("Shared/Bus/A.swift", "let a = b as! C\n", "no as!"),
-            ("Shared/Bus/A.swift", "Task.detached { }\n", "no Task.detached"),
+            ("Shared/Cluster/Bus/A.swift", "internal import CHiredis\n", "only Redis may import CHiredis"),
+            ("Shared/Cluster/Bus/A.swift", "let a = try! b()\n", "no try!"),
+            ("Shared/Cluster/Bus/A.swift", "    fatalError(\"x\")\n", "no fatalError("),
+            ("Shared/Cluster/Bus/A.swift", "let a = b as! C\n", "no as!"),
+            ("Shared/Cluster/Bus/A.swift", "Task.detached { }\n", "no Task.detached"),
             (
-                "Shared/Bus/A.swift", "// by a lock\nfinal class A: @unchecked Sendable {}\n",
+                "Shared/Cluster/Bus/A.swift", "// by a lock\nfinal class A: @unchecked Sendable {}\n",
                 "name the guard on the line"
             ),
             (
-                "Shared/Bus/A.swift", "import Metrics\nlet a = Counter(label: \"larder_jobs\")\n",
+                "Shared/Cluster/Bus/A.swift", "import Metrics\nlet a = Counter(label: \"larder_jobs\")\n",
                 "larder_jobs is no name for a Counter"
             ),
             (
-                "Shared/Bus/A.swift", "import Metrics\nlet a = Gauge(label: \"larder.jobs\")\n",
+                "Shared/Cluster/Bus/A.swift", "import Metrics\nlet a = Gauge(label: \"larder.jobs\")\n",
                 "larder.jobs is no name for a Gauge"
             ),
-            ("Shared/Bus/A.swift", String(repeating: "\n", count: 400), "401 lines; at most 350"),
+            ("Shared/Cluster/Bus/A.swift", String(repeating: "\n", count: 400), "401 lines; at most 350"),
             (
-                "Shared/Bus/A.swift",
+                "Shared/Cluster/Bus/A.swift",
                 "func a() {\n" + String(repeating: "    b()\n", count: 70) + "}\n",
                 "a function of 71 lines; at most 60"
             ),
@@ -93,7 +93,7 @@ struct LintTests {
     func comments() {
         let text =
             "// never try! this\nlet a = \"fatalError(\"\nclass A: @unchecked Sendable {}  // guard: a lock\n"
-        #expect(Lint.findings(in: SourceFile(path: "Shared/Bus/A.swift", text: text)).isEmpty)
+        #expect(Lint.findings(in: SourceFile(path: "Shared/Cluster/Bus/A.swift", text: text)).isEmpty)
     }
 
     // MARK: - The sources

@@ -21,7 +21,7 @@ struct FieldPolicyTests {
 
     private static func declared() throws -> [(name: Substring, field: Field)] {
         let source = try String(
-            contentsOf: Checkout.file("Shared/ListCRDT/Field.swift"), encoding: .utf8)
+            contentsOf: Checkout.file("Shared/Lists/ListCRDT/Field.swift"), encoding: .utf8)
         return try source.matches(of: /static let (\w+) = Field\(rawValue: (\d+)\)/).map {
             ($0.1, Field(rawValue: try #require(UInt16($0.2))))
         }

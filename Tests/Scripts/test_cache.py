@@ -41,7 +41,7 @@ class Checkout:
         self.variables = {"XDG_CACHE_HOME": str(root.parent / "cache")}
         shutil.copytree(TODAY.root / "scripts", root / "scripts")
         (root / "Tests").mkdir()
-        stamp = "Shared/Launch/stamp-commit"
+        stamp = "Shared/Cluster/Launch/stamp-commit"
         for path, text in {stamp: (TODAY.root / stamp).read_text(), **files}.items():
             self.write(path, text)
 

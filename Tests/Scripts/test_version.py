@@ -7,7 +7,7 @@ import pytest
 from programs import TODAY, output, run
 
 SERVICES = ["gateway", "ring-router", "storage-replica", "sync-batcher", "bridge"]
-STAMP = "Shared/Launch/stamp-commit"
+STAMP = "Shared/Cluster/Launch/stamp-commit"
 
 
 @pytest.mark.parametrize("command", [*SERVICES, "larder", "larderd", "larderd gateway"])

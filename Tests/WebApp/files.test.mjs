@@ -84,7 +84,7 @@ test("a workbook whose packed bytes are damaged makes nothing", async () => {
 });
 
 test("every problem and notice of the module has words", () => {
-    const codes = [...String(file("Shared/ListFiles/Remark.swift")).matchAll(/^\s*case (\w+)(?: = "(\w+)")?$/gm)].map(([, name, raw]) => raw ?? name);
+    const codes = [...String(file("Shared/Reading/ListFiles/Remark.swift")).matchAll(/^\s*case (\w+)(?: = "(\w+)")?$/gm)].map(([, name, raw]) => raw ?? name);
     const said = Object.keys(words).flatMap((key) => /^import\.(?:problem|notice)\.(\w+)$/.exec(key)?.[1] ?? []);
     assert.deepEqual(said.sort(), codes.sort());
 });

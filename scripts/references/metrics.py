@@ -27,7 +27,7 @@ SERVICES = {
     "SyncBatcher": "sync-batcher",
     "Bridge": "bridge",
 }
-ALIASES = "Shared/Observability/LegacyMetrics.swift"
+ALIASES = "Shared/Cluster/Observability/LegacyMetrics.swift"
 
 INTRODUCTION = """
 Each service serves its metrics at `/metrics` on `LARDER_HEALTH_LISTEN`, in Prometheus' text format.

@@ -127,7 +127,7 @@ struct ShardsNewMigrationCommand: ParsableCommand {
     }
 
     func run() throws {
-        let folder = URL(filePath: project).appending(path: "Shared/ShardStore/Migrations")
+        let folder = URL(filePath: project).appending(path: "Shared/Cluster/ShardStore/Migrations")
         let list = folder.appending(path: "All.swift")
         guard var text = try? String(contentsOf: list, encoding: .utf8),
             let end = text.range(of: "\n    ]\n")

@@ -1,5 +1,5 @@
 // Reads and writes the bytes that go into the WebAssembly module and come out of it. The format is
-// that of ByteWriter and ByteReader in Shared/ListCRDT.
+// that of ByteWriter and ByteReader in Shared/Lists/ListCRDT.
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

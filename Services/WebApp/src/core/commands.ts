@@ -1,4 +1,4 @@
-// The list commands (Shared/ListCommands). Module/Commands.swift describes the bytes.
+// The list commands (Shared/Lists/ListCommands). Module/Commands.swift describes the bytes.
 import { type Reader, Writer } from "./bytes";
 import { today } from "./dates";
 import { readDot, readOperation, readViews, type DocumentPart, type Dot, type Key, type Operation } from "./forms";

@@ -1,4 +1,4 @@
-// Text as search, filters and suggestions compare it (`Folding` in Shared/ItemRules). The rules fold
+// Text as search, filters and suggestions compare it (`Folding` in Shared/Lists/ItemRules). The rules fold
 // each character by itself, so they are asked once for each.
 import { call } from "./rules";
 

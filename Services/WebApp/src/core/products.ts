@@ -1,4 +1,4 @@
-// The rules for what a list remembers of the things that were bought (`Products` in Shared/ItemRules).
+// The rules for what a list remembers of the things that were bought (`Products` in Shared/Lists/ItemRules).
 import { call, type Draft } from "./rules";
 
 /** An entry's id, and its values by the numbers of their fields. */

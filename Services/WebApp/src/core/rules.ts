@@ -1,4 +1,4 @@
-// The rules for items (Shared/ItemRules), which the command line and the gateway follow too: how a
+// The rules for items (Shared/Lists/ItemRules), which the command line and the gateway follow too: how a
 // line is read, and which wishes make a row. commands.ts has what changes them.
 import type { Kind, ListSettings } from "./kinds";
 import { wasm } from "./listModule";

@@ -1,11 +1,11 @@
-// Calls `SyncMachine` of Shared/ReplicaCore. The other side is in Module/SyncSession.swift, and
+// Calls `SyncMachine` of Shared/Devices/ReplicaCore. The other side is in Module/SyncSession.swift, and
 // Module/SyncPacking.swift describes the bytes.
 import { Reader, Writer } from "./bytes";
 import { readOperation, readViews, writeEntries, writeIds, writeOperation, type DocumentPart, type EntryState, type Kind, type Operation } from "./forms";
 import { syncCalls as calls } from "./generated";
 import { calls as moduleCalls, wasm } from "./listModule";
 
-/** As in Shared/ReplicaCore. Empty contexts have no bytes. */
+/** As in Shared/Devices/ReplicaCore. Empty contexts have no bytes. */
 export interface Standing {
     id: string;
     kind: Kind;

@@ -1,4 +1,4 @@
-// Reads and writes files with the code of the command line (Shared/ListFiles), as WebAssembly.
+// Reads and writes files with the code of the command line (Shared/Reading/ListFiles), as WebAssembly.
 import type { WasmModule } from "../core/wasmModule";
 import type { Kind, ListSettings } from "../core/kinds";
 import type { Product } from "../core/products";
@@ -47,7 +47,7 @@ export interface Options {
     encoding?: "utf-8" | "windows-1252" | "windows-1250" | "windows-1256" | "macintosh";
 }
 
-/** What a remark is about: the first such place, and how many there are. See Shared/ListFiles/Remark.swift. */
+/** What a remark is about: the first such place, and how many there are. See Shared/Reading/ListFiles/Remark.swift. */
 export interface Remark<Code> {
     code: Code;
     row?: number;

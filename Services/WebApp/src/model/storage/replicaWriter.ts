@@ -1,4 +1,4 @@
-// Stores entries and the outbox within one transaction. `ReplicaWriter` in Shared/ReplicaStore does the
+// Stores entries and the outbox within one transaction. `ReplicaWriter` in Shared/Devices/ReplicaStore does the
 // same for the command line.
 import { equalBytes } from "../../core/bytes";
 import type { ItemAddress, Outcome } from "../../core/commands";
