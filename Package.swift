@@ -1,96 +1,15 @@
 // swift-tools-version: 6.1
-// Reads as the architecture: what is pure, the adapters, what stands on them, the programs, the
-// tests, in that order. A target may depend only on targets above it.
+// Reads as the architecture: shared modules, programs, tests. A module may use only those above it.
 import Foundation
 import PackageDescription
 
-let settings: [SwiftSetting] = [
-    .swiftLanguageMode(.v6),
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-]
+let environment = Context.environment
 
-/// The compiler takes half the time for what it does not optimise.
-let unoptimised = settings + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
-
-/// The Swift runtime and Foundation within the program: a tenth less time for the same work,
-/// because calls into them need no detour by the dynamic linker. SwiftPM's option for it,
-/// `--static-swift-stdlib`, would make tests impossible to build. And mimalloc in the place of the
-/// C library's malloc: half a tenth less.
-let selfContained: [LinkerSetting] =
-    [.unsafeFlags(["-static-stdlib"]), .linkedLibrary("mimalloc")]
-    + ["CoreFoundation", "_FoundationICU", "_FoundationCShims", "_FoundationCollections"].map {
-        .linkedLibrary($0)
-    }
-
-/// The documentation that lies beside a target's code.
-func pages(in folder: String) -> [String] {
-    let files = FileManager.default.subpaths(atPath: "\(Context.packageDirectory)/\(folder)") ?? []
-    return files.filter { $0.hasSuffix(".md") }.sorted()
-}
-
-/// A module under `Shared/`.
-func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(
-        name: name, dependencies: dependencies, path: "Shared/\(name)",
-        exclude: pages(in: "Shared/\(name)"), swiftSettings: settings)
-}
-
-/// A C library of the system, named by the module map beside the adapter that alone may import it.
-func system(_ name: String, in adapter: String, apt: String) -> Target {
-    .systemLibrary(name: name, path: "Shared/\(adapter)/\(name)", providers: [.apt([apt])])
-}
-
-/// An adapter: a module under `Shared/` whose folder also holds the module map of its C library.
-func adapter(_ name: String, over library: String, _ dependencies: [Target.Dependency]) -> Target {
-    .target(
-        name: name, dependencies: dependencies + [.byName(name: library)],
-        path: "Shared/\(name)", exclude: pages(in: "Shared/\(name)") + [library],
-        swiftSettings: settings)
-}
-
-/// What a program does: a library under `Services/`, for tests too.
-func part(_ name: String, _ dependencies: [Target.Dependency], excluding excluded: [String] = [])
-    -> Target
-{
-    .target(
-        name: name, dependencies: dependencies + [argumentParser], path: "Services/\(name)",
-        exclude: pages(in: "Services/\(name)") + ["Main"] + excluded, swiftSettings: settings)
-}
-
-/// A module of the gateway, in a folder of its own.
-func gateway(
-    _ name: String, in folder: String, _ dependencies: [Target.Dependency],
-    excluding excluded: [String] = []
-) -> Target {
-    let path = "Services/Gateway/\(folder)"
-    return .target(
-        name: name, dependencies: dependencies, path: path, exclude: pages(in: path) + excluded,
-        swiftSettings: settings)
-}
-
-/// The executable of a program: hardly more than the call of its parts.
-func program(_ name: String, in folder: String, _ parts: [Target.Dependency]) -> Target {
-    .executableTarget(
-        name: name, dependencies: parts + ["Launch", argumentParser], path: "Services/\(folder)",
-        exclude: pages(in: "Services/\(folder)"), swiftSettings: settings,
-        linkerSettings: selfContained)
-}
-
-/// The tests of one module, under `Tests/`. Only those that compute much are optimised.
-func tests(
-    _ name: String, _ dependencies: [Target.Dependency], in folder: String? = nil,
-    excluding excluded: [String] = [], optimised: Bool = false
-) -> Target {
-    .testTarget(
-        name: "\(name)Tests", dependencies: dependencies, path: "Tests/\(folder ?? name)",
-        exclude: excluded, swiftSettings: optimised ? settings : unoptimised)
-}
+// MARK: - Other packages
 
 /// Apps that use LarderKit may take any compatible version. Our scripts build with the lowest, so that a
 /// commit's programs are the same whenever they are built.
-let isPinned = Context.environment["LARDER_BUILD_PINNED"] == "yes"
+let isPinned = environment["LARDER_BUILD_PINNED"] == "yes"
 
 func dependency(
     _ repository: String, from version: Version, traits: Set<Package.Dependency.Trait> = [.defaults]
@@ -100,6 +19,24 @@ func dependency(
         ? .package(url: url, exact: version, traits: traits)
         : .package(url: url, from: version, traits: traits)
 }
+
+let directDependencies: [Package.Dependency] = [
+    dependency("apple/swift-argument-parser", from: "1.8.2"),
+    dependency("apple/swift-collections", from: "1.6.0"),
+    dependency("apple/swift-crypto", from: "4.5.2"),
+    dependency("apple/swift-log", from: "1.16.2"),
+    dependency("apple/swift-metrics", from: "2.13.0"),
+    dependency("apple/swift-nio", from: "2.101.2"),
+    dependency("apple/swift-nio-ssl", from: "2.37.6"),
+    dependency("groue/GRDB.swift", from: "7.10.0"),
+    // SwiftPM passes several traits in a random order, so every other build would compile it again.
+    dependency(
+        "hummingbird-project/hummingbird", from: "2.28.1",
+        traits: ["FullFoundation"]),
+    dependency("swift-server/async-http-client", from: "1.37.0"),
+    dependency("swift-server/swift-service-lifecycle", from: "2.13.0"),
+    dependency("vapor/jwt-kit", from: "5.7.1"),
+]
 
 /// What our dependencies depend on. These are listed only to pin them, so they turn on no traits.
 let indirectDependencies: [Package.Dependency] = [
@@ -120,461 +57,371 @@ let indirectDependencies: [Package.Dependency] = [
     dependency("apple/swift-system", from: "1.8.1"),
 ]
 
-let argumentParser = Target.Dependency.product(
-    name: "ArgumentParser", package: "swift-argument-parser")
-let asyncHTTPClient = Target.Dependency.product(
-    name: "AsyncHTTPClient", package: "async-http-client")
-let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
-let cryptoExtras = Target.Dependency.product(name: "CryptoExtras", package: "swift-crypto")
-let grdb = Target.Dependency.product(name: "GRDB", package: "GRDB.swift")
-let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
-let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
-let jwtKit = Target.Dependency.product(name: "JWTKit", package: "jwt-kit")
-let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
-let metrics = Target.Dependency.product(name: "Metrics", package: "swift-metrics")
-let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
-let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
-let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
-let nioWebSocket = Target.Dependency.product(name: "NIOWebSocket", package: "swift-nio")
-let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
-let serviceLifecycle = Target.Dependency.product(
-    name: "ServiceLifecycle", package: "swift-service-lifecycle")
-
-/// Each service is an executable of its own, and a subcommand of `larderd`.
-let services: [(program: String, part: String)] = [
-    ("gateway", "Gateway"), ("ring-router", "RingRouter"), ("storage-replica", "StorageReplica"),
-    ("sync-batcher", "SyncBatcher"), ("bridge", "Bridge"),
+/// The package of each product that our modules import.
+let packageOfProduct: [String: String] = [
+    "ArgumentParser": "swift-argument-parser",
+    "AsyncHTTPClient": "async-http-client",
+    "Crypto": "swift-crypto",
+    "CryptoExtras": "swift-crypto",
+    "GRDB": "GRDB.swift",
+    "HeapModule": "swift-collections",
+    "Hummingbird": "hummingbird",
+    "JWTKit": "jwt-kit",
+    "Logging": "swift-log",
+    "Metrics": "swift-metrics",
+    "NIOCore": "swift-nio",
+    "NIOHTTP1": "swift-nio",
+    "NIOPosix": "swift-nio",
+    "NIOSSL": "swift-nio-ssl",
+    "NIOWebSocket": "swift-nio",
+    "ServiceLifecycle": "swift-service-lifecycle",
 ]
-let serviceParts: [Target.Dependency] = services.map { .target(name: $0.part) }
-let servicePrograms: [Target] = services.map {
-    program("\($0.part)Main", in: "\($0.part)/Main", [.target(name: $0.part)])
+
+// MARK: - How a module is built
+
+let optimised: [SwiftSetting] = [
+    .swiftLanguageMode(.v6),
+    .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("InternalImportsByDefault"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+]
+
+/// The compiler takes half the time for what it does not optimise.
+let unoptimised = optimised + [.unsafeFlags(["-Onone", "-no-emit-module-separately-wmo"])]
+
+/// The Swift runtime and Foundation within the program: a tenth less time for the same work,
+/// because calls into them need no detour by the dynamic linker. SwiftPM's option for it,
+/// `--static-swift-stdlib`, would make tests impossible to build. And mimalloc in the place of the
+/// C library's malloc: half a tenth less.
+let selfContained: [LinkerSetting] =
+    [.unsafeFlags(["-static-stdlib"]), .linkedLibrary("mimalloc")]
+    + ["CoreFoundation", "_FoundationICU", "_FoundationCShims", "_FoundationCollections"].map {
+        .linkedLibrary($0)
+    }
+
+enum Kind {
+    case library
+    /// A library of the system, named by a module map, with its Debian package.
+    case system(apt: String)
+    case plugin
+    case executable([LinkerSetting] = [])
+    /// An executable that sees only what other packages see.
+    case outsideProgram
+    /// Tests that need servers, or optimised code. Only our scripts run them.
+    case tests
+    /// Tests that only compute. A plain `swift test` runs all suites at once in one unoptimised
+    /// process, and installs no servers, so it gets only these.
+    case quickTests
 }
 
-let package = Package(
-    name: "larder",
-    platforms: [.macOS(.v15), .iOS(.v18)],
-    products: [
-        .executable(name: "larderd", targets: ["LarderdMain"]),
-        .executable(name: "larder", targets: ["LarderMain"]),
-        .library(name: "LarderKit", targets: ["LarderKit"]),
-    ] + services.map { .executable(name: $0.program, targets: ["\($0.part)Main"]) },
-    dependencies: [
-        dependency("apple/swift-argument-parser", from: "1.8.2"),
-        dependency("apple/swift-collections", from: "1.6.0"),
-        dependency("apple/swift-crypto", from: "4.5.2"),
-        dependency("apple/swift-log", from: "1.16.2"),
-        dependency("apple/swift-metrics", from: "2.13.0"),
-        dependency("apple/swift-nio", from: "2.101.2"),
-        dependency("apple/swift-nio-ssl", from: "2.37.6"),
-        dependency("groue/GRDB.swift", from: "7.10.0"),
-        // SwiftPM passes several traits in a random order, so every other build would compile it again.
-        dependency(
-            "hummingbird-project/hummingbird", from: "2.28.1",
-            traits: ["FullFoundation"]),
-        dependency("swift-server/async-http-client", from: "1.37.0"),
-        dependency("swift-server/swift-service-lifecycle", from: "2.13.0"),
-        dependency("vapor/jwt-kit", from: "5.7.1"),
-    ],
-    targets: [
-        // Pure
-        module("ListCRDT"),
-        module("SyncProtocol", ["ListCRDT"]),
-        module("ReplicaCore", ["ListCRDT", "SyncProtocol"]),
-        module("Ring", ["ListCRDT"]),
-        module("SocketIO"),
-        module("PlainText"),
-        .plugin(name: "EmbedLanguages", capability: .buildTool(), path: "Shared/Languages/Plugin"),
-        .target(
-            name: "ItemRules", dependencies: ["ListCRDT", "PlainText"], path: "Shared/Lists/ItemRules",
-            exclude: pages(in: "Shared/Lists/ItemRules"), swiftSettings: settings,
-            plugins: ["EmbedLanguages"]),
-        module("ListCommands", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
-        module("ListFiles", ["ItemRules", "ListCRDT", "PlainText"]),
-
-        // Adapters
-        module("TimeZones", ["ListCRDT"]),
-        system("CHiredis", in: "Redis", apt: "libhiredis-dev"),
-        system("CLibPQ", in: "Postgres", apt: "libpq-dev"),
-        system("CLibZMQ", in: "ZeroMQ", apt: "libzmq3-dev"),
-        adapter(
-            "Redis", over: "CHiredis",
-            ["Observability", logging, nioCore, nioPosix, nioSSL, serviceLifecycle]),
-        adapter("Postgres", over: "CLibPQ", [logging, serviceLifecycle]),
-        adapter("ZeroMQ", over: "CLibZMQ", [logging, serviceLifecycle]),
-
-        // On the adapters
-        module(
-            "Observability",
-            [
-                argumentParser, hummingbird, logging, metrics, nioCore, nioPosix,
-                serviceLifecycle,
-            ]),
-        module(
-            "Bus",
-            ["ListCRDT", "Observability", "Redis", "Ring", logging, metrics, serviceLifecycle]),
-        module(
-            "JobQueue",
-            ["Observability", "Redis", "TimeZones", logging, metrics, serviceLifecycle]),
-        module("SocketServer", ["SocketIO", nioCore, nioHTTP1, nioPosix, nioWebSocket]),
-        module(
-            "Accounts", ["ItemRules", "ListCRDT", "Redis", "Ring", crypto, cryptoExtras, jwtKit]),
-        module(
-            "WebPush",
-            [
-                "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis", argumentParser,
-                crypto,
-            ]),
-        module("ShardStore", ["ListCRDT", "Postgres", "Ring"]),
-        module(
-            "ReplicaStore",
-            [
-                "ItemRules", "ListCRDT", "ListCommands", "PlainText", "ReplicaCore", "SyncProtocol",
-                "TimeZones", asyncHTTPClient,
-                crypto, grdb, nioCore, nioHTTP1, nioPosix, nioSSL, nioWebSocket,
-            ]),
-        .target(
-            name: "LarderKit",
-            dependencies: ["ItemRules", "ListCRDT", "PlainText", "ReplicaStore", "SyncProtocol"],
-            path: "Shared/Devices/LarderKit", exclude: ["README.md", "Example"], swiftSettings: settings),
-        // It sees only what other packages see.
-        .executableTarget(
-            name: "larder-kit-example", dependencies: ["LarderKit"],
-            path: "Shared/Devices/LarderKit/Example", packageAccess: false),
-        system("CMimalloc", in: "Launch", apt: "libmimalloc-dev"),
-        .plugin(name: "StampCommit", capability: .buildTool(), path: "Shared/Cluster/Launch/Plugin"),
-        .target(
-            name: "Launch", dependencies: ["CMimalloc", "Observability", argumentParser],
-            path: "Shared/Cluster/Launch", exclude: ["README.md", "CMimalloc", "Plugin", "stamp-commit"],
-            swiftSettings: settings, plugins: ["StampCommit"]),
-    ]
-
-        // Programs
-        + servicePrograms + [
-            gateway(
-                "GatewayHTTP", in: "HTTP",
-                [
-                    "Accounts", "JobQueue", "ListCRDT", "Observability", "Redis", "SyncProtocol",
-                    "WebPush", crypto, hummingbird, nioCore, nioHTTP1,
-                ], excluding: ["openapi.json"]),
-            gateway(
-                "GatewayDocuments", in: "Documents",
-                ["Bus", "GatewayHTTP", "ItemRules", "PlainText", "Ring", logging, metrics]),
-            gateway("GatewaySync", in: "Sync", ["GatewayDocuments"]),
-            gateway("GatewayLists", in: "Lists", ["GatewayDocuments", "ListCommands"]),
-            gateway(
-                "GatewayAccounts", in: "Accounts",
-                ["GatewayDocuments", argumentParser, asyncHTTPClient]),
-            .systemLibrary(
-                name: "CExpat", path: "Services/Gateway/CExpat",
-                providers: [.apt(["libexpat1-dev"])]),
-            gateway(
-                "CalDAVTasks", in: "CalDAVTasks",
-                ["ListCommands", "ListFiles", "TimeZones", crypto]),
-            gateway(
-                "GatewayCalDAV", in: "CalDAV", ["CExpat", "CalDAVTasks", "GatewayLists"]),
-            .target(name: "COpenAPI", path: "Services/Gateway/COpenAPI"),
-            gateway(
-                "Gateway", in: "Server",
-                [
-                    "COpenAPI", "GatewayAccounts", "GatewayCalDAV", "GatewayLists", "GatewaySync",
-                    nioPosix,
-                ]),
-            part(
-                "RingRouter",
-                [
-                    "Bus", "ListCRDT", "Observability", "Redis", "Ring", heap, logging,
-                    metrics, serviceLifecycle,
-                ]),
-            part(
-                "StorageReplica",
-                [
-                    "Bus", "ListCRDT", "Observability", "Postgres", "Redis", "Ring", "ShardStore",
-                    logging, metrics, serviceLifecycle,
-                ]),
-            part(
-                "SyncBatcher",
-                [
-                    "Accounts", "Bus", "ItemRules", "JobQueue", "ListCRDT", "Observability",
-                    "Redis", "Ring",
-                    "WebPush", "ZeroMQ", asyncHTTPClient, logging, metrics, nioCore, nioHTTP1,
-                    nioPosix,
-                    serviceLifecycle,
-                ]),
-            part(
-                "Bridge",
-                [
-                    "Accounts", "Bus", "ItemRules", "ListCRDT", "Observability", "Redis", "Ring",
-                    "SocketIO",
-                    "SocketServer", "ZeroMQ", logging, metrics, nioCore, nioWebSocket,
-                    serviceLifecycle,
-                ], excluding: ["Examples", "asyncapi.json"]),
-            program("LarderdMain", in: "Larderd", serviceParts + ["Observability"]),
-            .systemLibrary(
-                name: "CZlib", path: "Services/Larder/Files/CZlib",
-                providers: [.apt(["zlib1g-dev"])]),
-            part(
-                "Larder",
-                [
-                    "Accounts", "Bus", "CZlib", "ItemRules", "JobQueue", "LarderKit", "ListCRDT",
-                    "ListFiles",
-                    "Observability", "PlainText", "Postgres", "Redis", "WebPush",
-                    "ReplicaCore", "ReplicaStore", "Ring", "ShardStore", "SyncProtocol", crypto,
-                    hummingbird, logging, nioCore, serviceLifecycle,
-                ], excluding: ["Files/CZlib"]),
-            program("LarderMain", in: "Larder/Main", ["Larder"]),
-
-            // Tests
-            .target(
-                name: "TestSupport", path: "Tests/Support", exclude: ["Checks"],
-                swiftSettings: settings),
-            .target(
-                name: "TestStack", dependencies: ["ListCRDT", "SyncProtocol", "TestSupport"],
-                path: "Tests/Stack", exclude: ["alarming-lines.txt"], swiftSettings: settings),
-            tests(
-                "ListCRDT", ["ListCRDT", "TestSupport"], excluding: ["Vectors", "recurrences.py"],
-                optimised: true),
-            tests("SyncProtocol", ["ListCRDT", "SyncProtocol", "TestSupport"]),
-            tests("Ring", ["ListCRDT", "Ring", "TestSupport"], optimised: true),
-            tests(
-                "ItemRules", ["ItemRules", "ListFiles", "MemoryStorage", "TestSupport"],
-                excluding: ["dates.json", "typed.json"]),
-            tests(
-                "ListFiles",
-                ["ItemRules", "Larder", "ListCRDT", "ListFiles", "PlainText", "TestSupport"]),
-            .target(
-                name: "MemoryStorage", dependencies: ["ListCommands"], path: "Tests/MemoryStore",
-                swiftSettings: settings),
-            tests(
-                "ListCommands", ["MemoryStorage", "ReplicaStore", "TestSupport", crypto, grdb],
-                excluding: ["README.md", "transcripts"]),
-            .target(name: "RowLaws", path: "Tests/Rows/Laws", swiftSettings: settings),
-            .target(
-                name: "RowChecker",
-                dependencies: ["CalDAVTasks", "GatewayLists", "MemoryStorage", "RowLaws"],
-                path: "Tests/Rows/Checker", swiftSettings: settings),
-            tests("Rows", ["RowChecker", "RowLaws", "TestSupport"], in: "Rows/Checks"),
-            tests(
-                "TimeZones", ["TestSupport", "TimeZones"], excluding: ["cases.py"], optimised: true),
-            tests("SocketIO", ["SocketIO"]),
-            tests(
-                "SocketServer",
-                ["SocketIO", "SocketServer", "TestSupport", nioCore, nioPosix, nioWebSocket],
-                excluding: ["Clients"]),
-            tests("Redis", ["Redis", "TestSupport", logging, serviceLifecycle]),
-            tests("Postgres", ["Postgres", "TestSupport", logging, serviceLifecycle]),
-            tests("ZeroMQ", ["TestSupport", "ZeroMQ", logging, serviceLifecycle]),
-            tests(
-                "Observability",
-                [
-                    "Observability", "TestSupport", argumentParser, hummingbird, logging, metrics,
-                    serviceLifecycle,
-                ]),
-            tests(
-                "Bus",
-                [
-                    "Bus", "ListCRDT", "Observability", "Redis", "Ring", "TestSupport", logging,
-                    serviceLifecycle,
-                ]),
-            tests(
-                "JobQueue",
-                ["JobQueue", "Redis", "TestStack", "TestSupport", logging, serviceLifecycle],
-                excluding: ["Interoperability"]
-            ),
-            tests(
-                "Accounts",
-                ["Accounts", "ListCRDT", "Redis", "TestSupport", crypto, jwtKit, logging]),
-            tests("WebPush", ["Accounts", "WebPush", argumentParser, crypto]),
-            tests(
-                "ShardStore",
-                [
-                    "ListCRDT", "Postgres", "Ring", "ShardStore", "Simulation", "TestSupport",
-                    logging,
-                ]),
-            tests("RingRouter", ["Bus", "ListCRDT", "Redis", "Ring", "RingRouter"]),
-            tests(
-                "StorageReplica",
-                [
-                    "Bus", "ListCRDT", "Observability", "Postgres", "Redis", "Ring", "ShardStore",
-                    "StorageReplica",
-                    "TestSupport", logging,
-                ]),
-            tests(
-                "SyncBatcher",
-                [
-                    "Bus", "JobQueue", "ListCRDT", "Redis", "Ring", "SyncBatcher", "TestSupport",
-                    "WebPush", "ZeroMQ", logging,
-                    serviceLifecycle,
-                ]),
-            tests(
-                "Bridge",
-                [
-                    "Accounts", "Bridge", "Bus", "ListCRDT", "Observability", "Redis", "Ring",
-                    "SocketIO", "SyncBatcher", "TestSupport", "ZeroMQ", argumentParser, logging,
-                    nioCore, nioWebSocket,
-                ]),
-            tests(
-                "Gateway",
-                [
-                    "Accounts", "Bus", "Gateway", "ItemRules", "JobQueue", "ListCRDT",
-                    "Observability", "PlainText", "Redis",
-                    "ReplicaStore", "Ring", "SyncProtocol", "TestSupport", crypto, hummingbird,
-                    jwtKit, logging, serviceLifecycle,
-                ], excluding: ["round-trips.txt"]),
-            tests("ReplicaCore", ["ListCRDT", "ReplicaCore", "SyncProtocol", "TestSupport"]),
-            tests(
-                "ReplicaStore",
-                [
-                    "ItemRules", "Larder", "ListCRDT", "ListFiles", "MemoryStorage", "PlainText",
-                    "ReplicaCore",
-                    "ReplicaStore", "SyncProtocol", "TestSupport", grdb,
-                ]),
-            .target(
-                name: "Abuse",
-                dependencies: [
-                    "Accounts", "ListCRDT", "SyncProtocol", "TestStack", "TestSupport", crypto,
-                ],
-                path: "Tests/Abuse", exclude: ["README.md"], swiftSettings: settings),
-            .target(
-                name: "Chaos",
-                dependencies: [
-                    "Bus", "ListCRDT", "MemoryStorage", "Postgres", "ReplicaCore", "ReplicaStore",
-                    "Ring",
-                    "ShardStore",
-                    "SyncProtocol", "TestStack",
-                    "TestSupport", asyncHTTPClient, logging, nioCore, nioHTTP1,
-                ], path: "Tests/Chaos",
-                exclude: ["README.md", "BrokenGateway", "BrokenRouter", "Checks", "Command"],
-                swiftSettings: settings),
-            tests("Chaos", ["Chaos", "ListCRDT"], in: "Chaos/Checks"),
-            .target(
-                name: "Simulation",
-                dependencies: [
-                    "Accounts", "Chaos", "GatewaySync", "ItemRules", "JobQueue", "ListCRDT",
-                    "ReplicaCore", "Ring",
-                    "RingRouter", "RowChecker", "RowLaws",
-                    "ShardStore", "StorageReplica", "SyncProtocol", "TestSupport", heap,
-                    logging,
-                ], path: "Tests/Simulation", exclude: ["README.md", "Checks", "Command"],
-                swiftSettings: settings),
-            tests(
-                "Simulation", ["Simulation", "TestStack", "TestSupport"], in: "Simulation/Checks"),
-            tests(
-                "Larder",
-                ["Bus", "Larder", "ListCRDT", "Redis", "Ring", "ShardStore", "TestSupport"]),
-            tests(
-                "Integration",
-                [
-                    "Abuse", "Accounts", "Bus", "Chaos", "JobQueue", "Larder", "LarderKit",
-                    "ListCRDT", "MemoryStorage", "Redis", "ReplicaStore", "Ring", "SyncProtocol",
-                    "TestStack", "TestSupport", logging,
-                ],
-                excluding: ["OpenAPI", "SameRows/app.mjs", "SameRows/play-in-app"]),
-            .executableTarget(
-                name: "larder-kit-0.4", dependencies: ["LarderKit"],
-                path: "Tests/Compatibility/KitProgram", packageAccess: false),
-            .executableTarget(
-                name: "larder-kit-0.5", dependencies: ["LarderKit"],
-                path: "Tests/Compatibility/KitProgram05", packageAccess: false),
-            .executableTarget(
-                name: "larder-kit-0.6", dependencies: ["LarderKit"],
-                path: "Tests/Compatibility/KitProgram06", packageAccess: false),
-            tests("Lint", ["TestSupport"], excluding: ["exempt.txt"]),
-            tests("Support", ["TestSupport"], in: "Support/Checks"),
-
-            // What measures and torments the services: scripts/bench, scripts/chaos,
-            // scripts/simulate
-            .executableTarget(
-                name: "larder-bench",
-                dependencies: [
-                    "Abuse", "Accounts", "Bus", "JobQueue", "ListCRDT", "Observability", "Redis",
-                    "ReplicaStore", "Ring", "SyncProtocol", "TestStack", "TestSupport", "ZeroMQ",
-                    argumentParser, logging, nioCore, nioHTTP1, nioPosix,
-                ], path: "Tests/Load", exclude: ["README.md", "peers", "sections", "peers.svg"],
-                // scripts/test only checks that it compiles.
-                swiftSettings: Context.environment["LARDER_BUILD_BENCH"] == "unoptimised"
-                    ? unoptimised : settings),
-            .executableTarget(
-                name: "larder-chaos",
-                dependencies: ["Chaos", "TestStack", "TestSupport", argumentParser],
-                path: "Tests/Chaos/Command",
-                swiftSettings: settings),
-            .executableTarget(
-                name: "larder-simulate", dependencies: ["Simulation", argumentParser],
-                path: "Tests/Simulation/Command", swiftSettings: settings),
-            .executableTarget(
-                name: "larder-check-rows",
-                dependencies: ["RowChecker", "TestSupport", argumentParser],
-                path: "Tests/Rows/Command", swiftSettings: settings,
-                linkerSettings: [.linkedLibrary("mimalloc")]),
-            .executableTarget(
-                name: "broken-gateway",
-                dependencies: [
-                    "Accounts", "Bus", "Gateway", "JobQueue", "ListCRDT", "Observability", "Ring",
-                    argumentParser,
-                    serviceLifecycle,
-                ], path: "Tests/Chaos/BrokenGateway", swiftSettings: settings),
-            .executableTarget(
-                name: "broken-router",
-                dependencies: [
-                    "Bus", "Observability", "Redis", "Ring", "RingRouter", argumentParser,
-                ],
-                path: "Tests/Chaos/BrokenRouter", swiftSettings: settings),
-        ]
-)
-
-if isPinned { package.dependencies += indirectDependencies }
-
-// A plain `swift test` runs all suites at once in one unoptimised process, and installs no servers.
-// So it gets those that only compute, and one that names the others.
-if Context.environment["LARDER_BUILD_ALL_TESTS"] != "yes" {
-    let kept = [
-        "Chaos", "ItemRules", "Larder", "Lint", "ListCRDT", "ListCommands", "ListFiles",
-        "ReplicaCore", "Ring", "RingRouter", "SocketIO", "SyncProtocol", "WebPush",
-    ].map { "\($0)Tests" }
-    package.targets.removeAll { $0.type == .test && !kept.contains($0.name) }
-    package.targets.append(tests("Skipped", []))
+struct Module {
+    let name: String
+    let path: String
+    let kind: Kind
+    let uses: [String]
+    let settings: [SwiftSetting]
 }
 
-// SwiftPM compiles a module again only if a direct dependency has changed. But its code also has the layouts of
-// types from indirect ones, and would crash with a stale layout. So each of ours becomes a direct dependency.
-let modules = Dictionary(
-    uniqueKeysWithValues: package.targets.filter { $0.type == .regular }.map { ($0.name, $0) })
-for target in package.targets {
-    var (names, index): ([String], Int) = ([], 0)
-    for case .byNameItem(let name, _) in target.dependencies { names.append(name) }
-    while index < names.count {
-        for case .byNameItem(let name, _) in modules[names[index]]?.dependencies ?? []
-        where !names.contains(name) {
-            names.append(name)
-            target.dependencies.append(.byName(name: name))
-        }
-        index += 1
+/// Declares a module, which is named after its folder unless `name` says otherwise. It may import
+/// the modules and products that it `uses`, and all that those use.
+func module(
+    _ path: String, _ kind: Kind = .library, named name: String? = nil, uses: String = "",
+    settings: [SwiftSetting]? = nil
+) -> Module {
+    let folder = URL(fileURLWithPath: path).lastPathComponent
+    let used = uses.split(separator: " ").map(String.init)
+    switch kind {
+    case .tests, .quickTests:
+        let name = "\(name ?? folder)Tests"
+        return Module(
+            name: name, path: path, kind: kind, uses: used, settings: settings ?? unoptimised)
+    default:
+        return Module(
+            name: name ?? folder, path: path, kind: kind, uses: used,
+            settings: settings ?? optimised)
     }
 }
+
+// MARK: - The modules
+
+let sharedModules: [Module] = [
+    // Pure: no clock, no randomness, no network
+    module("Shared/Lists/ListCRDT"),
+    module("Shared/Reading/PlainText"),
+    module("Shared/Languages/Plugin", .plugin, named: "EmbedLanguages"),
+    module("Shared/Lists/ItemRules", uses: "EmbedLanguages ListCRDT PlainText"),
+    module("Shared/Reading/ListFiles", uses: "ItemRules"),
+    module("Shared/Devices/SyncProtocol", uses: "ListCRDT"),
+    module("Shared/Devices/ReplicaCore", uses: "SyncProtocol"),
+    module("Shared/Lists/ListCommands", uses: "ItemRules ReplicaCore"),
+    module("Shared/Cluster/Ring", uses: "ListCRDT"),
+    module("Shared/Adapters/SocketIO"),
+
+    // What every program needs
+    module(
+        "Shared/Cluster/Observability",
+        uses: "ArgumentParser Hummingbird Logging Metrics NIOCore NIOPosix ServiceLifecycle"),
+    module("Shared/Cluster/Launch/CMimalloc", .system(apt: "libmimalloc-dev")),
+    module("Shared/Cluster/Launch/Plugin", .plugin, named: "StampCommit"),
+    module("Shared/Cluster/Launch", uses: "CMimalloc Observability StampCommit"),
+
+    // Other systems
+    module("Shared/Adapters/TimeZones", uses: "ListCRDT"),
+    module("Shared/Adapters/Redis/CHiredis", .system(apt: "libhiredis-dev")),
+    module("Shared/Adapters/Redis", uses: "CHiredis NIOSSL Observability"),
+    module("Shared/Adapters/Postgres/CLibPQ", .system(apt: "libpq-dev")),
+    module("Shared/Adapters/Postgres", uses: "CLibPQ Logging ServiceLifecycle"),
+    module("Shared/Adapters/ZeroMQ/CLibZMQ", .system(apt: "libzmq3-dev")),
+    module("Shared/Adapters/ZeroMQ", uses: "CLibZMQ Logging ServiceLifecycle"),
+    module("Shared/Adapters/SocketServer", uses: "NIOCore NIOHTTP1 NIOPosix NIOWebSocket SocketIO"),
+
+    // How the services work together
+    module("Shared/Cluster/Bus", uses: "Redis Ring"),
+    module("Shared/Cluster/JobQueue", uses: "Redis TimeZones"),
+    module("Shared/Cluster/ShardStore", uses: "Postgres Ring"),
+    module("Shared/Cluster/Accounts", uses: "Crypto CryptoExtras ItemRules JWTKit Redis Ring"),
+    module("Shared/Adapters/WebPush", uses: "Accounts Bus JobQueue"),
+
+    // A device's copy
+    module(
+        "Shared/Devices/ReplicaStore",
+        uses:
+            "AsyncHTTPClient Crypto GRDB ListCommands NIOCore NIOHTTP1 NIOPosix NIOSSL NIOWebSocket TimeZones"
+    ),
+    module("Shared/Devices/LarderKit", uses: "ReplicaStore"),
+    module(
+        "Shared/Devices/LarderKit/Example", .outsideProgram, named: "larder-kit-example",
+        uses: "LarderKit"),
+]
+
+let gatewayModules: [Module] = [
+    module("Services/Gateway/HTTP", named: "GatewayHTTP", uses: "NIOHTTP1 SyncProtocol WebPush"),
+    module("Services/Gateway/Documents", named: "GatewayDocuments", uses: "GatewayHTTP"),
+    module("Services/Gateway/Sync", named: "GatewaySync", uses: "GatewayDocuments"),
+    module("Services/Gateway/Lists", named: "GatewayLists", uses: "GatewayDocuments ListCommands"),
+    module(
+        "Services/Gateway/Accounts", named: "GatewayAccounts",
+        uses: "AsyncHTTPClient GatewayDocuments"),
+    module("Services/Gateway/CalDAVTasks", uses: "Crypto ListCommands ListFiles TimeZones"),
+    module("Services/Gateway/CExpat", .system(apt: "libexpat1-dev")),
+    module(
+        "Services/Gateway/CalDAV", named: "GatewayCalDAV", uses: "CExpat CalDAVTasks GatewayLists"),
+    module("Services/Gateway/COpenAPI", settings: []),
+    module(
+        "Services/Gateway/Server", named: "Gateway",
+        uses: "COpenAPI GatewayAccounts GatewayCalDAV GatewaySync"),
+]
+
+let programModules: [Module] = [
+    module("Services/RingRouter", uses: "Bus HeapModule"),
+    module("Services/StorageReplica", uses: "Bus ShardStore"),
+    module("Services/SyncBatcher", uses: "AsyncHTTPClient NIOHTTP1 WebPush ZeroMQ"),
+    module("Services/Bridge", uses: "Accounts Bus SocketServer ZeroMQ"),
+    module("Services/Larder/Files/CZlib", .system(apt: "zlib1g-dev")),
+    module("Services/Larder", uses: "CZlib LarderKit ListFiles ShardStore WebPush"),
+]
+
+/// Each service is an executable of its own, and a subcommand of `larderd`.
+let programs: [(name: String, path: String, main: String, uses: String)] = [
+    ("gateway", "Services/Gateway/Main", "GatewayMain", "Gateway"),
+    ("ring-router", "Services/RingRouter/Main", "RingRouterMain", "RingRouter"),
+    ("storage-replica", "Services/StorageReplica/Main", "StorageReplicaMain", "StorageReplica"),
+    ("sync-batcher", "Services/SyncBatcher/Main", "SyncBatcherMain", "SyncBatcher"),
+    ("bridge", "Services/Bridge/Main", "BridgeMain", "Bridge"),
+    (
+        "larderd", "Services/Larderd", "LarderdMain",
+        "Bridge Gateway RingRouter StorageReplica SyncBatcher"
+    ),
+    ("larder", "Services/Larder/Main", "LarderMain", "Larder"),
+]
+let mainModules: [Module] = programs.map {
+    module($0.path, .executable(selfContained), named: $0.main, uses: "Launch \($0.uses)")
+}
+
+/// What tests share, and the programs of scripts/bench, scripts/chaos and scripts/simulate.
+let toolModules: [Module] = [
+    module("Tests/Support", named: "TestSupport"),
+    module("Tests/Stack", named: "TestStack", uses: "SyncProtocol TestSupport"),
+    module("Tests/MemoryStore", named: "MemoryStorage", uses: "ListCommands"),
+    module("Tests/Abuse", uses: "Accounts TestStack"),
+    module("Tests/Rows/Laws", named: "RowLaws"),
+    module(
+        "Tests/Rows/Checker", named: "RowChecker",
+        uses: "CalDAVTasks GatewayLists MemoryStorage RowLaws"),
+    module(
+        "Tests/Rows/Command", .executable([.linkedLibrary("mimalloc")]), named: "larder-check-rows",
+        uses: "RowChecker TestSupport"),
+    module("Tests/Chaos", uses: "Bus MemoryStorage ReplicaStore ShardStore TestStack"),
+    module("Tests/Chaos/Command", .executable(), named: "larder-chaos", uses: "Chaos"),
+    module("Tests/Chaos/BrokenGateway", .executable(), named: "broken-gateway", uses: "Gateway"),
+    module("Tests/Chaos/BrokenRouter", .executable(), named: "broken-router", uses: "RingRouter"),
+    module("Tests/Simulation", uses: "Chaos GatewaySync RingRouter RowChecker StorageReplica"),
+    module("Tests/Simulation/Command", .executable(), named: "larder-simulate", uses: "Simulation"),
+    module(
+        "Tests/Compatibility/KitProgram", .outsideProgram, named: "larder-kit-0.4",
+        uses: "LarderKit"),
+    module(
+        "Tests/Compatibility/KitProgram05", .outsideProgram, named: "larder-kit-0.5",
+        uses: "LarderKit"),
+    module(
+        "Tests/Compatibility/KitProgram06", .outsideProgram, named: "larder-kit-0.6",
+        uses: "LarderKit"),
+    // scripts/test only checks that it compiles.
+    module(
+        "Tests/Load", .executable(), named: "larder-bench",
+        uses: "Abuse Bus JobQueue ReplicaStore ZeroMQ",
+        settings: environment["LARDER_BUILD_BENCH"] == "unoptimised" ? unoptimised : optimised),
+]
+
+/// Only those that compute much are optimised.
+let testModules: [Module] = [
+    module("Tests/ListCRDT", .quickTests, uses: "ListCRDT TestSupport", settings: optimised),
+    module("Tests/ItemRules", .quickTests, uses: "ListFiles MemoryStorage TestSupport"),
+    module("Tests/ListFiles", .quickTests, uses: "Larder TestSupport"),
+    module("Tests/ListCommands", .quickTests, uses: "MemoryStorage ReplicaStore TestSupport"),
+    module("Tests/SyncProtocol", .quickTests, uses: "SyncProtocol TestSupport"),
+    module("Tests/ReplicaCore", .quickTests, uses: "ReplicaCore TestSupport"),
+    module("Tests/Ring", .quickTests, uses: "Ring TestSupport", settings: optimised),
+    module("Tests/SocketIO", .quickTests, uses: "SocketIO"),
+    module("Tests/WebPush", .quickTests, uses: "WebPush"),
+    module("Tests/RingRouter", .quickTests, uses: "RingRouter"),
+    module("Tests/Larder", .quickTests, uses: "Larder TestSupport"),
+    module("Tests/Chaos/Checks", .quickTests, named: "Chaos", uses: "Chaos"),
+    module("Tests/Lint", .quickTests, uses: "TestSupport"),
+
+    module("Tests/Support/Checks", .tests, named: "Support", uses: "TestSupport"),
+    module("Tests/Rows/Checks", .tests, named: "Rows", uses: "RowChecker TestSupport"),
+    module("Tests/TimeZones", .tests, uses: "TestSupport TimeZones", settings: optimised),
+    module("Tests/SocketServer", .tests, uses: "SocketServer TestSupport"),
+    module("Tests/Redis", .tests, uses: "Redis TestSupport"),
+    module("Tests/Postgres", .tests, uses: "Postgres TestSupport"),
+    module("Tests/ZeroMQ", .tests, uses: "TestSupport ZeroMQ"),
+    module("Tests/Observability", .tests, uses: "Observability TestSupport"),
+    module("Tests/Bus", .tests, uses: "Bus TestSupport"),
+    module("Tests/JobQueue", .tests, uses: "JobQueue TestStack"),
+    module("Tests/Accounts", .tests, uses: "Accounts TestSupport"),
+    module("Tests/ShardStore", .tests, uses: "Simulation"),
+    module("Tests/StorageReplica", .tests, uses: "StorageReplica TestSupport"),
+    module("Tests/SyncBatcher", .tests, uses: "SyncBatcher TestSupport"),
+    module("Tests/Bridge", .tests, uses: "Bridge SyncBatcher TestSupport"),
+    module("Tests/Gateway", .tests, uses: "Gateway ReplicaStore TestSupport"),
+    module("Tests/ReplicaStore", .tests, uses: "Larder MemoryStorage TestSupport"),
+    module("Tests/Simulation/Checks", .tests, named: "Simulation", uses: "Simulation"),
+    module("Tests/Integration", .tests, uses: "Abuse Chaos Larder"),
+]
+
+/// Names the suites that a plain `swift test` leaves out.
+let skippedTests = module("Tests/Skipped", .quickTests)
+
+// MARK: - From modules to targets
+
+let modules =
+    sharedModules + gatewayModules + programModules + mainModules + toolModules + testModules + [
+        skippedTests
+    ]
+let modulesByName = Dictionary(uniqueKeysWithValues: modules.map { ($0.name, $0) })
+
+/// The names, and all that they use, directly or not.
+func withAllUsed(_ names: [String]) -> Set<String> {
+    var found: Set<String> = []
+    var waiting = names
+    while let name = waiting.popLast() {
+        guard found.insert(name).inserted else { continue }
+        waiting += modulesByName[name]?.uses ?? []
+    }
+    return found
+}
+
+func isPlugin(_ name: String) -> Bool {
+    if case .plugin = modulesByName[name]?.kind { true } else { false }
+}
+
+/// SwiftPM compiles a module again only if a direct dependency has changed. But its code also has the
+/// layouts of types from indirect ones, and would crash with a stale layout. So all become direct.
+func dependencies(of module: Module) -> [Target.Dependency] {
+    withAllUsed(module.uses).filter { !isPlugin($0) }.sorted().map { name in
+        guard let package = packageOfProduct[name] else { return .byName(name: name) }
+        return .product(name: name, package: package)
+    }
+}
+
+/// What lies in a module's folder and is not its code: other modules, documentation and data.
+func excludedPaths(of module: Module) -> [String] {
+    let folder = "\(Context.packageDirectory)/\(module.path)"
+    let innerModules = modules.map(\.path).filter { $0.hasPrefix("\(module.path)/") }
+        .map { String($0.dropFirst(module.path.count + 1)) }
+    let otherFiles = (FileManager.default.subpaths(atPath: folder) ?? []).filter { path in
+        var isFolder: ObjCBool = false
+        let exists = FileManager.default.fileExists(
+            atPath: "\(folder)/\(path)", isDirectory: &isFolder)
+        let isCode = [".swift", ".c", ".h"].contains(where: path.hasSuffix)
+        return exists && !isFolder.boolValue && !isCode
+    }
+    return innerModules + otherFiles.sorted()
+}
+
+func target(for module: Module) -> Target {
+    let (name, path) = (module.name, module.path)
+    let used = dependencies(of: module)
+    let excluded = excludedPaths(of: module)
+    switch module.kind {
+    case .system(let apt):
+        return .systemLibrary(name: name, path: path, providers: [.apt([apt])])
+    case .plugin:
+        return .plugin(name: name, capability: .buildTool(), path: path)
+    case .library:
+        return .target(
+            name: name, dependencies: used, path: path, exclude: excluded,
+            swiftSettings: module.settings,
+            plugins: module.uses.filter(isPlugin).map { .plugin(name: $0) })
+    case .executable(let linking):
+        return .executableTarget(
+            name: name, dependencies: used, path: path, exclude: excluded,
+            swiftSettings: module.settings, linkerSettings: linking)
+    case .outsideProgram:
+        return .executableTarget(name: name, dependencies: used, path: path, packageAccess: false)
+    case .tests, .quickTests:
+        return .testTarget(
+            name: name, dependencies: used, path: path, exclude: excluded,
+            swiftSettings: module.settings)
+    }
+}
+
+// MARK: - What is built
 
 // The names of all targets must differ from an app's own. The servers run only on Linux, so elsewhere the
 // package has only LarderKit.
 #if os(Linux)
-    let kitOnly = Context.environment["LARDER_KIT_ONLY"].map { _ in "LarderKit" }
+    let kitOnly = environment["LARDER_KIT_ONLY"].map { _ in "LarderKit" }
 #else
     let kitOnly: String? = "LarderKit larder-kit-example"
 #endif
 
-// SwiftPM builds either one product or all, and always all tests. So the scripts name the products
-// and targets that they need in LARDER_BUILD_ONLY, and the package shrinks to these and what they use.
-if let names = Context.environment["LARDER_BUILD_ONLY"] ?? kitOnly {
-    let asked = names.split(separator: " ").map(String.init)
-    package.products.removeAll { !asked.contains($0.name) }
-    let programs = package.products.compactMap { $0 as? Product.Executable }
-    var needed = Set(asked + programs.flatMap(\.targets))
-    var count = 0
-    while needed.count > count {
-        count = needed.count
-        for target in package.targets where needed.contains(target.name) {
-            for case .byNameItem(let name, _) in target.dependencies { needed.insert(name) }
-            for case .targetItem(let name, _) in target.dependencies { needed.insert(name) }
-            for case .plugin(let name, _) in target.plugins ?? [] { needed.insert(name) }
+/// SwiftPM builds either one product or all, and always all tests. So the scripts name the programs
+/// and modules that they need in LARDER_BUILD_ONLY, and the package has only these and what they use.
+func wantedNames() -> [String] {
+    if let names = environment["LARDER_BUILD_ONLY"] ?? kitOnly {
+        return names.split(separator: " ").map { name in
+            programs.first { $0.name == name }?.main ?? String(name)
         }
     }
-    package.targets.removeAll { !needed.contains($0.name) }
+    if environment["LARDER_BUILD_ALL_TESTS"] == "yes" {
+        return modules.map(\.name).filter { $0 != skippedTests.name }
+    }
+    return modules.compactMap { if case .tests = $0.kind { nil } else { $0.name } }
 }
+
+let wanted = withAllUsed(wantedNames())
+let executables: [Product] = programs.filter { wanted.contains($0.main) }.map {
+    .executable(name: $0.name, targets: [$0.main])
+}
+let libraries: [Product] =
+    wanted.contains("LarderKit") ? [.library(name: "LarderKit", targets: ["LarderKit"])] : []
+
+let package = Package(
+    name: "larder",
+    platforms: [.macOS(.v15), .iOS(.v18)],
+    products: executables + libraries,
+    dependencies: directDependencies + (isPinned ? indirectDependencies : []),
+    targets: modules.filter { wanted.contains($0.name) }.map(target(for:))
+)
