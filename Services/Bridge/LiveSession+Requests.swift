@@ -23,7 +23,15 @@ extension LiveSession {
         await hear(request, answer)
     }
 
+    /// A task keeps the largest stack that it has needed until it ends. A request needs 10 KiB, so
+    /// it gets a task of its own, and the connection's task stays small.
     func hear(_ request: LiveRequest, _ answer: LiveAnswer) async {
+        await withDiscardingTaskGroup { group in
+            group.addTask { await self.handle(request, answer) }
+        }
+    }
+
+    private func handle(_ request: LiveRequest, _ answer: LiveAnswer) async {
         if case .welcome = answer { return await take(request.token ?? "", answer) }
         if let token = request.token { await take(token, answer) }
         guard let claims = state.withLock({ $0.claims }) else {
