@@ -5,8 +5,6 @@ internal import PlainText
 /// Reads a recipe's text or page, and the collections of Mealie and Paprika.
 extension FileReader {
     private static let recipeBytesMax = 1 << 20
-    /// A longer text is a list, unless the person says otherwise. Weighing its lines would take seconds.
-    private static let guessedRecipeLinesMax = 1_000
 
     mutating func read(_ recipe: Recipe, picture: Text? = nil) throws(Unreadable) {
         var list = FileList(name: recipe.name?.string)
@@ -30,7 +28,7 @@ extension FileReader {
             return false
         }
         guard isSure || options.kind?.has(.sections) != true else { return false }
-        guard isSure || text.lines.count <= Self.guessedRecipeLinesMax else { return false }
+        guard isSure || RecipeText.isShortEnoughToGuess(text) else { return false }
         let isChecklist = Self.isChecklist(text)
         // A recipe would lose the ticks.
         guard !isChecklist || !text.contains("[x] ") else { return false }

@@ -132,6 +132,17 @@ struct RecipeLayoutTests {
         #expect(read(Array(text.utf8), "a.md").lists.map(\.settings.kind) == [.unspecified])
     }
 
+    @Test("A text of more than 64 KiB is a list, however few lines it has")
+    func longLines() {
+        let line = "- 1 g salt" + String(repeating: " and more", count: 40) + "\n"
+        func kinds(lines: Int) -> [ListKind] {
+            let text = "# Stock\n## Ingredients\n" + String(repeating: line, count: lines)
+            return read(Array(text.utf8), "a.md").lists.map(\.settings.kind)
+        }
+        #expect(kinds(lines: 2) == [.recipe])
+        #expect(kinds(lines: 200) == [.unspecified])
+    }
+
     @Test("A plain recipe has no notice")
     func plain() {
         #expect(

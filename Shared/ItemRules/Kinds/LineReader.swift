@@ -82,6 +82,7 @@ package struct LineReader: Sendable {
     }
 
     private func recipe(in text: Text, isSure: Bool) -> RecipeText? {
+        guard isSure || RecipeText.isShortEnoughToGuess(text) else { return nil }
         let read = RecipeText(text)
         return isSure || read.looksLikeRecipe ? read : nil
     }

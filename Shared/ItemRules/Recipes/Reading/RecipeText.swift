@@ -6,6 +6,8 @@ package struct RecipeText {
 
     /// Only so many words of a text without ingredients are looked up in the catalogue.
     private static let proseWordsMax = 200
+    private static let guessedLinesMax = 1_000
+    private static let guessedBytesMax = 64 << 10
 
     package private(set) var recipe = Recipe(name: nil)
     /// Whether it has servings, the headings of a recipe, or what only cooks measure.
@@ -39,6 +41,11 @@ package struct RecipeText {
         let above = entries.prefix { $0.role != .ingredient && $0.role != .ingredientsHeading }
         return recipe.name == nil
             && above.contains { ($0.role == .text || $0.line.wordCount > 4) && $0.line.mayBeName }
+    }
+
+    /// A longer text is a list, unless the person says otherwise. Weighing its words would take seconds.
+    package static func isShortEnoughToGuess(_ text: Text) -> Bool {
+        text.count <= guessedBytesMax && text.lines.count <= guessedLinesMax
     }
 
     package init(_ text: Text, fileName: Text = "") {
