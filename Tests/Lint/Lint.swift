@@ -20,10 +20,12 @@ struct SourceFile {
         lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     }
 
-    /// The name of the module's folder: `Ring` for `Shared/Cluster/Ring/…`.
+    /// The name of the module's folder: `Ring` for `Shared/Cluster/Ring/…`, and `Bridge` for
+    /// `Services/Bridge/…`.
     var module: String {
-        let parts = path.split(separator: "/")
-        return parts.count > 2 ? String(parts[1]) : ""
+        let folders = path.split(separator: "/").dropLast()
+        let depth = folders.first == "Shared" ? 2 : 1
+        return folders.count > depth ? String(folders[depth]) : ""
     }
 
     var imports: [(line: Int, module: String)] {

@@ -12,9 +12,10 @@ struct LintTests {
         #expect(findings.isEmpty, "\(findings.map(\.description).joined(separator: "\n"))")
     }
 
-    @Test("Every folder under Services and Shared says in a README what it is")
+    @Test("Every program, group of modules and module says in a README what it is")
     func readmes() throws {
-        for parent in ["Services", "Shared"] {
+        let groups = ["Lists", "Reading", "Devices", "Cluster", "Adapters"].map { "Shared/\($0)" }
+        for parent in ["Services", "Shared"] + groups {
             for folder in try FileManager.default.contentsOfDirectory(
                 atPath: Self.root.appending(path: parent).path) where folder != "README.md"
             {
@@ -28,7 +29,9 @@ struct LintTests {
 
     @Test(
         "The tests by which a page shows that its points are met exist",
-        arguments: [("Shared/Manual/reference/security.md", 50), ("Shared/Cluster/JobQueue/README.md", 20)])
+        arguments: [
+            ("Shared/Manual/reference/security.md", 50), ("Shared/Cluster/JobQueue/README.md", 20),
+        ])
     func shownPoints(path: String, least: Int) throws {
         let page = try String(contentsOf: Self.root.appending(path: path), encoding: .utf8)
         let tests = try Self.files(in: "Tests") { $0.hasSuffix(".swift") || $0.hasSuffix(".py") }
@@ -56,29 +59,41 @@ struct LintTests {
                 "Shared/Lists/ListCRDT/A.swift", "package import Ring\n",
                 "Shared/Lists/ListCRDT/ must not import Ring"
             ),
-            ("Shared/Cluster/Bus/A.swift", "import Gateway\n", "only its own program may import Gateway"),
+            (
+                "Shared/Cluster/Bus/A.swift", "import Gateway\n",
+                "only its own program may import Gateway"
+            ),
             (
                 "Services/Bridge/A.swift", "import GatewaySync\n",
                 "only its own program may import GatewaySync"
             ),
-            ("Shared/Cluster/Bus/A.swift", "internal import CHiredis\n", "only Redis may import CHiredis"),
+            (
+                "Shared/Cluster/Bus/A.swift", "internal import CHiredis\n",
+                "only Redis may import CHiredis"
+            ),
             ("Shared/Cluster/Bus/A.swift", "let a = try! b()\n", "no try!"),
             ("Shared/Cluster/Bus/A.swift", "    fatalError(\"x\")\n", "no fatalError("),
             ("Shared/Cluster/Bus/A.swift", "let a = b as! C\n", "no as!"),
             ("Shared/Cluster/Bus/A.swift", "Task.detached { }\n", "no Task.detached"),
             (
-                "Shared/Cluster/Bus/A.swift", "// by a lock\nfinal class A: @unchecked Sendable {}\n",
+                "Shared/Cluster/Bus/A.swift",
+                "// by a lock\nfinal class A: @unchecked Sendable {}\n",
                 "name the guard on the line"
             ),
             (
-                "Shared/Cluster/Bus/A.swift", "import Metrics\nlet a = Counter(label: \"larder_jobs\")\n",
+                "Shared/Cluster/Bus/A.swift",
+                "import Metrics\nlet a = Counter(label: \"larder_jobs\")\n",
                 "larder_jobs is no name for a Counter"
             ),
             (
-                "Shared/Cluster/Bus/A.swift", "import Metrics\nlet a = Gauge(label: \"larder.jobs\")\n",
+                "Shared/Cluster/Bus/A.swift",
+                "import Metrics\nlet a = Gauge(label: \"larder.jobs\")\n",
                 "larder.jobs is no name for a Gauge"
             ),
-            ("Shared/Cluster/Bus/A.swift", String(repeating: "\n", count: 400), "401 lines; at most 350"),
+            (
+                "Shared/Cluster/Bus/A.swift", String(repeating: "\n", count: 400),
+                "401 lines; at most 350"
+            ),
             (
                 "Shared/Cluster/Bus/A.swift",
                 "func a() {\n" + String(repeating: "    b()\n", count: 70) + "}\n",
@@ -93,7 +108,8 @@ struct LintTests {
     func comments() {
         let text =
             "// never try! this\nlet a = \"fatalError(\"\nclass A: @unchecked Sendable {}  // guard: a lock\n"
-        #expect(Lint.findings(in: SourceFile(path: "Shared/Cluster/Bus/A.swift", text: text)).isEmpty)
+        #expect(
+            Lint.findings(in: SourceFile(path: "Shared/Cluster/Bus/A.swift", text: text)).isEmpty)
     }
 
     // MARK: - The sources
