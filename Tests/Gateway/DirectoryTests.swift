@@ -162,14 +162,11 @@ struct DirectoryTests {
         #expect(inRoot?.shown[.locked]?.truth == false)
     }
 
-    @Test("Administrators and the owners of replica ids are found beyond the root")
+    @Test("Administrators are found beyond the root")
     func lookups() async throws {
         await Self.fillRoot(ring)
         let (bob, caller) = (try Self.account("bob"), Self.caller)
-        let replica = ReplicaID(of: bob.user, random: 1)
-        #expect(try await !directory.hasOwner(of: replica, askedBy: caller))
         try await directory.enter(bob, trace: 0)
-        #expect(try await directory.hasOwner(of: replica, askedBy: caller))
         for (isLocked, isAdministrator) in [(false, true), (true, true), (false, false)] {
             _ = try await directory.change(
                 bob.user, isLocked: isLocked, isAdministrator: isAdministrator, by: caller)

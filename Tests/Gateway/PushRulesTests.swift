@@ -33,9 +33,9 @@ struct PushRulesTests {
     @Test("A person pushes as their own replicas, and never as another's or a gateway's")
     func replicas() {
         #expect(verdict(on: founder(of: list), for: list) == .allowed)
-        let strangers = ReplicaID(of: Caller.test(2, "bob").user, random: 11)
-        #expect(verdict(on: founder(of: list, as: strangers), for: list) == .allowedIfOwnReplica)
         let others = [
+            ReplicaID(of: Caller.test(2, "bob").user, random: 11),
+            ReplicaID(rawValue: 0x5A17_9C03_D2E4_6B81),
             ReplicaID(rawValue: 1 << 63 | 1 << 32),
             GatewayReplica().current().replica,
         ]

@@ -8,8 +8,6 @@ package import SyncProtocol
 /// Whether a push may be written.
 package enum PushVerdict: Hashable, Sendable {
     case allowed
-    /// The replica id may be one of version 0.1.0. `LegacyReplicas` knows whose it is.
-    case allowedIfOwnReplica
     case refused(SyncStatus, String)
     /// The push replaces operations of others that are not known to be durable. The document has to
     /// be read again, and if they are still unknown, the push is invalid. Otherwise anyone could
@@ -52,9 +50,7 @@ package struct PushRules: Sendable {
         } else if delta.kind == .list, !may(delta, access.document) {
             return .refused(.forbidden, "the role does not allow it")
         }
-        let isOwn = replica.belongs(to: caller.user)
-        guard isOwn || caller.guest == nil && replica.mayBeLegacy(for: caller.user, in: access)
-        else {
+        guard replica.belongs(to: caller.user) else {
             return .refused(.staleReplica, "its replica is another's")
         }
         do { try delta.checkPush(from: replica) } catch { return .refused(.invalid, "\(error)") }
@@ -67,7 +63,7 @@ package struct PushRules: Sendable {
         }
         let foreign = delta.foreignDots(of: replica)
         guard foreign.isEmpty || foreign.isSubset(of: access.context) else { return .unknownDots }
-        return isOwn ? .allowed : .allowedIfOwnReplica
+        return .allowed
     }
 
     func isAhead(_ stamp: Stamp) -> Bool {

@@ -14,10 +14,8 @@ extension SyncHandler {
         guard isOpen(part, to: sender.caller) else {
             return .settled(.init(id: part.id, status: .forbidden))
         }
-        // One's own shelf has no roles. Only the replicas of 0.1.0 need a look at its log.
-        if part.kind == .shelf, part.delta == nil, sender.bulk == nil,
-            sender.replica.belongs(to: sender.caller.user)
-        {
+        // One's own shelf has no roles.
+        if part.kind == .shelf, part.delta == nil, sender.bulk == nil {
             return .pull(part, durable: Context(), known: nil)
         }
         // A read that this sync begins also tells whether the device lacks anything.
@@ -32,7 +30,7 @@ extension SyncHandler {
                 return await judgeReturn(state, part, access, sender)
             }
             guard let delta = part.delta, !delta.isEmpty else {
-                return await judgePull(part, access, isFresh: isFresh, sender)
+                return judgePull(part, access, isFresh: isFresh, sender)
             }
             return await judge(delta, part, access, sender, isLastWord: false)
         }
@@ -40,18 +38,13 @@ extension SyncHandler {
 
     private func judgePull(
         _ part: SyncRequest.Part, _ access: Access, isFresh: Bool, _ sender: Sender
-    ) async
-        -> Step
-    {
+    ) -> Step {
         if part.kind == .list {
             guard access.exists else { return .settled(.init(id: part.id, status: .gone)) }
             guard access.document.permits(sender.caller, .read) else {
                 return .settled(.init(id: part.id, status: .forbidden))
             }
         }
-        do {
-            try await legacy.searchLog(of: part.id, access, for: sender.replica, sender.caller)
-        } catch { return unclaimed(part, error) }
         guard isFresh, access.context == part.context else {
             return .pull(part, durable: Context(), known: nil)
         }
@@ -104,7 +97,6 @@ extension SyncHandler {
             }
             return await judge(delta, part, latest, sender, isLastWord: true)
         case .allowed: return await admit(delta, part, access, sender)
-        case .allowedIfOwnReplica: return await admitLegacy(delta, part, access, sender)
         }
     }
 
@@ -120,27 +112,6 @@ extension SyncHandler {
         guard result.status == .found else { return nil }
         rules.latestMilliseconds = result.delta?.latestStamp?.milliseconds ?? 0
         return rules.judge(delta, to: part.id, against: access)
-    }
-
-    private func admitLegacy(
-        _ delta: Delta, _ part: SyncRequest.Part, _ access: Access, _ sender: Sender
-    ) async -> Step {
-        // A claim is a write too.
-        guard mayWrite(sender) else { return postpone(part, access, sender) }
-        do {
-            try await legacy.searchLog(of: part.id, access, for: sender.replica, sender.caller)
-            guard try await legacy.acquire(sender.replica, for: sender.caller) else {
-                return refuse(part, .staleReplica, "its replica is another's", access, sender)
-            }
-        } catch { return unclaimed(part, error) }
-        return await admit(delta, part, access, sender)
-    }
-
-    private func unclaimed(_ part: SyncRequest.Part, _ error: any Error) -> Step {
-        logger.debug(
-            "the owner of a replica id is not confirmed",
-            metadata: ["document": "\(part.id.hex)", "error": "\(error)"])
-        return .settled(.init(id: part.id, status: .notConfirmed))
     }
 
     func admit(

@@ -18,7 +18,7 @@ extension SyncHandler {
             return refuse(part, .forbidden, "the list was deleted for good", access, sender)
         }
         switch rules(sender).judgeReturn(state, to: part.id, against: access) {
-        // A list that was purged up to 0.6.0 has no mark. Devices up to 0.3.0 would merge its deletion.
+        // A list that was purged up to 0.6.0 has no mark.
         case .allowed
         where part.kind == .list && access.exists
             && access.document.role(of: sender.caller) == nil:
@@ -43,7 +43,7 @@ extension SyncHandler {
             }
             return access.document.role(of: sender.caller) == nil
                 ? refuse(part, status, reason, access, sender) : Self.notTaken(part)
-        case .unknownDots, .allowedIfOwnReplica: return Self.notTaken(part)
+        case .unknownDots: return Self.notTaken(part)
         }
     }
 

@@ -18,7 +18,6 @@ package struct SyncHandler: Sendable {
     package let ring: any DocumentStore
     package let access: AccessCache
     let quota: ItemQuota
-    let legacy: LegacyReplicas
     package let room: DocumentLimiter
     package let rates: RequestRates
     package let logger: Logger
@@ -43,7 +42,6 @@ package struct SyncHandler: Sendable {
         self.executor = executor
         self.now = now
         quota = ItemQuota()
-        legacy = LegacyReplicas(library: Library(ring: ring, rates: rates, now: now))
     }
 
     /// Who sends a sync, and from which replica.

@@ -31,26 +31,16 @@ extension Identifier {
         hashing(Array("larder.returned.".utf8) + user.bytes, ending: accountEnding)
     }
 
-    /// The document that says whose a replica id of version 0.1.0 is. Its id is made of
-    /// `larder.replica.` and the replica id in hexadecimal, and ends like an account's.
-    package static func replicaClaims(_ replica: ReplicaID) -> DocumentID {
-        hashing(Array("larder.replica.\(replica.hex)".utf8), ending: accountEnding)
-    }
-
     /// The root of the directory, see `DirectoryLayout`. Its id is made of `larder.directory` and ends
     /// like an account's, as do those of the next three.
     package static let directory = hashing(
         Array("larder.directory".utf8), ending: accountEnding)
 
-    /// The document with the entries of the accounts whose replica ids begin like this one. Its id is
-    /// made of `larder.directory.entries.` and the first 8 hexadecimal digits of the replica id.
-    package static func directoryEntries(of replica: ReplicaID) -> DocumentID {
-        let text = "larder.directory.entries.\(replica.hex.prefix(8))"
-        return hashing(Array(text.utf8), ending: accountEnding)
-    }
-
+    /// The document with the account's entry. Its id is made of `larder.directory.entries.` and the
+    /// 8 hexadecimal digits with which the account's replica ids begin.
     package static func directoryEntries(of user: UserID) -> DocumentID {
-        directoryEntries(of: ReplicaID(of: user, random: 0))
+        let prefix = ReplicaID(of: user, random: 0).hex.prefix(8)
+        return hashing(Array("larder.directory.entries.\(prefix)".utf8), ending: accountEnding)
     }
 
     /// A node of the trie of names. Its id is made of `larder.directory.names.` and the prefix.

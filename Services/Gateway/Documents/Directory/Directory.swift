@@ -90,19 +90,6 @@ package struct Directory: Sendable {
         return false
     }
 
-    /// Whether the replica id is one that an account's devices make. The caller is charged for it.
-    package func hasOwner(of replica: ReplicaID, askedBy caller: Caller) async throws -> Bool {
-        for id in [DocumentID.directoryEntries(of: replica), .directory] {
-            let read = try await library.whole(id, .account, trace: caller.trace)
-            library.rates.charge(caller.user, bytes: read.weight)
-            let keys = read.document.entries.keys
-            if keys.contains(where: { $0.collection == .items && replica.belongs(to: $0.id) }) {
-                return true
-            }
-        }
-        return false
-    }
-
     // MARK: Writing
 
     /// Enters an account, or its new name. The entry is written last, so that a log-in finds it
