@@ -61,6 +61,7 @@ extension LocalCopy {
         if pending == 0 { return "saved here · on 2 of 3 shards" }
         switch outcome {
         case .signedOut: return "saved here · waiting: your session has ended, log in again"
+        case .updateRequired: return "saved here · waiting: update larder to the server's version"
         case .refused(let why): return "saved here · waiting: \(why)"
         default: return "saved here · waiting for the server"
         }

@@ -88,6 +88,7 @@ final class LocalCopy {
                 lists.flatMap { $0.isEmpty ? nil : .only($0) } ?? .everything, within: nil)
         }
         guard name == nil, try await !store.notArrived(among: nil).isEmpty else { return }
+        try lastPull.checkIsCurrent()
         throw DeviceError.tryAgain(
             "not_here",
             "Not all lists have reached this device yet. \(failure ?? "Run: larder sync")")
@@ -121,6 +122,7 @@ final class LocalCopy {
                 try await pull(names, until: .now + timeLeft)
             }
             do { return try await body() } catch let lack as DeviceError where lack.isOfLack {
+                try lastPull.checkIsCurrent()
                 guard let failure else { throw lack }
                 let mayPass = if case .unfinished = lastPull { true } else { false }
                 throw lack.adding(
@@ -172,7 +174,9 @@ final class LocalCopy {
             used?.contains($0.list) == true && [.forbidden, .gone].contains($0.status)
         }
         guard let reason = failure ?? refused.map(TroubleWords.whole) else { return nil }
-        return Staleness(syncedAt: try await store.syncedAt(used), reason: reason)
+        return Staleness(
+            syncedAt: try await store.syncedAt(used), reason: reason,
+            updateRequired: lastPull.isUpdateRequired ? true : nil)
     }
 
     /// Writes the result of a command that reads.

@@ -5,6 +5,8 @@ struct Staleness: Encodable {
     /// Milliseconds since 1970, or nil if it is not known.
     var syncedAt: UInt64?
     var reason: String
+    /// True if the server needs a newer larder, and absent otherwise.
+    var updateRequired: Bool?
 
     /// A JSON object with the further member `stale`, if it is.
     struct Marked<Result: Encodable>: Encodable {

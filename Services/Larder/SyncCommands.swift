@@ -26,6 +26,8 @@ struct SyncCommand: AsyncParsableCommand {
         /// The lists of which the server lacks changes that it has once confirmed.
         var lost: [String]?
         var reason: String?
+        /// True if the server needs a newer larder, and absent otherwise.
+        var updateRequired: Bool?
     }
 
     func run() async throws {
@@ -47,7 +49,7 @@ struct SyncCommand: AsyncParsableCommand {
                     ?? (held > 0 ? "\(held) more wait for room · see: larder status" : nil)
                     ?? (report.pending > 0
                         ? "\(obstacle ?? "not taken for now") · see: larder status" : nil)
-            case .unfinished(let why), .refused(let why): why
+            case .unfinished(let why), .refused(let why), .updateRequired(let why): why
             case .signedOut:
                 "Your session has ended. Log in again with: larder login \(store.username)"
             }
@@ -61,14 +63,15 @@ struct SyncCommand: AsyncParsableCommand {
                 returned: report.returned.count,
                 returnedSince: report.returned.sinceMilliseconds,
                 stayed: report.stayed.isEmpty ? nil : report.stayed,
-                lost: lost.isEmpty ? nil : lost.map(\.list.hex), reason: reason),
+                lost: lost.isEmpty ? nil : lost.map(\.list.hex), reason: reason,
+                updateRequired: report.outcome.isUpdateRequired ? true : nil),
             reason.map { "\(words): \($0)" } ?? "\(words).")
         switch report.outcome {
         case .complete where !lost.isEmpty: throw ExitCode(ExitStatus.tryAgain)
         case .complete where report.refused == 0 && report.stayed.isEmpty:
             if report.pending + held > 0 { throw ExitCode(ExitStatus.tryAgain) }
         case .unfinished: throw ExitCode(ExitStatus.tryAgain)
-        case .complete, .signedOut, .refused: throw ExitCode(ExitStatus.refused)
+        case .complete, .signedOut, .refused, .updateRequired: throw ExitCode(ExitStatus.refused)
         }
     }
 }

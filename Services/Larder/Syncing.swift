@@ -56,7 +56,7 @@ extension SyncOutcome {
     var words: String? {
         switch self {
         case .complete: nil
-        case .unfinished(let why), .refused(let why): why
+        case .unfinished(let why), .refused(let why), .updateRequired(let why): why
         case .signedOut: "Your session has ended. Log in again."
         }
     }

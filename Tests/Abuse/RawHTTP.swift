@@ -1,4 +1,5 @@
 internal import Foundation
+internal import SyncProtocol
 package import TestStack
 internal import TestSupport
 
@@ -29,11 +30,12 @@ package enum RawHTTP {
         _ method: String, _ path: String, token: String? = nil, type: String = "application/json",
         headers: [String] = [], body: [UInt8]
     ) -> [UInt8] {
-        let authorization = token.map { ["Authorization: Bearer \($0)"] } ?? []
-        return head(
-            method, path,
-            authorization + ["Content-Type: \(type)", "Content-Length: \(body.count)"] + headers)
-            + body
+        var fields = token.map { ["Authorization: Bearer \($0)"] } ?? []
+        if path == "/v1/sync" {
+            fields.append("\(SyncFormat.protocolHeader): \(SyncFormat.protocolNumber)")
+        }
+        fields += ["Content-Type: \(type)", "Content-Length: \(body.count)"]
+        return head(method, path, fields + headers) + body
     }
 
     /// Parses the first answer in `bytes`, and returns it with the bytes after it. Returns nil if

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import releases
 import wire
-from api import Person
+from api import PROTOCOL_HEADER, Person
 from client import Client
 from deployment import Deployment, deployed
 from links import Link
@@ -44,7 +44,7 @@ class Pusher:
 
     def _sync(self, context: wire.Context, delta: bytes | None) -> bytes:
         request = wire.sync_request(self.owner.user, self.list_id, context, delta, self.counter)
-        headers = {"Content-Type": MEDIA_TYPE}
+        headers = {"Content-Type": MEDIA_TYPE, **PROTOCOL_HEADER}
         response = self.client.ask(self.owner.token, "POST", "/sync", request, headers)
         assert response.status == 200, response
         return response.body
@@ -96,7 +96,7 @@ class Side:
         """With which the app then gets its copy."""
         guest = self._new_visitors().call(None, "POST", "/guests", {"token": self.link.token})
         request = wire.sync_request(guest["user"]["id"], self.link.list_id, {})
-        headers = {"Content-Type": MEDIA_TYPE}
+        headers = {"Content-Type": MEDIA_TYPE, **PROTOCOL_HEADER}
 
         def sync() -> None:
             response = self.client.ask(guest["accessToken"], "POST", "/sync", request, headers)

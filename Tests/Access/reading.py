@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 
 import wire
+from api import PROTOCOL_HEADER
 from client import Response
 from model import Reader, markers_in
 from sync_wire import MEDIA_TYPE
@@ -42,7 +43,7 @@ def _photos(world: World, reader: Reader) -> Iterator[Reading]:
 def _sync(world: World, reader: Reader) -> Iterator[Reading]:
     def sync(context: wire.Context) -> list[Response]:
         request = wire.sync_request(reader.account.id, world.list_id, context)
-        headers = {"Content-Type": MEDIA_TYPE}
+        headers = {"Content-Type": MEDIA_TYPE, **PROTOCOL_HEADER}
         return [world.client.ask(reader.token, "POST", "/sync", request, headers)]
 
     random = world.reading_random

@@ -3,14 +3,19 @@ on another device."""
 import http.client
 import json
 import random
+import re
 import time
 import uuid
 from dataclasses import dataclass, field
+from pathlib import Path
 from urllib.parse import urlsplit
 
 from waiting import PAUSE_SECONDS
 
 PASSWORD = "correct horse battery"
+SYNC_FORMAT = Path(__file__).resolve().parents[2] / "Shared/Devices/SyncProtocol/SyncFormat.swift"
+# The header without which the server refuses a sync.
+PROTOCOL_HEADER = {"Larder-Protocol": re.findall(r"protocolNumber = (\d+)", SYNC_FORMAT.read_text(encoding="utf-8"))[0]}
 
 
 class Refused(Exception):
@@ -57,8 +62,9 @@ class Person:
     def call(self, method: str, path: str, body: object = None):
         """What only reads is asked again if the server says that it may succeed later."""
         deadline = time.monotonic() + 15
+        headers = {"Authorization": f"Bearer {self.token}", **(PROTOCOL_HEADER if path == "/sync" else {})}
         while True:
-            status, _, answer = ask(self.url, method, f"/v1{path}", body, {"Authorization": f"Bearer {self.token}"}, self.source)
+            status, _, answer = ask(self.url, method, f"/v1{path}", body, headers, self.source)
             told = json.loads(answer) if answer else None
             if status < 400:
                 return told

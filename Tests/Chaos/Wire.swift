@@ -55,6 +55,7 @@ final class Wire: Sendable {
         message.method = .POST
         message.headers = [
             "Authorization": "Bearer \(token)", "Content-Type": SyncFormat.mediaType,
+            SyncFormat.protocolHeader: "\(SyncFormat.protocolNumber)",
         ]
         message.body = .bytes(ByteBuffer(bytes: request.encoded()))
         let response: HTTPClientResponse
@@ -82,6 +83,7 @@ final class Wire: Sendable {
         let body = request.encoded()
         let head =
             "POST /v1/sync HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: Bearer \(token)\r\n"
+            + "\(SyncFormat.protocolHeader): \(SyncFormat.protocolNumber)\r\n"
             + "Content-Type: \(SyncFormat.mediaType)\r\nContent-Length: \(body.count)\r\n\r\n"
         let sent = place == .half ? body.prefix(body.count / 2) : body[...]
         BrokenConnection.send(Array(head.utf8) + sent, to: port)

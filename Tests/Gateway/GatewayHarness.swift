@@ -10,6 +10,7 @@ import ListCRDT
 import Logging
 import Observability
 import Redis
+import SyncProtocol
 import Synchronization
 import TestSupport
 
@@ -113,13 +114,17 @@ struct GatewayHarness: Sendable {
     func send(
         _ method: String, _ path: String, _ json: String? = nil, token: String? = nil,
         type: String = "application/json",
-        bytes: [UInt8]? = nil, headers: [String: String] = [:]
+        bytes: [UInt8]? = nil, headers: [String: String] = [:],
+        syncProtocol: String? = String(SyncFormat.protocolNumber)
     ) async throws -> Answer {
         guard let url = URL(string: "http://127.0.0.1:\(port)\(path)") else {
             throw TestSupportError("no URL: \(path)")
         }
         var request = URLRequest(url: url)
         request.httpMethod = method
+        if let syncProtocol, path == "/v1/sync" {
+            request.setValue(syncProtocol, forHTTPHeaderField: SyncFormat.protocolHeader)
+        }
         for (name, value) in headers { request.setValue(value, forHTTPHeaderField: name) }
         if let token { request.setValue("Bearer \(token)", forHTTPHeaderField: "Authorization") }
         if let body = bytes.map({ Data($0) }) ?? json.map({ Data($0.utf8) }) {

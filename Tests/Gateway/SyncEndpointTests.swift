@@ -41,6 +41,7 @@ struct SyncEndpointTests {
     ) -> [UInt8] {
         let head = """
             POST \(path) HTTP/1.1\r\nHost: larder.test\r\nAuthorization: Bearer \(token)\r
+            \(SyncFormat.protocolHeader): \(SyncFormat.protocolNumber)\r
             Content-Type: \(type)\r\nX-Trace-Id: \(trace)\r\n\(more ?? "Content-Length: \(body.count)")\r\n\r\n
             """
         return Array(head.utf8) + body

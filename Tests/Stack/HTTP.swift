@@ -1,5 +1,6 @@
 package import Foundation
 internal import FoundationNetworking
+internal import SyncProtocol
 internal import TestSupport
 
 /// Single HTTP requests, for tests that ask once and look at the answer.
@@ -35,6 +36,10 @@ package enum HTTP {
         }
         var request = URLRequest(url: url, timeoutInterval: 20)
         request.httpMethod = method
+        if address.hasSuffix("/v1/sync") {
+            request.setValue(
+                "\(SyncFormat.protocolNumber)", forHTTPHeaderField: SyncFormat.protocolHeader)
+        }
         if let token { request.setValue("Bearer \(token)", forHTTPHeaderField: "Authorization") }
         for (name, value) in headers { request.setValue(value, forHTTPHeaderField: name) }
         if let json {

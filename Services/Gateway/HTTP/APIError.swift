@@ -11,7 +11,7 @@ package struct APIError: Error, Hashable, Sendable {
         case malformed, notFound = "not_found", methodNotAllowed = "method_not_allowed", tooLarge =
             "too_large"
         case unsupportedMediaType = "unsupported_media_type", invalidField = "invalid_field"
-        case limitExceeded = "limit_exceeded"
+        case limitExceeded = "limit_exceeded", updateRequired = "update_required"
         // Accounts, tokens and permissions.
         case unauthorized, tokenExpired = "token_expired", wrongCredentials = "wrong_credentials"
         case sessionEnded = "session_ended", forbidden, rateLimited = "rate_limited"
@@ -75,6 +75,7 @@ extension APIError.Code {
         case .tooLarge: .contentTooLarge
         case .unsupportedMediaType: .unsupportedMediaType
         case .invalidField, .limitExceeded, .invalidUsername, .weakPassword: .unprocessableContent
+        case .updateRequired: .upgradeRequired
         case .rateLimited: .tooManyRequests
         case .internalError: .internalServerError
         case .notConfirmed, .unavailable, .busy: .serviceUnavailable

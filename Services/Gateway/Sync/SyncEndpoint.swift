@@ -43,7 +43,7 @@ package struct SyncEndpoint: Sendable {
     /// new tokens and answers why a sync is refused.
     func openAtOnce(_ head: HTTPRequest) -> Opening? {
         let fields = head.headerFields
-        guard let isJSON = try? Self.isJSON(fields),
+        guard let isJSON = try? Self.checkHeaders(fields),
             let caller = authenticator.knownCaller(fields, trace: TraceID(from: fields))
         else { return nil }
         return Opening(caller: caller, isJSON: isJSON)
@@ -53,16 +53,19 @@ package struct SyncEndpoint: Sendable {
         let (trace, start) = (TraceID(from: head.headerFields), ContinuousClock.now)
         do {
             let caller = try await authenticator.caller(head.headerFields, trace: trace)
-            return (Opening(caller: caller, isJSON: try Self.isJSON(head.headerFields)), nil)
+            let isJSON = try Self.checkHeaders(head.headerFields)
+            return (Opening(caller: caller, isJSON: isJSON), nil)
         } catch {
             await APIError(error).holdBack()
             return (nil, finished(.failure(error), trace, start))
         }
     }
 
-    /// Whether the body is in JSON, and not in the binary form. Throws if it may not be read.
-    private static func isJSON(_ fields: HTTPFields) throws -> Bool {
-        try fields.bodyType(SyncFormat.mediaType, "application/json") != SyncFormat.mediaType
+    /// Throws if the body may not be read. Returns whether it is in JSON, and not in the binary form.
+    private static func checkHeaders(_ fields: HTTPFields) throws -> Bool {
+        let type = try fields.bodyType(SyncFormat.mediaType, "application/json")
+        try ProtocolGate.check(fields)
+        return type != SyncFormat.mediaType
     }
 
     /// Answers a sync whose body has arrived. `then` may be called on any thread, even before this

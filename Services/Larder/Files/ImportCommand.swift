@@ -95,6 +95,7 @@ struct ImportCommand: AsyncParsableCommand {
         } else if lists.contains(where: { !$0.photos.isEmpty }) {
             Terminal.err("larder: the photos need the server. Import the file again to send them.")
         }
+        try sent?.outcome.checkIsCurrent()
         if report.refused > 0 { throw ExitCode(ExitStatus.refused) }
         if let sent, sent.outcome != .complete { throw ExitCode(ExitStatus.tryAgain) }
     }

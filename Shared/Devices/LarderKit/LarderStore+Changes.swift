@@ -59,7 +59,7 @@ extension LarderStore {
     ///
     /// It tells all that differs from the rows at the time of this call, also this device's own
     /// edits. It waits out a server that is away, and throws only if the session ends, the list is
-    /// no longer shared, or the folder cannot be used.
+    /// no longer shared, the folder cannot be used, or the server needs a newer LarderKit.
     public func changes(of list: List.ID) async throws(LarderError) -> Changes {
         let follower = try await LarderError.catching {
             _ = try await document(list)

@@ -34,6 +34,9 @@ extension LarderStore {
 
     /// Sends this device's edits, and fetches everybody else's. Throws if it cannot finish.
     ///
+    /// An error with the code `update_required` means that the server needs a newer LarderKit. The
+    /// edits stay in the folder, and the updated program sends them.
+    ///
     /// - Parameter patience: how long it tries again while nothing gets through.
     /// - Returns: the status afterwards. Edits still wait if their list is no longer shared with
     ///   this account, or no longer on the server.

@@ -36,7 +36,7 @@ package struct ListFollower: Sendable {
         }
     }
 
-    /// Runs until it is cancelled, or the store fails.
+    /// Runs until it is cancelled, the store fails, or the server asks for a newer program.
     package func run(_ tell: @escaping Tell) async throws {
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { try await lookHere(tell) }
@@ -129,6 +129,8 @@ package struct ListFollower: Sendable {
         let report = try await SyncEngine(store)
             .run(.only([list] + others), patience: .zero, limit: .seconds(10))
         await tell(.synced(report))
+        // The live connection would go on bringing changes that this version may misread.
+        try report.outcome.checkIsCurrent()
         if case .unfinished(let why) = report.outcome {
             await tell(.trouble(.tryAgain("unreachable", why)))
         }

@@ -14,6 +14,9 @@ package struct DeviceError: Error, Hashable, Sendable, CustomStringConvertible {
         case tryAgain
     }
 
+    /// The server's code for a client that speaks an older protocol.
+    static let updateRequiredCode = "update_required"
+
     package var kind: Kind
     /// A short name for programs: `ambiguous`, `forbidden`, `unreachable`, …
     package var code: String

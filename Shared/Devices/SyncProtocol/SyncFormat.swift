@@ -6,6 +6,12 @@ package enum SyncFormat {
     /// The first byte of every request and answer.
     package static let version: UInt8 = 1
 
+    /// Names the rules by which a client edits and merges lists. The gateway refuses the syncs of
+    /// clients with a lower number, so raise it when those would get wrong results.
+    package static let protocolNumber = 2
+    /// The request header in which a client sends its `protocolNumber`.
+    package static let protocolHeader = "Larder-Protocol"
+
     /// Largest body of a request. An answer may be longer, because it holds all that the device
     /// lacks.
     package static let requestBytesMax = 1 << 20

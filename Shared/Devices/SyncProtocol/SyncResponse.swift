@@ -18,7 +18,7 @@ package struct SyncResponse: Hashable, Sendable {
         package var knownCounter: UInt64
 
         /// Whether the push was refused because the list or the account is full. An empty delta says
-        /// so, which devices up to 0.4.0 ignore.
+        /// so.
         package var lacksRoom: Bool { status == .invalid && delta?.isEmpty == true }
 
         package init(

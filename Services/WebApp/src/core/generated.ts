@@ -35,7 +35,6 @@ export const fieldNumbers = {
     amountUndone: 39,
     unticked: 40,
     amendedBefore: 41,
-    reconciled: 28,
     adopted: 29,
     arrived: 30,
     movedTo: 31,
@@ -258,3 +257,9 @@ export const syncSteps = {
     stalled: 4,
     failed: 5,
 } as const;
+
+/** `protocolNumber` in Shared/Devices/SyncProtocol/SyncFormat.swift */
+export const protocolNumber = 2;
+
+/** `protocolHeader` in Shared/Devices/SyncProtocol/SyncFormat.swift */
+export const protocolHeader = "Larder-Protocol";

@@ -2,6 +2,7 @@ internal import AsyncHTTPClient
 internal import Foundation
 internal import NIOCore
 internal import NIOHTTP1
+internal import SyncProtocol
 
 /// HTTP client for the gateway. Every failure is a `DeviceError`, with the gateway's own message
 /// where there is one.
@@ -72,6 +73,7 @@ package struct GatewayClient: Sendable {
         var request = HTTPClientRequest(url: server + path)
         request.method = method
         request.headers.add(name: "User-Agent", value: Self.userAgent)
+        request.headers.add(name: SyncFormat.protocolHeader, value: "\(SyncFormat.protocolNumber)")
         if let token { request.headers.add(name: "Authorization", value: "Bearer \(token)") }
         if let idempotencyKey {
             request.headers.add(name: "Idempotency-Key", value: idempotencyKey)

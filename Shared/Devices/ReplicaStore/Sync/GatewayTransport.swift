@@ -23,6 +23,9 @@ package struct GatewayTransport: SyncTransport {
             throw SyncFailure(kind: isOver ? .unauthorised : .refused, why: error.description)
         } catch { throw .unreachable(DeviceError(explaining: error).description) }
         if answer.status == .ok { return try Self.response(in: answer.body) }
+        if answer.trouble.code == DeviceError.updateRequiredCode {
+            throw SyncFailure(kind: .refused, why: answer.trouble.description, needsUpdate: true)
+        }
         let kind = SyncMachine.Failure(
             status: answer.status.code, retryAfterSeconds: answer.retryAfterSeconds ?? 0)
         throw SyncFailure(

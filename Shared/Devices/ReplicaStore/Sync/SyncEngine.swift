@@ -80,11 +80,12 @@ package struct SyncEngine: Sendable {
     {
         try await withThrowingTaskGroup(of: Event.self) { group in
             defer { group.cancelAll() }
-            var (report, why) = (earlier, "")
+            var report = earlier
+            var lastFailure: SyncFailure?
             while true {
                 switch machine.next(now: now) {
                 case .finish(let outcome, _):
-                    report.outcome = SyncOutcome(outcome, why: why)
+                    report.outcome = SyncOutcome(outcome, lastFailure: lastFailure)
                     return report
                 case .exchange(let planned):
                     let exchange = try await store.pack(planned)
@@ -102,7 +103,7 @@ package struct SyncEngine: Sendable {
                             missing: followUp.missingLists, now: now)
                         progress(try await store.pendingCount() + report.refused)
                     case .failed(let exchange, let failure):
-                        why = failure.why
+                        lastFailure = failure
                         machine.failed(exchange, failure.kind, now: now)
                     case .woken, nil: break
                     }

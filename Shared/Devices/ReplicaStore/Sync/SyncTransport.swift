@@ -18,6 +18,8 @@ extension SyncTransport {
 package struct SyncFailure: Error, Equatable {
     let kind: SyncMachine.Failure
     let why: String
+    /// Whether the server has refused because this program speaks an older protocol.
+    var needsUpdate = false
 
     package static func unreachable(_ why: String) -> Self { Self(kind: .unreachable, why: why) }
     package static func refused(_ why: String) -> Self { Self(kind: .refused, why: why) }
@@ -30,9 +32,11 @@ package enum SyncOutcome: Hashable, Sendable {
     case unfinished(String)
     case signedOut
     case refused(String)
+    /// The server syncs only with a newer version of this program. The outbox stays as it is.
+    case updateRequired(String)
 
-    /// - Parameter why: the words of the last failure.
-    init(_ outcome: SyncMachine.Outcome, why: String) {
+    init(_ outcome: SyncMachine.Outcome, lastFailure: SyncFailure?) {
+        let why = lastFailure?.why ?? ""
         self =
             switch outcome {
             case .complete: .complete
@@ -44,6 +48,7 @@ package enum SyncOutcome: Hashable, Sendable {
                 .unfinished(
                     "The server keeps answering \(status.name) without taking these changes.")
             case .failed(.unauthorised): .signedOut
+            case .failed(.refused) where lastFailure?.needsUpdate == true: .updateRequired(why)
             case .failed(.refused): .refused(why)
             case .failed: .unfinished(why)
             }
@@ -56,6 +61,17 @@ package enum SyncOutcome: Hashable, Sendable {
         case .unfinished(let why): throw DeviceError.tryAgain("unreachable", why)
         case .signedOut: throw ReplicaStore.signedOut
         case .refused(let why): throw DeviceError.refused("refused", why)
+        case .updateRequired: try checkIsCurrent()
         }
+    }
+
+    /// Throws if this program has to be updated, which no further attempt changes.
+    package func checkIsCurrent() throws {
+        guard case .updateRequired(let advice) = self else { return }
+        throw DeviceError.refused(DeviceError.updateRequiredCode, advice)
+    }
+
+    package var isUpdateRequired: Bool {
+        if case .updateRequired = self { true } else { false }
     }
 }

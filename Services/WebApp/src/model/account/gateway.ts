@@ -1,6 +1,7 @@
 // Talks to the server over HTTP on behalf of the person who is signed in.
 import { beginActivity, track } from "../../activity";
 import { addressOf } from "../../base";
+import { protocolHeader, protocolNumber } from "../../core/generated";
 import type { Guest } from "../storage/rows";
 import { patienceMilliseconds, type Locks } from "../tabs/locks";
 import { ModelError } from "../types";
@@ -43,7 +44,7 @@ export class GatewayError extends ModelError {
 async function request(
     method: string, path: string, token: string | null, body?: Uint8Array | object, idempotencyKey?: string,
 ): Promise<Uint8Array> {
-    const headers: Record<string, string> = { Accept: "application/json, */*" };
+    const headers: Record<string, string> = { Accept: "application/json, */*", [protocolHeader]: String(protocolNumber) };
     if (token) headers["Authorization"] = `Bearer ${token}`;
     if (idempotencyKey) headers["Idempotency-Key"] = idempotencyKey;
     const isBinary = body instanceof Uint8Array;
