@@ -1,5 +1,5 @@
 """A new version of the app is released while tabs with the old one are open. They keep working and
-offer to reload."""
+offer to reload, or reload by themselves if the server no longer syncs with them."""
 import pytest
 from playwright.sync_api import expect
 from proxies import FRONTS
@@ -14,6 +14,11 @@ KEEP_ASKING = """() => new Promise((resolve) => {
     const ask = () => fetch("v1/endpoints", { cache: "no-store" }).then((answer) => answer.json()).then(() => { resolve(); ask(); });
     for (let count = 0; count < 4; count++) ask();
 })"""
+# Until it is loaded again, the page speaks a protocol that the server refuses.
+SPEAK_FIRST_PROTOCOL = """() => {
+    const send = fetch;
+    globalThis.fetch = (address, options) => send(address, { ...options, headers: { ...options?.headers, "Larder-Protocol": "1" } });
+}"""
 
 
 @pytest.fixture
@@ -112,6 +117,36 @@ def test_a_tab_left_in_the_old_version_goes_on_beside_a_tab_in_the_new_one(devic
     old.reload()
     expect_version(old, "new")
     device.wait_names("milk", "bread", "apples", "coffee", "tea", page=old)
+
+
+def test_tabs_that_the_server_refuses_update_by_themselves_once_nothing_is_typed(device, stack, new_version, person, groceries):
+    device.expects_no_server()
+    device.expects("status of 426")
+    device.open_list(groceries).wait_installed()
+    typing, idle = device.page, device.new_tab(f"/list/{groceries}")
+    device.wait_names("milk", "bread", "apples", page=idle)
+    box = typing.locator("main input[role=combobox]")
+    box.fill("cof")
+    stack.serve(new_version)
+    for page in typing, idle:
+        page.evaluate(SPEAK_FIRST_PROTOCOL)
+    device.add("tea", page=idle)
+
+    expect(idle.locator("html[data-version=new]")).to_be_attached(timeout=60_000)
+    idle.evaluate("globalThis.isUpdatedPage = true")
+    expect(typing.get_by_text("too old for the server")).to_be_visible()
+    expect_version(typing, "old")
+    expect(box).to_have_value("cof")
+    assert "tea" not in person.names(groceries)
+
+    box.fill("coffee")
+    box.press("Enter")
+    expect(typing.locator("html[data-version=new]")).to_be_attached(timeout=60_000)
+    for page in typing, idle:
+        device.wait_names("milk", "bread", "apples", "tea", "coffee", page=page)
+        device.wait_saved(page, within=40)
+    assert sorted(person.names(groceries)) == ["apples", "bread", "coffee", "milk", "tea"]
+    assert idle.evaluate("globalThis.isUpdatedPage"), "a tab with the server's version does not reload"
 
 
 @pytest.mark.parametrize("address", [None, "nginx-subpath"], ids=["root", "subpath"], indirect=True)

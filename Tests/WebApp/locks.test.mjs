@@ -91,17 +91,17 @@ test("a tab takes a lock only while it needs it", async () => {
     assert.deepEqual(turns(), [1, 1]);
 });
 
-test("a tab of 0.2.0 keeps its lock as long as it answers with its status", async () => {
+test("a running tab of an older protocol loses the lead, and keeps its other locks", async () => {
     const { openTab, pass, turns } = browser();
-    navigator.locks.request("larder-sync-ada", {}, never).catch((error) => assert.equal(error.message, "robbed"));
+    const robbed = [];
+    for (const name of ["sync", "session"]) navigator.locks.request(`larder-${name}-ada`, {}, never).catch(() => robbed.push(name));
     const { locks } = await openTab();
+    locks.exclusively("session", never);
     for (let count = 0; count < 100; count += 1) {
         await pass(1);
-        locks.hear({ kind: "status", status: {} });
+        locks.hear({ kind: "holding", locks: ["sync", "session"] });
     }
-    assert.deepEqual(turns(), [0]);
-    await pass(6);
-    assert.deepEqual(turns(), [1]);
+    assert.deepEqual([turns(), robbed], [[1], ["sync"]]);
 });
 
 test("a tab that has closed the account takes no lock", async () => {

@@ -1,7 +1,8 @@
-// What the app says and does while the server lacks changes that it once confirmed.
+// What the app says and does while the server lacks changes that it once confirmed, or needs a newer app.
 import assert from "node:assert/strict";
 import test from "node:test";
 import { keyText } from "../../Services/WebApp/src/core/forms";
+import { protocolNumber } from "../../Services/WebApp/src/core/generated";
 import "./withRules.mjs";
 import { occasions } from "../../Services/WebApp/src/core/syncMachine";
 import { Library } from "../../Services/WebApp/src/model/library";
@@ -30,6 +31,20 @@ function synced(trouble) {
 
 test("a device that has what the server has lost does not say 'saved', and keeps offering it", () => {
     assert.deepEqual(synced(statuses.notConfirmed), { phase: "waiting", syncsEachMinute: true });
+});
+
+test("a tab ignores a leader of an older protocol, and has to update if its leader has a newer one", () => {
+    globalThis.navigator ??= { onLine: true };
+    const heard = (told, protocol) => {
+        const report = new SyncReport({ library: new Library({ user: "f".repeat(32), shelf, policy: "live" }, () => undefined) }, true);
+        report.hear({ ...report.status.get(), ...told }, protocol);
+        return report.status.get().problem;
+    };
+    const refused = { phase: "refused", problem: "update_required" };
+    assert.equal(heard(refused, protocolNumber), "update_required");
+    assert.equal(heard(refused, undefined), null);
+    assert.equal(heard({ phase: "synced" }, protocolNumber), null);
+    assert.equal(heard({ phase: "synced" }, protocolNumber + 1), "update_required");
 });
 
 test("any other device rests", () => {

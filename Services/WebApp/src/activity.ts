@@ -43,10 +43,10 @@ export function startTimer(name: TimerName, milliseconds: number, onEnd: () => v
 }
 
 /** What is under way. The app has settled if this is empty. */
-function pending(): Activity[] {
+export function pendingActivities(): Activity[] {
     const kinds = new Set([...running].map(({ kind }) => kind));
     if ([...timers].some(({ name }) => movesRows[name])) kinds.add("moving");
     return [...kinds].sort();
 }
 
-Object.assign(globalThis, { larderActivity: { pending, timers, paused } });
+Object.assign(globalThis, { larderActivity: { pending: pendingActivities, timers, paused } });

@@ -1,8 +1,12 @@
 // The page's part in storing the app for offline use, and in changing to its next version.
 import { addressOf } from "./base";
+import { installNextWorker } from "./nextWorker";
 
 const earlyRetryMilliseconds = [10_000, 20_000, 40_000];
 const retryMilliseconds = 60_000;
+
+/** The service worker that has served this page, if one has. */
+export const firstWorker = navigator.serviceWorker?.controller;
 
 async function register(): Promise<void> {
     try {
@@ -34,13 +38,7 @@ export function keepForOffline(): void {
 /** Resolves to whether `reloadIntoUpdate` would now lead to the server's version. */
 export async function fetchUpdate(): Promise<boolean> {
     const registration = await navigator.serviceWorker?.getRegistration();
-    if (!registration) return true;
-    await registration.update();
-    const { installing } = registration;
-    if (installing) await new Promise((resolve) => installing.addEventListener("statechange", resolve));
-    // It may have been downloaded before the last choice of a language.
-    registration.waiting?.postMessage("languages");
-    return installing?.state !== "redundant";
+    return registration ? installNextWorker(registration) : true;
 }
 
 export async function reloadIntoUpdate(): Promise<void> {

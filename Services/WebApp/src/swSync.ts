@@ -3,12 +3,13 @@
 import { loadModule } from "./core/listModule";
 import { syncInBackground } from "./model/sync/backgroundSync";
 import { wait } from "./model/sync/syncQueue";
+import { handOverIfOutdated } from "./nextWorker";
 
 interface Waiting { waitUntil(work: Promise<unknown>): void }
 interface Worker {
     addEventListener(type: "sync" | "periodicsync", listener: (event: Waiting) => void): void;
     addEventListener(type: "message", listener: (event: Waiting & MessageEvent) => void): void;
-    registration: { sync?: { register(tag: string): Promise<void> } };
+    registration: ServiceWorkerRegistration & { sync?: { register(tag: string): Promise<void> } };
     clients: { matchAll(): Promise<{ visibilityState: string }[]> };
 }
 
@@ -23,7 +24,10 @@ export function handleSyncs(fetchModule: () => Promise<Response>): (first?: stri
         loaded = null;
         throw error;
     });
-    const sync = (first?: string): Promise<void> => syncInBackground(load, first);
+    const sync = (first?: string): Promise<void> => syncInBackground(load, first).catch(async (error: unknown) => {
+        await handOverIfOutdated(worker.registration, error);
+        throw error;
+    });
     const unlessShown = async (): Promise<void> => {
         if (await isShown()) await wait(closingMilliseconds);
         if (await isShown()) throw new Error("A page syncs, but may be closed before it is done.");

@@ -5,7 +5,7 @@ import type { ReactElement } from "react";
 import { throughProxy } from "../base";
 import { t } from "../i18n/i18n";
 import { Button } from "./kit/Button";
-import { isTyping } from "./kit/hooks";
+import { hasTypedText, isTyping } from "./kit/hooks";
 import { remember, remembered } from "../remember";
 import { Notice } from "./kit/Show";
 
@@ -17,9 +17,8 @@ addEventListener("input", ({ target }) => (typedInto = target));
 
 /** Also between two items, when the field is empty for a moment. */
 function isInTheMiddle(): boolean {
-    const fields = [...document.querySelectorAll<HTMLInputElement>("input:read-write, textarea:read-write")];
-    return fields.some((field) => isTyping(field) && (field.value !== "" || field === typedInto && field === document.activeElement))
-        || document.querySelector("dialog[open]") !== null;
+    const isStillInField = isTyping(typedInto) && typedInto === document.activeElement;
+    return hasTypedText() || isStillInField || document.querySelector("dialog[open]") !== null;
 }
 
 /**

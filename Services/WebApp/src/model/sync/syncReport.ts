@@ -1,4 +1,5 @@
 // What the screens say about syncing. The tab that syncs tells it to the account's other tabs.
+import { protocolNumber } from "../../core/generated";
 import { GatewayError } from "../account/gateway";
 import { StorageError } from "../storage/indexed";
 import type { Replica } from "../storage/replica";
@@ -58,11 +59,18 @@ export class SyncReport {
     }
 
     tell(): void {
-        this.replica.tell({ kind: "status", status: this.status.get(), namesLocks: true });
+        this.replica.tell({ kind: "status", status: this.status.get(), protocol: protocolNumber });
     }
 
-    /** Takes over what the tab that syncs says. It repeats that whenever it is asked. */
-    hear(status: SyncStatus): void {
+    /**
+     * Takes over what the tab that syncs says. It repeats that whenever it is asked.
+     *
+     * A leader of an older protocol is about to be replaced. One of a newer protocol would deliver
+     * this tab's edits, so the server would never tell this tab to update.
+     */
+    hear(told: SyncStatus, protocol = 1): void {
+        if (protocol < protocolNumber) return;
+        const status = protocol > protocolNumber ? { ...told, problem: "update_required" } : told;
         if (JSON.stringify(status) !== JSON.stringify(this.status.get())) this.status.set(status);
     }
 

@@ -6,6 +6,7 @@ import { StorageError } from "../storage/indexed";
 import { LateSharing } from "./lateSharing";
 import { Live } from "./live";
 import { watchHands } from "./liveRest";
+import { leaderLock } from "../tabs/locks";
 import { OpenLists } from "../tabs/openLists";
 import { PhotoSync } from "../photos/photoSync";
 import type { Replica } from "../storage/replica";
@@ -141,12 +142,12 @@ export class Syncer {
 
     // The tab that syncs
 
-    /** A visible tab takes over from one that the browser has stopped, which later waits again. */
+    /** A visible tab takes over from one that is stopped or speaks an older protocol, which then waits again. */
     private async leadInTurns(): Promise<void> {
         const waiting = { isUrgent: () => document.visibilityState === "visible", onDoubt: () => this.report.doubt() };
         while (!this.queue.isClosed) {
             try {
-                await this.replica.locks.exclusively("sync", (lost) => this.lead(lost), waiting);
+                await this.replica.locks.exclusively(leaderLock, (lost) => this.lead(lost), waiting);
             } catch (error) {
                 // On plain HTTP the locks are stored, and the disk may have room again later.
                 if (!(error instanceof StorageError)) throw error;
@@ -212,7 +213,7 @@ export class Syncer {
 
     private hear(message: TabMessage): void {
         const { isLeader } = this.report;
-        if (message.kind === "status" && !isLeader) this.report.hear(message.status);
+        if (message.kind === "status" && !isLeader) this.report.hear(message.status, message.protocol);
         else if (message.kind === "present" && !isLeader) this.replica.library.setPresent(message.list, message.names);
         else if (message.kind === "ask" && message.what === "open") this.openLists.tell();
         else if (message.kind === "changed") this.changed();

@@ -2,6 +2,7 @@
 // keeps its locks then. So whoever waits for a lock asks whether its holder still runs, and takes
 // the lock if nobody answers. What is done under a lock has to be safe against losing it.
 import { ownName } from "../../base";
+import { protocolNumber } from "../../core/generated";
 import { StoredLocks } from "./storedLocks";
 import type { TabMessage } from "./tabMessages";
 
@@ -11,6 +12,9 @@ const unansweredMax = 5;
 const unansweredForDoubt = 2;
 /** A tab keeps its locks if it is stopped for less than this. */
 export const patienceMilliseconds = askMilliseconds * unansweredMax;
+
+/** The lock of the tab that syncs for all. */
+export const leaderLock = "sync";
 
 let storedLocks: StoredLocks | undefined;
 const manager = (): Pick<StoredLocks, "request"> => navigator.locks ?? (storedLocks ??= new StoredLocks());
@@ -72,11 +76,14 @@ export class Locks {
     };
 
     hear(message: TabMessage): void {
-        if (message.kind === "ask" && message.what === "holder" && this.held.size > 0) this.tell({ kind: "holding", locks: [...this.held] });
-        // A tab of 0.2.0 answers only if it syncs, with its status. It may hold any lock.
-        const isOldAnswer = message.kind === "status" && !message.namesLocks;
-        for (const name of this.unanswered.keys()) {
-            if (isOldAnswer || message.kind === "holding" && message.locks.includes(name)) this.trust(name);
+        if (message.kind === "ask" && message.what === "holder" && this.held.size > 0) {
+            this.tell({ kind: "holding", locks: [...this.held], protocol: protocolNumber });
+        }
+        if (message.kind !== "holding") return;
+        // The server refuses a tab of an older protocol, so as the leader it would hold up everybody's edits.
+        const mayLead = (message.protocol ?? 1) >= protocolNumber;
+        for (const name of message.locks) {
+            if (this.unanswered.has(name) && (mayLead || name !== leaderLock)) this.trust(name);
         }
     }
 

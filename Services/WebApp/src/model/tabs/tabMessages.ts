@@ -1,11 +1,12 @@
 // The messages between the tabs of one account.
 import type { RemoteChange, SyncStatus } from "../types";
 
+/** `protocol` is the sender's `protocolNumber`. Tabs of protocol 1 send none. */
 export type TabMessage =
     | Written
-    | { kind: "status"; status: SyncStatus; namesLocks?: true }
+    | { kind: "status"; status: SyncStatus; protocol?: number }
     | { kind: "ask"; what: "sync" | "status" | "holder" | "open" }
-    | { kind: "holding"; locks: readonly string[] }
+    | { kind: "holding"; locks: readonly string[]; protocol?: number }
     | { kind: "open"; tab: string; lists: readonly string[] }
     | { kind: "present"; list: string; names: readonly string[] }
     | { kind: "signedIn" }

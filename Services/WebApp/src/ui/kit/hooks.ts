@@ -59,6 +59,12 @@ export function isTyping(target: EventTarget | null): boolean {
     return target.isContentEditable || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
 }
 
+/** Whether any field on the page holds text. */
+export function hasTypedText(): boolean {
+    const fields = [...document.querySelectorAll<HTMLInputElement>("input:read-write, textarea:read-write")];
+    return fields.some((field) => isTyping(field) && field.value !== "");
+}
+
 const minute = createStore(0);
 setInterval(() => minute.set(minute.get() + 1), 30_000);
 

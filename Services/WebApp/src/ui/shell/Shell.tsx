@@ -24,6 +24,7 @@ import { sharedText } from "../shared/sharedText";
 import { Banners } from "./Banners";
 import { useLastList } from "./lastList";
 import { PrintSheet } from "./PrintSheet";
+import { useRequiredUpdate } from "./requiredUpdate";
 import { Sidebar } from "./Sidebar";
 import { TopBar } from "./TopBar";
 import { redo, undo, useTold } from "./Undo";
@@ -47,6 +48,7 @@ export function Shell({ model, accounts }: { model: Model; accounts: Accounts })
     useHotkey(model.account.guestOf ? "" : "n", () => showOverlay({ kind: "create" }));
     useTold(model);
     useUpdateToast(accounts);
+    useRequiredUpdate(model);
     useScreenFocus(main, route);
     useTitle(model, route);
     useLastList(model, route);
