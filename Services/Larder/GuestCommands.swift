@@ -21,7 +21,8 @@ struct LinksCommand: AsyncParsableCommand {
 
     func run() async throws {
         let copy = try await LocalCopy(device, pulling: .named([list]))
-        let (store, id) = (copy.store, try await copy.list(named: list))
+        let store = copy.store
+        let id = try await copy.list(named: list, to: revoke == nil ? .use : .remove)
         try await store.deliver()
         var links = try await store.links(of: id)
         if let revoke {
@@ -63,7 +64,7 @@ struct UsersLinksCommand: AsyncParsableCommand {
             if let choice { try await administration.set(links: choice == .on) } else {
                 try await administration.settings()
             }
-        let isOn = settings.links ?? false
+        let isOn = settings.links
         try options.device.write(
             ["links": isOn],
             isOn ? "Owners may share lists by a link." : "No list can be used by a link.")

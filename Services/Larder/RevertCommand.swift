@@ -73,7 +73,7 @@ struct RevertCommand: AsyncParsableCommand {
     private func lines(_ answer: RevertAnswer) -> [TerminalText] {
         var lines =
             dryRun ? [Terminal.bold(answer.list.name)] + answer.list.rows.map(Self.line) : []
-        let listChanges = (answer.listFields ?? []).map { Self.words(for: $0, of: answer.list) }
+        let listChanges = answer.listFields.map { Self.words(for: $0, of: answer.list) }
         if !listChanges.isEmpty {
             lines.append("the list \(dryRun ? "would get" : "got") back \(listChanges.listed)")
         }
@@ -87,11 +87,11 @@ struct RevertCommand: AsyncParsableCommand {
                 "\(counted(names.count, "item")) \(dryRun ? "would be " : "")\(word): \(names.listed)"
             )
         }
-        if let names = answer.movedHere, !names.isEmpty {
-            lines.append("moved here from another list, and staying: \(names.listed)")
+        if !answer.movedHere.isEmpty {
+            lines.append("moved here from another list, and staying: \(answer.movedHere.listed)")
         }
-        if let moved = answer.movedAway, !moved.isEmpty {
-            let names = moved.map { "\($0.item) (\($0.list))" }
+        if !answer.movedAway.isEmpty {
+            let names = answer.movedAway.map { "\($0.item) (\($0.list))" }
             lines.append("moved to another list, and staying there: \(names.listed)")
         }
         if answer.edits == 0, answer.undo != nil {

@@ -38,7 +38,7 @@ extension ReplicaStore {
         if !names.isEmpty {
             Terminal.err("Kept on this device, and sent once there is room: \(names.listed).")
         }
-        // Earlier servers and personal tokens get no answer. The refusal itself is told all the same.
+        // Personal tokens get no answer. The refusal itself is told all the same.
         if let use = try? await storageUse(), use.isFull {
             Terminal.err(
                 """

@@ -1,3 +1,4 @@
+import Foundation
 import ItemRules
 import ListCRDT
 import Ring
@@ -68,6 +69,16 @@ struct NotificationTests {
             endpoint: "", p256dh: "", auth: "", senderKey: "", language: language, timeZone: "UTC",
             appURL: String(repeating: "\"", count: 300), lists: [:])
         return Notice(message, list, for: subscription, today: Self.today)
+    }
+
+    @Test("A notice asks Safari to wake the service worker, in both places where it may look")
+    func mutable() throws {
+        var writer = Writer()
+        writer.edit(Self.item(1), .set(.name, .string("milk")))
+        let encoded = try JSONEncoder().encode(try #require(notice(.added, writer)))
+        let json = try #require(try JSONSerialization.jsonObject(with: encoded) as? [String: Any])
+        #expect(json["mutable"] as? Bool == true)
+        #expect((json["notification"] as? [String: Any])?["mutable"] as? Bool == true)
     }
 
     @Test(

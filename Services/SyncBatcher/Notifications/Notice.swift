@@ -8,7 +8,7 @@ package struct Notice: Encodable, Sendable {
     package struct Content: Encodable, Sendable {
         package let title, body, navigate, lang, dir, tag: String
         /// The standard has it beside the notification. WebKit before August 2025 looks here.
-        var mutable: Bool?
+        let mutable = true
     }
 
     private enum CodingKeys: String, CodingKey {
@@ -23,7 +23,8 @@ package struct Notice: Encodable, Sendable {
     private static let authorsMax = 3
 
     private let form = 8030
-    private var mutable: Bool?
+    /// Makes Safari wake the service worker, which then syncs the list.
+    private let mutable = true
     package let notification: Content
 
     /// Nil if there is nothing left to tell: the items are ticked, removed or somebody else's by now.
@@ -51,8 +52,7 @@ package struct Notice: Encodable, Sendable {
         notification = Content(
             title: Self.name(list.name), body: Self.cut(body, to: Self.bodyMax),
             navigate: "\(to.appURL)list/\(message.list)", lang: words.code,
-            dir: words.direction, tag: message.tag, mutable: to.wakesWorker)
-        mutable = to.wakesWorker
+            dir: words.direction, tag: message.tag)
     }
 
     init(testing to: Subscription) {

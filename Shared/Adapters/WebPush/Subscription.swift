@@ -19,8 +19,6 @@ package struct Subscription: Codable, Equatable, Sendable {
     package var lists: [String: [Occasion]]
     /// Set once the push service has ended it. It is kept, so that its browser learns of that.
     package var isGone: Bool?
-    /// Whether Safari is to wake the service worker. That of 0.4.0 could not show such a message.
-    package var wakesWorker: Bool?
 
     package init(
         endpoint: String, p256dh: String, auth: String, senderKey: String, language: String,

@@ -22,7 +22,6 @@ struct SubscriptionBody: Decodable {
     var keys: BrowserSecrets
     var lists: [Wish]
     var language, timeZone, appUrl: String?
-    var mutable: Bool?
 
     /// - Parameter address: where the request came.
     func checked(_ hosts: PushHosts, key: SenderKey, address: String) throws -> Subscription {
@@ -39,11 +38,9 @@ struct SubscriptionBody: Decodable {
             app.utf8.count <= Self.appURLBytesMax
                 && app.wholeMatch(of: #/https?://[!-~]+//#) != nil,
             "appUrl", "a URL of at most \(Self.appURLBytesMax) bytes that ends with a slash")
-        var subscription = Subscription(
+        return Subscription(
             endpoint: endpoint, p256dh: keys.p256dh, auth: keys.auth, senderKey: key.secretText,
             language: language, timeZone: zone, appURL: app, lists: try wishes())
-        subscription.wakesWorker = mutable == true ? true : nil
-        return subscription
     }
 
     static func check(_ endpoint: String, _ keys: BrowserSecrets, _ hosts: PushHosts) throws {

@@ -40,14 +40,14 @@ export interface Reverted {
         rows: { text: string; checked: boolean; category: string | null; note: string | null; due: string | null }[];
     };
     /** Those of the list's own fields that go back. If any does, `changed` begins with the list's name. */
-    listFields?: string[];
+    listFields: string[];
     /** Items with their amounts, shops, and the list's name. */
     restored: string[];
     changed: string[];
     removed: string[];
-    /** Items that stay where a move has taken them. Servers up to 0.5.0 do not tell. */
-    movedHere?: string[];
-    movedAway?: { item: string; list: string }[];
+    /** Items that stay where a move has taken them. */
+    movedHere: string[];
+    movedAway: { item: string; list: string }[];
     edits: number;
     unknown: number;
     undo: string | null;

@@ -15,8 +15,8 @@ package struct SettingsAnswer: Codable, Sendable {
     package var administrator: Bool
     /// Who may make an account: `open`, `invitation` or `closed`.
     package var registration: String
-    /// Whether lists may be shared by a link. Nil from servers that know no links.
-    package var links: Bool?
+    /// Whether lists may be shared by a link.
+    package var links: Bool
 }
 
 package struct ResetLinkAnswer: Codable, Sendable {

@@ -24,9 +24,8 @@ package struct RevertAnswer: Codable, Sendable {
 
     package let list: List
     package let restored, changed, removed: [String]
-    /// Servers up to 0.5.0 send none of these three.
-    package let listFields, movedHere: [String]?
-    package let movedAway: [MovedItem]?
+    package let listFields, movedHere: [String]
+    package let movedAway: [MovedItem]
     package let edits, unknown: Int
     package let undo: String?
 }

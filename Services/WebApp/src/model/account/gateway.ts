@@ -240,10 +240,7 @@ export class Gateway {
 
     private rotate(last: Session): Promise<Session> {
         if (!last.guest) return askAnonymously("POST", "/v1/sessions/refresh", last);
-        return askAnonymously<Session>("POST", "/v1/guests", { token: last.refreshToken, name: last.guest.name }).catch((error: GatewayError) => {
-            // During an upgrade, a gateway that knows no guests may answer.
-            throw error.code === "not_found" ? new GatewayError(503, "unavailable", error.message) : error;
-        });
+        return askAnonymously("POST", "/v1/guests", { token: last.refreshToken, name: last.guest.name });
     }
 
     /** Runs in one tab at a time, because using an outdated refresh token ends the session. */

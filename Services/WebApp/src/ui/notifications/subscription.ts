@@ -17,7 +17,7 @@ export async function sendChoices(model: Model, lists: readonly Choice[]): Promi
     const { publicKey, renewal, gone } = await model.ask<Settings>("GET", path);
     const { endpoint, keys } = (await subscribe(publicKey, gone)).toJSON();
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-    await model.ask("PUT", `${path}/subscription`, { endpoint, keys, lists, language: language.get(), timeZone, appUrl: addressOf("/"), mutable: true });
+    await model.ask("PUT", `${path}/subscription`, { endpoint, keys, lists, language: language.get(), timeZone, appUrl: addressOf("/") });
     // For the service worker.
     await (await caches.open(ownName("push"))).put(addressOf(`${path}/renewal`), new Response(JSON.stringify({ publicKey, renewal })));
 }

@@ -56,7 +56,7 @@ export function RevertDialog({ model, content, changes, since: chosen, onBack, o
 }
 
 function Preview({ preview, name }: { preview: Reverted; name: string }): ReactElement {
-    const { list, edits, unknown, listFields = [], movedHere = [], movedAway = [] } = preview;
+    const { list, edits, unknown, listFields, movedHere, movedAway } = preview;
     const names = { ...preview, changed: preview.changed.slice(listFields.length > 0 ? 1 : 0) };
     const settings = changedSettings(preview);
     const away = movedAway.map((moved) => `${moved.item} (${moved.list})`);
@@ -78,7 +78,7 @@ function Preview({ preview, name }: { preview: Reverted; name: string }): ReactE
     </>;
 }
 
-function changedSettings({ list, listFields = [] }: Reverted): string[] {
+function changedSettings({ list, listFields }: Reverted): string[] {
     const kind = t(`kind.${list.kind ?? "none"}`);
     const settings: string[] = [];
     if (listFields.includes("name")) settings.push(t("create.name"));
