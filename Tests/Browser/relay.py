@@ -32,6 +32,10 @@ class Relay(ThreadingTCPServer):
         """Whether to pass on what a client has sent, or else to end its connection."""
         return True
 
+    def forwarded(self, sent: bytes) -> bytes:
+        """What the target gets in place of what a client has sent."""
+        return sent
+
     def server_close(self) -> None:
         self.cut()
         self.shutdown()
@@ -45,16 +49,18 @@ class Relay(ThreadingTCPServer):
         with socket.create_connection((self._target.hostname, self._target.port)) as server:
             answers = threading.Thread(target=_copy, args=(server, client))
             answers.start()
-            _copy(client, server, self.passes)
+            _copy(client, server, self.passes, self.forwarded)
             answers.join()
         with self._guard:
             self._clients.remove(client)
 
 
-def _copy(source: socket.socket, sink: socket.socket, passes=lambda _: True) -> None:
+def _copy(
+    source: socket.socket, sink: socket.socket, passes=lambda _: True, forwarded=lambda sent: sent
+) -> None:
     with suppress(ConnectionError):  # one side has hung up, which the other learns below
         while (received := source.recv(65_536)) and passes(received):
-            sink.sendall(received)
+            sink.sendall(forwarded(received))
     _end(sink)
 
 

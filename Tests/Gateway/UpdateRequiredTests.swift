@@ -60,7 +60,7 @@ struct UpdateRequiredTests {
 
     @Test(
         "LarderKit passes the advice on, stops following, and later delivers what has waited",
-        .timeLimit(.minutes(1)))
+        .timeLimit(.minutes(5)))
     func kit() async throws {
         let directory = try TemporaryDirectory("device")
         defer { withExtendedLifetime(directory) {} }

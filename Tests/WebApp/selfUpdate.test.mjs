@@ -21,8 +21,9 @@ function registrationOf(hasNext) {
         Object.assign(registration, { active: next, waiting: null });
         next.dispatchEvent(new Event("statechange"));
     };
-    registration.update = async () => {
+    registration.update = () => {
         if (registration.hasNext && registration.active !== next) registration.waiting = next;
+        return Promise.resolve();
     };
     return registration;
 }
@@ -31,10 +32,10 @@ function registrationOf(hasNext) {
 function tab({ served, registration, isIdle = true, stored = new Map() }) {
     const state = { served, isIdle, stored, reloads: 0, ending: new AbortController() };
     const timers = [];
-    serviceWorker.getRegistration = async () => registration;
+    serviceWorker.getRegistration = () => Promise.resolve(registration);
     Object.assign(globalThis, {
         setTimeout: (fire) => timers.push(fire),
-        fetch: async () => ({ text: async () => state.served }),
+        fetch: () => Promise.resolve({ text: () => Promise.resolve(state.served) }),
         location: { origin: "http://localhost", href: "http://localhost/", reload: () => (state.reloads += 1) },
         document: { querySelector: (selector) => selector.includes("main-OLD.js") },
         sessionStorage: { getItem: (key) => stored.get(key) ?? null, setItem: (key, value) => stored.set(key, value) },
