@@ -13,7 +13,7 @@ extension HostileRequest {
         let isRight =
             switch outcome {
             case .refused(let status, let code): answer.status == status && answer.code == code
-            case .dropped: answer.status == 400 && answer.body.isEmpty && hasEnded
+            case .dropped: answer.status == 400 && answer.code == "malformed" && hasEnded
             case .taken(let status): answer.status == status
             }
         return isRight

@@ -6,7 +6,7 @@ package struct HostileRequest: Sendable, CustomStringConvertible {
     package enum Outcome: Sendable, Equatable {
         /// The answer is an error in the API's form. The connection may stay open.
         case refused(Int, String)
-        /// The request is not HTTP. The answer is 400 without a body, and the connection is closed.
+        /// The request is not HTTP. The answer is 400 `malformed`, and the connection is closed.
         case dropped
         /// The request is harmless and succeeds with this status.
         case taken(Int)
@@ -154,8 +154,7 @@ package struct HostileRequests: Sendable {
             ("a length past all numbers", ["Content-Length: 99999999999999999999999"], body),
             ("a folded header", ["X-Folded: a\r\n b", length], body),
         ]
-        // The head of these requests is valid, so the error has the API's form. Nothing after them
-        // is read.
+        // The head of these requests is valid. Nothing after them is read.
         let chunks: [(String, String)] = [
             ("a chunk of no size", "zz\r\nx\r\n0\r\n\r\n"),
             ("a chunk of 2^68 bytes", "fffffffffffffffff\r\nx\r\n0\r\n\r\n"),

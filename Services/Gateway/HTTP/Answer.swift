@@ -27,7 +27,7 @@ package struct Answer: Sendable {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         guard let data = try? encoder.encode(content) else {
-            return Answer([], jsonType, status: .internalServerError)
+            return APIError(.internalError, "The answer cannot be written as JSON.").answer
         }
         return Answer(Array(data), jsonType, status: status)
     }

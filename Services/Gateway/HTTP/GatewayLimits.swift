@@ -6,7 +6,9 @@ internal import SyncProtocol
 /// a sync request in `SyncFormat`.
 package enum GatewayLimits {
     package static let bodyBytesMax = SyncFormat.requestBytesMax
-    package static let headerBytesMax = 16 * 1024
+    /// A request's address and headers. The address of a removal takes 33 bytes for each of its `wishes`.
+    package static let headerBytesMax = 80 * 1024
+    package static let headerFieldsMax = 100
     /// Open connections. Beyond this number, those that have been idle the longest are closed.
     package static let connectionsMax = 5_000
     /// Connections beyond `connectionsMax` that are accepted while none can be closed, because all
@@ -110,11 +112,11 @@ package enum GatewayLimits {
     package static let guestRangesMax = ListLimits.contextRanges / 10
     /// Largest quantity of an item, and the largest change of one, up or down.
     package static let quantityMax: Int64 = 1_000_000_000
-    /// The field `text` of a request, and the `wishes` that one changes. Each makes a few
-    /// operations, which have to fit into one push.
+    /// The field `text` of a request.
     package static let textLinesMax = 300
     package static let textBytesMax = 64 << 10
-    package static let wishesMax = 200
+    /// The items that one request changes, removes or moves.
+    package static let wishesMax = 2_000
     /// Heavier lists learn no products when a request changes or removes one item.
     package static let learningWeightMax = 4 << 20
     /// Shops that a request names for an item.

@@ -41,13 +41,13 @@ package struct GatewayServer: Service {
         let room = ConnectionLimiter(countMax: GatewayLimits.connectionsMax)
         return .init(
             additionalChannelHandlers: [
-                ConnectionTimeouts(room: room), SubPathHandler(address), LiveChannelHandler(live),
-                SyncChannelHandler(syncs),
+                ConnectionTimeouts(room: room), UnreadableRequests(), SubPathHandler(address),
+                LiveChannelHandler(live), SyncChannelHandler(syncs),
             ],
             httpDecoderConfiguration: .init(
                 maxHeaderFieldSize: GatewayLimits.headerBytesMax,
                 maxHeaderListSize: GatewayLimits.headerBytesMax,
-                maxHeaderFieldCount: 100))
+                maxHeaderFieldCount: GatewayLimits.headerFieldsMax))
     }
 }
 
