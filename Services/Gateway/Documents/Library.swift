@@ -162,7 +162,9 @@ package struct Library: Sendable {
         _ beforeWriting: (DocumentEdit) async throws -> Void
     ) async throws -> DocumentReading {
         guard !edit.delta.isEmpty else { return edit.reading }
-        try edit.delta.checkPush(from: edit.life.replica)
+        for push in edit.delta.pushes(of: edit.life.replica) {
+            try push.checkPush(from: edit.life.replica)
+        }
         let members = edit.document.memberCount
         guard members <= ListLimits.members || members <= reading.document.memberCount else {
             throw APIError.tooManyMembers
@@ -199,13 +201,16 @@ package struct Library: Sendable {
     package func write(_ delta: Delta, to id: DocumentID, as replica: ReplicaID, by caller: Caller)
         async throws -> Context
     {
-        let submission = Submission(
-            author: caller.user, username: caller.username, replica: replica, trace: caller.trace,
-            writes: [Submission.Write(document: id, delta: delta)])
-        guard let result = await ring.write(submission).first, result.status == .committed else {
-            throw APIError.notConfirmed
+        var context = Context()
+        for push in delta.pushes(of: replica) {
+            let submission = Submission(
+                author: caller.user, username: caller.username, replica: replica,
+                trace: caller.trace, writes: [Submission.Write(document: id, delta: push)])
+            guard let result = await ring.write(submission).first, result.status == .committed
+            else { throw APIError.notConfirmed }
+            context.formUnion(result.context)
         }
-        return result.context
+        return context
     }
 }
 
