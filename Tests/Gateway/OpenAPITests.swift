@@ -65,6 +65,20 @@ struct OpenAPITests {
         #expect(quantity?[Field.targetWord] != nil && quantity?[Field.acquiredWord] != nil)
     }
 
+    @Test("Every field has a type, so that generated requests try the wrong ones too")
+    func fieldTypes() throws {
+        let constraints = ["type", "$ref", "enum", "const", "oneOf", "anyOf", "allOf"]
+        var open: [Any] = [try document()]
+        while let value = open.popLast() {
+            if let list = value as? [Any] { open += list }
+            guard let object = value as? Object else { continue }
+            open += object.values
+            for (name, field) in object["properties"] as? [String: Object] ?? [:] {
+                #expect(constraints.contains { field[$0] != nil }, "\(name)")
+            }
+        }
+    }
+
     @Test("Its error codes are those of the gateway")
     func codes() throws {
         let schemas = (try document()["components"] as? Object)?["schemas"] as? Object

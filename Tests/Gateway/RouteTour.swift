@@ -159,6 +159,10 @@ struct RouteTour {
         try await step("DELETE \(items)/{item}")
         try await step("GET /v1/lists/{list}/revert", query: "?since=\(since)")
         try await step("POST /v1/lists/{list}/revert", #"{"since":"\#(since)"}"#)
+        _ = try await gateway.send(
+            "POST", "/v1/lists/\(lists[0].hex)/items", #"{"name":"rice","checked":true}"#,
+            token: ada.token)
+        try await step("POST /v1/lists/{list}/clear", "{}")
 
         values["list"] = recipe
         try await step("DELETE /v1/lists/{list}")

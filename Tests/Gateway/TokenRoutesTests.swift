@@ -195,7 +195,7 @@ struct TokenRoutesTests {
                     ("DELETE", "/members/{user}"), ("POST", "/invitations"), ("POST", "/transfer"),
                     ("POST", "/shopping"), ("POST", "/revert"), ("POST", "/links"),
                     ("DELETE", "/links/{link}"), ("POST", "/ingredients"),
-                    ("DELETE", "/ingredients/{recipe}"),
+                    ("DELETE", "/ingredients/{recipe}"), ("POST", "/clear"),
                     ("POST", "/shops"), ("PATCH", "/shops/{shop}"), ("DELETE", "/shops/{shop}"),
                     ("PUT", "/photos/{photo}"), ("PUT", "/items/{item}/photo"),
                     ("DELETE", "/items/{item}/photo"),

@@ -125,7 +125,7 @@ package struct AdministrationRoutes: Sendable {
             },
             .signedIn(.get, Self.path + "/users") { call, caller in
                 try await handler.admit(caller, .directoryReads)
-                let after = call.request.uri.queryParameters.get("after") ?? ""
+                let after = try call.query("after") ?? ""
                 let (people, hasMore) = try await handler.people(after: after, by: caller)
                 return .json(People(users: people.map(Person.init), more: hasMore))
             },

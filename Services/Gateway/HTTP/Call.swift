@@ -97,11 +97,20 @@ package struct Call: Sendable {
         return id
     }
 
+    /// Reads a parameter of the query. Throws if it is given twice, since one value would go unnoticed.
+    package func query(_ name: String) throws -> String? {
+        let values = request.uri.queryParameters.getAll(name)
+        guard values.count <= 1 else {
+            throw APIError(.invalidField, "The parameter `\(name)` may be given only once.")
+        }
+        return values.first
+    }
+
     /// Reads a whole number from the query; throws if it is out of range.
     package func number(_ name: String, in range: ClosedRange<Int>, orElse fallback: Int) throws
         -> Int
     {
-        guard let text = request.uri.queryParameters.get(name) else { return fallback }
+        guard let text = try query(name) else { return fallback }
         guard let number = Int(text), range.contains(number) else {
             throw APIError(
                 .invalidField,

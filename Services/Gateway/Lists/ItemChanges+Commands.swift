@@ -32,7 +32,7 @@ extension ItemChanges {
         edit.details = try details(in: list, beyond: stored)
         edit.details += try plan.fitting(list.item(ids[0]), today: today)
         edit.taken = try checkedAcquire()
-        edit.tick = checked.map { $0 ? .ticked : .unticked(.keepsCount) }
+        edit.tick = checked.map { $0 ? .ticked : .unticked }
         edit.confirmsDate = plan.due != nil
         edit.postpones = postpones
 
@@ -65,7 +65,7 @@ extension ItemChanges {
         // A line with an amount says what its sender saw.
         if let line = try line(), ItemDraft(line: line).said.amount != nil { shown.amounts = nil }
         shown.wasOpen = seen?.checked == false
-        shown.occurrence = seen?.occurrence
+        shown.occurrence = try seen?.checkedOccurrence()
         shown.isSingleItem = !isAboutRow
         return shown
     }

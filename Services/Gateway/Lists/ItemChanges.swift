@@ -26,7 +26,7 @@ package struct ItemChanges: Decodable, Sendable {
     let shops: ItemShops?
     var target, acquire: Int64?
     private let counted: Int64?
-    private let updatedAt: String?
+    private let updatedMilliseconds: UInt64?
     package let after: Given<String>?
 
     package init(from decoder: any Decoder) throws {
@@ -37,36 +37,45 @@ package struct ItemChanges: Decodable, Sendable {
         wishes = try fields.present([String].self, .wishes) ?? []
         seen = try fields.present(SeenRow.self, .seen)
         checked = try fields.present(Bool.self, .checked)
-        // Releases up to 0.5.0 ignore these three, whatever they hold.
-        postpones = (try? fields.decode(Bool.self, forKey: .postpone)) ?? false
-        skips = (try? fields.decode(Bool.self, forKey: .skip)) ?? false
-        startsAgain = (try? fields.decode(Bool.self, forKey: .startAgain)) ?? false
+        postpones = try fields.present(Bool.self, .postpone) ?? false
+        skips = try fields.present(Bool.self, .skip) ?? false
+        startsAgain = try fields.present(Bool.self, .startAgain) ?? false
         today = try fields.present(String.self, .today)
         unit = try fields.given(String.self, .unit)
         note = try fields.given(String.self, .note)
         category = try fields.given(String.self, .category)
         plan = try ItemPlan(fields)
-        language = fields.language
+        language = try fields.language()
         shops = try ItemShops(fields)
         target = try fields.present(Int64.self, .target)
         acquire = try fields.present(Int64.self, .acquire)
-        // Releases up to 0.4.0 ignore these two, whatever they hold.
-        counted =
-            (try? fields.decode([String: Int64].self, forKey: .quantity))?["target"]
-            ?? (try? fields.decode(Int64.self, forKey: .quantity))
-        updatedAt = try? fields.decode(String.self, forKey: .updatedAt)
+        counted = try fields.present(GivenQuantity.self, .quantity)?.target
+        updatedMilliseconds = try fields.present(String.self, .updatedAt).map(Self.updateTime)
         after = try fields.given(String.self, .after)
+    }
+
+    private static func updateTime(_ text: String) throws -> UInt64 {
+        guard let time = milliseconds(ofTime: text) else {
+            throw APIError(
+                .invalidField, "The field `updatedAt` is a time such as 2027-01-31T14:05:00Z.")
+        }
+        return time
     }
 
     /// Takes a changed `quantity` for a `target`, unless it comes with an outdated copy of the item.
     func takingQuantity(of item: ItemView?) -> ItemChanges {
         guard let item, target == nil, text == nil, wishes.count <= 1,
-            counted != item.quantity?.target,
-            updatedAt == nil || updatedAt == timeText(item.updated.milliseconds)
+            counted != item.quantity?.target, !isOutdated(by: item)
         else { return self }
         var changes = self
         changes.target = counted
         return changes
+    }
+
+    /// The item's time is compared as answers give it, which may be a millisecond early.
+    private func isOutdated(by item: ItemView) -> Bool {
+        guard let updatedMilliseconds else { return false }
+        return updatedMilliseconds != milliseconds(ofTime: timeText(item.updated.milliseconds))
     }
 
     /// Whether the caller speaks of a row, and not of one item.

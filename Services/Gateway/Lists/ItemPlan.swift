@@ -16,8 +16,7 @@ struct ItemPlan: Sendable {
         time = try fields.given(String.self, .time)
         turns = try fields.given([String].self, .turns)
         weekdays = try fields.given([String].self, .weekdays)
-        // Releases up to 0.5.0 ignore it, whatever it holds.
-        rule = try? fields.given(String.self, .rule)
+        rule = try fields.given(String.self, .rule)
     }
 
     /// The fields that were given, with null for what is to be removed.
@@ -81,10 +80,7 @@ struct ItemPlan: Sendable {
 
     /// Refuses a new rule that has ended before the item's date, or that no day matches.
     func requireOccurrence(from shown: ItemDraft?, today: CivilDate) throws {
-        // A program that knows no rules may add a copy of an item, with all of its fields.
-        guard shown != nil || repetition == nil,
-            case let asked?? = try newRule(beside: shown?.repetition)
-        else { return }
+        guard case let asked?? = try newRule(beside: shown?.repetition) else { return }
         let first = try due?.value.map { try Self.date($0, "due") } ?? shown?.occurrence ?? today
         guard asked.occurs(from: first) else {
             throw APIError(.invalidField, "The field `rule` has no date from \(first.text) on.")
@@ -96,14 +92,24 @@ struct ItemPlan: Sendable {
         var details = GivenDetails()
         details.assignee = try assignee?.value.flatMap { try member($0, list).user }
         details.due = try due?.value.map { try Self.date($0, "due") }
-        // A program that knows no rules may have changed `repeat` in its copy of an item.
-        let asked = try askedRepetition()
-        let ruled = try rule?.value.map(Self.rule)
-        let agrees = asked?.text == ruled?.text && asked?.days == ruled?.days
-        details.repetition = agrees || repetition?.value == nil ? ruled ?? asked : asked
+        details.repetition = try repetitionOfNewItem()
         details.time = try Self.time(time?.value, "time")
         details.turns = try askedTurns(in: list)
         return details
+    }
+
+    /// A copy of an item has `repeat` and `weekdays` beside its `rule`. If they differ, nothing tells which is meant.
+    private func repetitionOfNewItem() throws -> Repetition? {
+        guard let ruled = try rule?.value.map(Self.rule) else { return try askedRepetition() }
+        let days = Set(weekdays?.value ?? [])
+        let hasSameInterval = (repetition?.value ?? ruled.text) == ruled.text
+        guard hasSameInterval, days.isEmpty || days == Set(ruled.dayCodes) else {
+            throw APIError(
+                .invalidField,
+                "The field `rule` contradicts `repeat` or `weekdays`. Send only the one that is meant."
+            )
+        }
+        return ruled
     }
 
     private func askedTurns(in list: Document) throws -> Turns? {
@@ -134,11 +140,6 @@ struct ItemPlan: Sendable {
                 .invalidField, "The field `weekdays` has some of MO, TU, WE, TH, FR, SA, SU.")
         }
         return repetition == nil || span?.text == named.text ? named : span
-    }
-
-    /// The caller's `today`, or else the date in UTC.
-    static func day(_ today: String?, now: UInt64) throws -> CivilDate {
-        try today.map { try date($0, "today") } ?? CivilDate(milliseconds: now)
     }
 
     static func date(_ text: String, _ field: String) throws -> CivilDate {

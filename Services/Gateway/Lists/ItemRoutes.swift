@@ -24,8 +24,12 @@ package struct ItemRoutes: Sendable {
         [
             .signedIn(.post, Self.path) { call, caller in
                 let (item, request) = try await call.keyedJSON(NewItemBody.self, by: caller)
-                return .json(
-                    try await add(item, to: call.list, once: request, by: caller), status: .created)
+                guard let added = try await add(item, to: call.list, once: request, by: caller)
+                else {
+                    return .json(
+                        try await handler.answer(call.list, for: caller, today: item.today))
+                }
+                return .json(added, status: .created)
             },
             .signedIn(.patch, Self.path + "/{item}") { call, caller in
                 let (item, list) = try (call.item, call.list)
@@ -39,15 +43,14 @@ package struct ItemRoutes: Sendable {
         ]
     }
 
+    /// Nil if the text was only a link, which has become a recipe's source.
     private func add(
         _ item: NewItemBody, to list: DocumentID, once request: KeyedRequest?, by caller: Caller
-    ) async throws -> ItemAnswer {
+    ) async throws -> ItemAnswer? {
         // Edits of the same entry wait for one another. New items need not, so each is added under
         // a random key that nobody else waits for.
         let place = EntryKey(.items, .random())
-        // A pasted recipe may bring the list's servings and method.
-        let mayDescribe =
-            caller.guest == nil && item.text?.contains { $0.isNewline || $0 == "{" } == true
+        let mayDescribe = caller.guest == nil && item.mayHaveRecipeDetails
         let edited = try await handler.edit(
             once: request, list, at: place, and: mayDescribe ? [.head] : [], reading: .whole,
             by: caller
@@ -55,18 +58,19 @@ package struct ItemRoutes: Sendable {
             try Require.editor(caller, in: edit.reading)
             let outline = item.text.map { _ in handler.library.outline(of: edit.document, list) }
             let now = handler.library.now()
-            try item.plan.requireOccurrence(from: nil, today: ItemPlan.day(item.today, now: now))
-            let command = try item.command(
+            try item.plan.requireOccurrence(from: nil, today: caller.today(item.today, at: now))
+            let command = try item.takingTime(of: caller, at: now).command(
                 in: edit.document, mayDescribe: mayDescribe,
                 clockChange: caller.zone?.clockChange(after: Int(now / 1_000)))
             let result = try Language.typing(in: item.language) {
-                try edit.run(command, by: caller.user, today: item.today, outline: outline)
+                try edit.run(command, by: caller, today: item.today, outline: outline)
             }
-            return EntryKey(.items, result.added[0].item)
+            return result.added.first.map { EntryKey(.items, $0.item) } ?? .head
         }
+        guard edited.key != .head else { return nil }
         guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
         let reading = try await handler.fullReading(after: edited, by: caller)
-        let today = try ItemPlan.day(item.today, now: handler.library.now())
+        let today = try caller.today(item.today, at: handler.library.now())
         let typed = item.typed(in: reading.document, today)
         let kind = reading.document.listKind
         let wishes = handler.library.outline(of: reading.document, list).wishes(like: typed.drafts)
@@ -85,7 +89,8 @@ package struct ItemRoutes: Sendable {
         let ids = try entries(named: changes.wishes, with: item)
         let keys = ids.map { EntryKey(.items, $0) }
         // The tick of a row replaces an earlier one of the same thing.
-        let ticksRow = changes.checked == true && changes.isAboutRow
+        let mayTick = changes.checked == true || changes.acquire ?? 0 > 0
+        let ticksRow = mayTick && changes.isAboutRow
         let what: ReadPayload.What =
             if changes.after != nil || changes.shops != nil || ticksRow {
                 .whole
@@ -96,7 +101,7 @@ package struct ItemRoutes: Sendable {
                     $0.item(item)?.isCategoryGuessed == true
                 }
             } else {
-                .entries(keys)
+                .atLeast(keys)
             }
         let edited = try await handler.edit(
             once: request, list, at: key, and: keys, reading: what, by: caller
@@ -107,11 +112,11 @@ package struct ItemRoutes: Sendable {
                 ([key] + keys).first { list.entries[$0] != nil } ?? key
             }
             try require(first(in: edit.document), edit.reading)
-            let today = try ItemPlan.day(changes.today, now: edit.now)
+            let today = try caller.today(changes.today, at: edit.now)
             let outline = what == .whole ? handler.library.outline(of: edit.document, list) : nil
             try Language.typing(in: changes.language) {
                 for command in try changes.commands(for: item, in: edit.document, today: today) {
-                    try edit.run(command, by: caller.user, today: changes.today, outline: outline)
+                    try edit.run(command, by: caller, today: changes.today, outline: outline)
                 }
             }
             return first(in: edit.document)
@@ -145,7 +150,7 @@ package struct ItemRoutes: Sendable {
             guard keys.contains(where: { edit.document.entries[$0] != nil }) else {
                 throw APIError.noSuchItem
             }
-            try edit.run(.remove([ShownRow(ids)]), by: caller.user)
+            try edit.run(.remove([ShownRow(ids)]), by: caller)
         }
     }
 
@@ -153,9 +158,11 @@ package struct ItemRoutes: Sendable {
     private func withProducts(
         _ keys: [EntryKey], of list: DocumentID, by caller: Caller, if areNeeded: (Document) -> Bool
     ) async throws -> ReadPayload.What {
-        let part = try await handler.library.read(list, .list, .entries(keys), trace: caller.trace)
+        let what = ReadPayload.What.atLeast(keys)
+        guard what != .whole else { return what }
+        let part = try await handler.library.read(list, .list, what, trace: caller.trace)
         return part.weight <= GatewayLimits.learningWeightMax && areNeeded(part.document)
-            ? .whole : .entries(keys)
+            ? .whole : what
     }
 
     private func require(_ key: EntryKey, _ reading: DocumentReading) throws {
@@ -175,10 +182,17 @@ package struct ItemRoutes: Sendable {
     }
 }
 
+extension ReadPayload.What {
+    /// These entries, or the whole list if they are more than one read can name.
+    fileprivate static func atLeast(_ keys: [EntryKey]) -> Self {
+        keys.count <= ReadPayload.entriesMax ? .entries(keys) : .whole
+    }
+}
+
 extension Call {
     var item: EntryID { get throws { try identifier("item", orElse: .itemNotFound) } }
 
     fileprivate var wishes: [String] {
-        request.uri.queryParameters.get("wishes")?.split(separator: ",").map(String.init) ?? []
+        get throws { try query("wishes")?.split(separator: ",").map(String.init) ?? [] }
     }
 }

@@ -25,7 +25,7 @@ package struct ListHandler: Sendable {
     func answer(_ list: DocumentID, for caller: Caller, today: String? = nil) async throws
         -> ListAnswer
     {
-        let day = try ItemPlan.day(today, now: library.now())
+        let day = try caller.today(today, at: library.now())
         let reading = try await library.whole(list, trace: caller.trace)
         return ListAnswer(
             list, reading, role: try Require.role(of: caller, in: reading), today: day)

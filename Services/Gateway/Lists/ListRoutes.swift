@@ -62,7 +62,7 @@ package struct ListRoutes: Sendable {
                 return .json(try await create(list, once: request, by: caller), status: .created)
             },
             .signedIn(.get, Self.path) { call, caller in
-                let today = call.request.uri.queryParameters.get("today")
+                let today = try call.query("today")
                 return .json(try await handler.answer(call.list, for: caller, today: today))
             },
             .signedIn(.patch, Self.path) { call, caller in
@@ -107,7 +107,7 @@ package struct ListRoutes: Sendable {
                 reading.document.role(of: caller).map {
                     ListSummaryAnswer(
                         list, reading.document, role: $0, place: place,
-                        today: CivilDate(milliseconds: handler.library.now()))
+                        today: caller.today(at: handler.library.now()))
                 })
         } catch { return .failure(APIError(error)) }
     }
@@ -115,8 +115,8 @@ package struct ListRoutes: Sendable {
     private func create(_ wanted: NewListBody, once request: KeyedRequest?, by caller: Caller)
         async throws -> ListAnswer
     {
-        let name = try Require.name(wanted.name, of: "a list")
-        let settings = try wanted.settings.changes(to: ListSettings())
+        let name = try Require.name(wanted.name, of: "a list").text ?? ""
+        let settings = try wanted.settings.ofNewList()
         let own = DocumentID(ofListBy: caller.user, random: .random(in: .min ... .max))
         guard let list = wanted.id.map({ DocumentID(hex: $0) }) ?? own else {
             throw APIError(.invalidField, "The field `id` is 32 lowercase hexadecimal digits.")
@@ -136,16 +136,10 @@ package struct ListRoutes: Sendable {
             guard !edit.reading.exists else {
                 throw APIError(.listExists, "There is a list with this id already.")
             }
-            edit.change(
-                .head,
-                [.set(.name, name), .set(.createdMilliseconds, .int(Int64(clamping: edit.now)))]
-                    + settings)
-            edit.change(
-                EntryKey(.members, caller.user),
-                [
-                    .set(.role, .int(Role.owner.rawValue)),
-                    .set(.memberName, .string(caller.username)),
-                ])
+            let new = NewList(
+                named: name, settings: settings, owner: caller.user, username: caller.username,
+                shelf: .shelfDocument(caller.user), createdMilliseconds: Int64(clamping: edit.now))
+            try edit.run(.createList(new), by: caller)
             return .head
         }
         if let shelf = await shelf, !made.isRepeat {
@@ -156,7 +150,7 @@ package struct ListRoutes: Sendable {
         }
         return ListAnswer(
             made.list, made.reading, role: try Require.role(of: caller, in: made.reading),
-            today: CivilDate(milliseconds: handler.library.now()))
+            today: caller.today(at: handler.library.now()))
     }
 
     /// Changes all fields or none. An editor may send `trashed` along, as it is.
@@ -193,10 +187,10 @@ package struct ListRoutes: Sendable {
             }
             guard !changes.isEmpty else { return }
             for case .set(.kind, let name) in changes {
-                try edit.run(.convertItems(to: ListKind(named: name.text)), by: caller.user)
+                try edit.run(.convertItems(to: ListKind(named: name.text)), by: caller)
             }
             isFinished = !edit.isFull
-            if isFinished { try edit.run(.changeSettings(changes), by: caller.user) }
+            if isFinished { try edit.run(.changeSettings(changes), by: caller) }
         }
         // One write holds only a part of a long list's conversion.
         for _ in 0...(ListLimits.items / ListLimits.operationsInPush) where !isFinished {

@@ -18,12 +18,15 @@ struct ListSettingsBody: Decodable, Sendable {
     var hasKind: Bool { kind != nil }
     var isEmpty: Bool { kind == nil && note == nil && servings == nil }
 
+    func ofNewList() throws -> ListSettings {
+        try check()
+        return ListSettings(
+            kind: ListKind(named: kind?.value), servings: servings?.value, note: note?.value)
+    }
+
     /// Leaves out what the list has already.
     func changes(to old: ListSettings) throws -> [FieldChange] {
-        guard ListKind(named: kind?.value).name == kind?.value else {
-            throw APIError(.invalidField, "The field `kind` is shopping, tasks, packing or recipe.")
-        }
-        try Self.check(servings: servings?.value)
+        try check()
         var changes: [FieldChange] = []
         if let kind, kind.value != old.kind.name { changes.append(.text(.kind, kind.value)) }
         if let note, note.value != old.note { changes.append(.text(.note, note.value)) }
@@ -31,6 +34,13 @@ struct ListSettingsBody: Decodable, Sendable {
             changes.append(.set(.servings, servings.value.map { .int($0) } ?? .null))
         }
         return changes
+    }
+
+    private func check() throws {
+        guard ListKind(named: kind?.value).name == kind?.value else {
+            throw APIError(.invalidField, "The field `kind` is shopping, tasks, packing or recipe.")
+        }
+        try Self.check(servings: servings?.value)
     }
 
     static func check(servings: Int64?) throws {

@@ -8,29 +8,12 @@ internal import PlainText
 
 /// The request body that creates items.
 package struct NewItemBody: Decodable, Sendable {
-    /// As in an answer, or only the target.
-    private struct Quantity: Decodable, Sendable {
-        let target, acquired: Int64
-
-        private enum Key: CodingKey { case target, acquired }
-
-        init(from decoder: any Decoder) throws {
-            guard let fields = try? decoder.container(keyedBy: Key.self) else {
-                target = try decoder.singleValueContainer().decode(Int64.self)
-                acquired = 0
-                return
-            }
-            target = try fields.present(Int64.self, .target) ?? 0
-            acquired = try fields.present(Int64.self, .acquired) ?? 0
-        }
-    }
-
     package let name, text, today: String?
     package let checked: Bool?
     let target: Int64?
-    private let amount: Quantity?
+    private let amount: GivenQuantity?
     let unit, note, category: String?
-    private let now: TimeOfDay?
+    private var now: TimeOfDay?
     /// Null says that the text is none.
     private let recipe: Given<String>?
     package let language: Language?
@@ -48,14 +31,23 @@ package struct NewItemBody: Decodable, Sendable {
         recipe = try fields.given(String.self, .recipe)
         checked = try fields.given(Bool.self, .checked)?.value
         target = try fields.given(Int64.self, .target)?.value
-        amount = try fields.given(Quantity.self, .quantity)?.value
+        amount = try fields.given(GivenQuantity.self, .quantity)?.value
         unit = try fields.decodeIfPresent(String.self, forKey: .unit)
         note = try fields.decodeIfPresent(String.self, forKey: .note)
         category = try fields.decodeIfPresent(String.self, forKey: .category)
         plan = try ItemPlan(fields)
-        language = fields.language
+        language = try fields.language()
         shops = try ItemShops(fields)
         after = try fields.given(String.self, .after)
+    }
+
+    /// Without a `now`, a text is read at the time of the caller's token, unless it is for another day.
+    func takingTime(of caller: Caller, at milliseconds: UInt64) -> NewItemBody {
+        let isForToday = today == nil || today == caller.today(at: milliseconds).text
+        guard now == nil, isForToday else { return self }
+        var body = self
+        body.now = caller.timeOfDay(at: milliseconds)
+        return body
     }
 
     /// A `name` is taken literally, and always makes an entry. A `text` is added as in the app.
@@ -76,7 +68,6 @@ package struct NewItemBody: Decodable, Sendable {
         items.now = now
         items.clockChange = clockChange
         items.mayDescribeList = mayDescribe
-        items.keepsDateWords = false
         return .add(items)
     }
 
@@ -84,8 +75,14 @@ package struct NewItemBody: Decodable, Sendable {
     func typed(in list: Document, _ today: CivilDate) -> PastedItems {
         Language.typing(in: language) {
             LineReader(for: list, today: today, now: now).items(
-                Text(text ?? ""), isRecipe: isRecipe)
+                Text(text ?? ""), isRecipe: isRecipe, hasOwnDate: plan.due?.value != nil)
         }
+    }
+
+    /// Whether `text` may bring a recipe's servings, method or source.
+    var mayHaveRecipeDetails: Bool {
+        guard let text else { return false }
+        return text.contains { $0.isNewline || $0 == "{" } || Text(text).contains("://")
     }
 
     private var isRecipe: Bool? { recipe.map { $0.value != nil } }
@@ -104,7 +101,7 @@ package struct NewItemBody: Decodable, Sendable {
     }
 
     private func details(in list: Document) throws -> GivenDetails {
-        let counted = try amount.map { try quantity($0.target, "quantity.target", from: 0) }
+        let counted = try amount.map { try quantity($0.target ?? 0, "quantity.target", from: 0) }
         var details = try plan.details(in: list)
         details.target = try target.map { try quantity($0, "target", from: 0) } ?? counted
         details.acquired = try quantity(amount?.acquired ?? 0, "quantity.acquired", from: 0)

@@ -31,13 +31,14 @@ package struct PhotoRoutes: Sendable {
             .signedIn(.get, Self.ofItem) { call, caller in
                 let reading = try await handler.library.whole(call.list, trace: caller.trace)
                 _ = try Require.role(of: caller, in: reading)
-                return try await answer(row(call.item, reading.document).details.photo, call.list)
+                let row = try row(call.item, reading.document, for: caller)
+                return try await answer(row.details.photo, call.list)
             },
             .signedIn(.put, Self.ofItem) { call, caller in
                 let (list, item) = try (call.list, call.item)
                 let reading = try await handler.library.whole(list, trace: caller.trace)
                 try Require.editor(caller, in: reading)
-                _ = try row(item, reading.document)
+                _ = try row(item, reading.document, for: caller)
                 let photo = try await Self.body(of: call).anonymous
                 try await store.keep(photo, in: list, by: caller)
                 return .json(try await set(photo.id, on: item, of: list, by: caller))
@@ -111,8 +112,8 @@ package struct PhotoRoutes: Sendable {
         return answer.response
     }
 
-    private func row(_ item: EntryID, _ list: Document) throws -> ItemRow {
-        let today = CivilDate(milliseconds: handler.library.now())
+    private func row(_ item: EntryID, _ list: Document, for caller: Caller) throws -> ItemRow {
+        let today = caller.today(at: handler.library.now())
         let rows = list.list.rows(on: today)
         guard let row = rows.first(where: { $0.wishes.contains { $0.id == item } }) else {
             throw APIError.noSuchItem
@@ -126,10 +127,10 @@ package struct PhotoRoutes: Sendable {
         let key = EntryKey(.items, item)
         let reading = try await handler.edit(list, at: key, reading: .whole, by: caller) { edit in
             try Require.editor(caller, in: edit.reading)
-            let row = try row(item, edit.document)
+            let row = try row(item, edit.document, for: caller)
             guard photo != nil || row.details.photo != nil else { return }
             let change = RowEdit(details: [.text(.photo, photo?.hex)])
-            try edit.run(.edit([ShownRow(row)], change), by: caller.user)
+            try edit.run(.edit([ShownRow(row)], change), by: caller)
         }
         guard let view = reading.document.item(item) else { throw APIError.noSuchItem }
         return ItemAnswer(view, on: reading.document.listKind, lastEditor: caller.username)

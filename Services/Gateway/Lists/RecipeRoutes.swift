@@ -54,7 +54,7 @@ package struct RecipeRoutes: Sendable {
             list, at: keys[0], and: keys, reading: .whole, by: caller
         ) { edit in
             try Require.editor(caller, in: edit.reading)
-            try edit.run(.takeOffRecipe([ShownRow(openItems(of: edit.document))]), by: caller.user)
+            try edit.run(.takeOffRecipe([ShownRow(openItems(of: edit.document))]), by: caller)
         }
     }
 
@@ -70,7 +70,7 @@ package struct RecipeRoutes: Sendable {
         try caller.requireScope(covering: id)
         let source = try await handler.library.whole(id, trace: caller.trace)
         _ = try Require.role(of: caller, in: source)
-        let rows = source.document.list.rows(on: CivilDate(milliseconds: handler.library.now()))
+        let rows = source.document.list.rows(on: caller.today(at: handler.library.now()))
         guard rows.count <= GatewayLimits.textLinesMax else { throw noRecipe }
         let command = ListCommand.add(NewItems(.ingredients(of: id, servings: body.servings)))
         do {
@@ -79,7 +79,7 @@ package struct RecipeRoutes: Sendable {
             ) { edit in
                 try Require.editor(caller, in: edit.reading)
                 let outline = handler.library.outline(of: edit.document, list)
-                return try edit.run(by: caller.user) { editor, list in
+                return try edit.run(by: caller) { editor, list in
                     editor.store.outline = outline
                     editor.store.other = source.document
                     return EntryKey(.items, try editor.run(command, on: list).added[0].item)

@@ -1,13 +1,14 @@
 internal import Accounts
 package import GatewayDocuments
-internal import GatewayHTTP
+package import GatewayHTTP
 package import ItemRules
 package import ListCRDT
 package import ListCommands
 package import PlainText
 package import ReplicaCore
 
-/// What a request has read, as `ListEditor` uses it. Only the list of `edit` is written.
+/// What a request has read, as `ListEditor` uses it. Only the list of `edit` is written: a shelf
+/// follows its list through `ShelfKeeper`.
 package struct RequestStore: InMemoryListStore {
     var edit: DocumentEdit
     /// The id of a gateway's entry does not tell who has added it, so a field does.
@@ -53,6 +54,7 @@ package struct RequestStore: InMemoryListStore {
     }
 
     package mutating func perform(_ given: EntryWrite) -> (key: EntryKey, dot: Dot)? {
+        guard given.list == edit.id else { return nil }
         var write = given
         if let id = write.key?.id {
             for collection in [DocumentCollection.items, .moved] {
@@ -73,10 +75,12 @@ package struct RequestStore: InMemoryListStore {
         return made
     }
 
-    /// As much as one push has room for. On a full account a product may still let go of its photo, or
-    /// that would never be deleted.
+    /// Products, and of the rest as much as one push has room for. On a full account a product may still
+    /// let go of its photo, or that would never be deleted.
     package func accepts(optional change: EntryEdit) -> Bool {
-        guard edit.hasProducts, !edit.isFull else { return false }
+        guard edit.hasProducts, change.key.collection == .products || !edit.isFull else {
+            return false
+        }
         let entry = edit.document.entries[change.key]
         let isHidden = entry?.versions.contains { edit.hiddenProducts.contains($0.dot) } == true
         if isHidden { return false }
@@ -99,10 +103,10 @@ extension DocumentEdit {
     ///
     /// - Parameter today: as the request gives it.
     package mutating func run<Found>(
-        by user: UserID, today: String? = nil,
+        by caller: Caller, today: String? = nil,
         _ commands: (ListEditor<RequestStore>, DocumentID) throws -> Found
     ) throws -> Found {
-        let author = Author(user, on: try ItemPlan.day(today, now: now))
+        let author = Author(caller.user, on: try caller.today(today, at: now))
         let editor = ListEditor(RequestStore(edit: self, author: author.person), by: author)
         // Also after an error, because the dots that were taken have to be given back.
         defer { self = editor.store.edit }
@@ -124,9 +128,9 @@ extension DocumentEdit {
     /// - Parameter outline: that of this list, if the request has read all of it.
     @discardableResult
     mutating func run(
-        _ command: ListCommand, by user: UserID, today: String? = nil, outline: ListOutline? = nil
+        _ command: ListCommand, by caller: Caller, today: String? = nil, outline: ListOutline? = nil
     ) throws -> ListCommandResult {
-        try run(by: user, today: today) { editor, list in
+        try run(by: caller, today: today) { editor, list in
             editor.store.outline = outline
             return try editor.run(command, on: list)
         }

@@ -15,8 +15,8 @@ struct SeenRow: Decodable, Sendable {
     private let amounts: [Said]
     private let unit, due: String?
 
-    var occurrence: ShownRow.Occurrence? {
-        due.flatMap { CivilDate($0) }.map(ShownRow.Occurrence.init)
+    func checkedOccurrence() throws -> ShownRow.Occurrence? {
+        try due.map { ShownRow.Occurrence(due: try ItemPlan.date($0, "seen.due")) }
     }
 
     func checkedAmounts() throws -> [Amount] {

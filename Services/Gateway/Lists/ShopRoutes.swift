@@ -7,6 +7,7 @@ internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
+internal import ReplicaCore
 internal import Ring
 
 /// The routes `/v1/lists/{list}/shops` and `/v1/lists/{list}/shops/{shop}`.
@@ -40,7 +41,7 @@ package struct ShopRoutes: Sendable {
                         throw APIError(
                             .limitExceeded, "A list has at most \(GatewayLimits.shopsMax) shops.")
                     }
-                    id = try edit.run(.addShop(name: name.text ?? ""), by: caller.user).created[0]
+                    id = try edit.run(.addShop(name: name.text ?? ""), by: caller).created[0]
                     isNew = true
                 }
                 return .json(try Self.answer(id, in: list), status: isNew ? .created : .ok)
@@ -51,7 +52,7 @@ package struct ShopRoutes: Sendable {
                 let list = try await edit(call, by: caller) { edit, shops in
                     guard try Self.answer(id, in: shops).name != given else { return }
                     let name = try Require.name(given ?? "", of: "a shop")
-                    try edit.run(.renameShop(id, to: name.text ?? ""), by: caller.user)
+                    try edit.run(.renameShop(id, to: name.text ?? ""), by: caller)
                 }
                 return .json(try Self.answer(id, in: list))
             },
@@ -62,7 +63,7 @@ package struct ShopRoutes: Sendable {
                     guard id != .zero else {
                         throw APIError(.invalidField, "Every list keeps its usual shop.")
                     }
-                    edit.remove(EntryKey(.shops, id))
+                    try edit.run(.write(.remove, to: EntryKey(.shops, id)), by: caller)
                 }
                 return .noContent
             },

@@ -59,7 +59,7 @@ package struct TransferRoutes: Sendable {
     ) async throws -> Transferred {
         let (target, library) = (try body.target(from: source), handler.library)
         try caller.requireScope(covering: target)
-        _ = try ItemPlan.day(body.today, now: library.now())
+        _ = try caller.today(body.today, at: library.now())
         let ids = try body.entries()
         let before = try await library.whole(source, trace: caller.trace)
         _ =
@@ -118,7 +118,7 @@ package struct TransferRoutes: Sendable {
                 source, at: Self.lock(source), reading: .whole, by: caller
             ) { edit in
                 try Require.editor(caller, in: edit.reading)
-                try edit.run(by: caller.user) {
+                try edit.run(by: caller) {
                     $0.store.other = copies
                     $0.finishCommittedMove(of: ids, from: $1, to: target)
                 }
@@ -144,7 +144,7 @@ extension DocumentEdit {
         let named = Set(try body.entries())
         let ids = items.list.items.map(\.id).filter(named.contains)
         guard ids.count == named.count else { throw APIError.noSuchItem }
-        return try run(by: caller.user, today: body.today) {
+        return try run(by: caller, today: body.today) {
             $0.store.other = items
             $0.store.lastID = EntryID(high: .random(in: ReplicaID.ofServers), low: 0)
             let command = ListCommand.transfer([ShownRow(ids)], to: $1, isCopy: body.copy)

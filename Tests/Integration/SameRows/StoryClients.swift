@@ -177,7 +177,7 @@ struct APIClient: StoryClient {
         case .add: try await send("POST", "/\(list)/items", ["text": step.text, "today": today])
         case .addIngredients:
             try await send("POST", "/\(list)/ingredients", ["recipe": other, "servings": 2])
-        case .clear: try await remove(rows.filter(\.checked).flatMap(\.wishes))
+        case .clear: try await send("POST", "/\(list)/clear", ["today": today])
         case .startAgain: try await change(["startAgain": true], of: rows.flatMap(\.wishes))
         case .changeKind: try await send("PATCH", "/\(list)", ["kind": step.text])
         case .tick, .untick: try await change(["checked": step.action == .tick])

@@ -71,6 +71,8 @@ def items(send):
     shop = send("POST", LIST + "/shops", {"name": "Market"})["id"]
     send("PATCH", LIST + "/shops/{shop}", {"name": "Hall"}, shop=shop)
     send("DELETE", LIST + "/shops/{shop}")
+    send("POST", LIST + "/items", {"name": "saffron", "checked": True})
+    send("POST", LIST + "/clear", {})
     send("POST", LIST + "/shopping")
     send("POST", LIST + "/members", {"membersOf": recipe})
 

@@ -19,15 +19,15 @@ struct APIClient {
     var role: Role? { server.shard.document(list).role(of: server.caller(user)) }
 
     func run(_ command: ListCommand) throws {
-        let user = user
+        let caller = server.caller(user)
         try server.edit(list, at: EntryKey(.items, .zero), by: user) { edit in
-            _ = try edit.run(by: user) { editor, list in try editor.run(command, on: list) }
+            _ = try edit.run(by: caller) { editor, list in try editor.run(command, on: list) }
         }
     }
 
     /// As a task app's PUT of a new task.
     func putTask(_ name: String) throws {
-        let user = user
+        let caller = server.caller(user)
         try server.edit(list, at: EntryKey(.items, .zero), by: user) { edit in
             let uid = name.filter { $0 != " " }
             let body =
@@ -37,7 +37,7 @@ struct APIClient {
                 seconds: Int(edit.now / 1_000))
             let today = CivilDate(milliseconds: edit.now)
             let tasks = TaskList(edit.id, edit.document, today: today, zone: nil)
-            _ = try edit.run(by: user) { editor, _ in
+            _ = try edit.run(by: caller) { editor, _ in
                 try TaskEditor(tasks, editor, request).put(Todo(parsing: Text(body), in: nil))
             }
         }

@@ -95,7 +95,7 @@ extension Call {
     /// The item or member that the query names, if any.
     fileprivate var subject: EntryID? {
         get throws {
-            guard let text = request.uri.queryParameters.get("item") else { return nil }
+            guard let text = try query("item") else { return nil }
             guard let id = EntryID(hex: text) else {
                 throw APIError(
                     .invalidField, "The parameter `item` is 32 lowercase hexadecimal digits.")

@@ -32,9 +32,9 @@ package struct RevertRoutes: Sendable {
     package var routes: [Route] {
         [
             .signedIn(.get, Self.path) { call, caller in
-                let query = call.request.uri.queryParameters
-                let request = RevertRequest(since: query.get("since"), by: query.get("by"))
+                let request = try RevertRequest(since: call.query("since"), by: call.query("by"))
                 let prepared = try await prepare(request, for: call.list, by: caller)
+                let today = caller.today(at: handler.library.now())
                 let list = ListAnswer(try call.list, prepared.result, role: .owner, today: today)
                 return .json(RevertAnswer(list, prepared))
             },
@@ -56,8 +56,6 @@ package struct RevertRoutes: Sendable {
         ]
     }
 
-    private var today: CivilDate { CivilDate(milliseconds: handler.library.now()) }
-
     private func prepare(_ request: RevertRequest, for list: DocumentID, by caller: Caller)
         async throws -> PreparedRevert
     {
@@ -68,7 +66,7 @@ package struct RevertRoutes: Sendable {
                 of: list, reading.document, in: handler.library, for: caller)
             var plan = RevertPlan(
                 reverting: try request.selection(in: log), in: log.operations, of: reading.document,
-                by: Author(caller.user, on: today))
+                by: Author(caller.user, on: caller.today(at: handler.library.now())))
             plan.unknown.formUnion(try request.doubtful(in: log))
             return plan
         }

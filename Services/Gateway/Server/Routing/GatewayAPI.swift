@@ -199,6 +199,7 @@ package struct GatewayAPI: Sendable {
             ).routes,
             OwnAccountRoutes(keeper: keeper, administration: administration, log: log).routes,
             ListRoutes(handler: lists).routes, ItemRoutes(handler: lists).routes,
+            ClearRoutes(handler: lists).routes,
             TrashRoutes(library: lists.library, trash: keeper.trash).routes,
             TransferRoutes(handler: lists, photos: photos).routes,
             RevertRoutes(handler: lists).routes, RecipeRoutes(handler: lists).routes,

@@ -13,7 +13,8 @@ extension Guest {
         case (.get, ListRoutes.path), (.get, ListRoutes.path + "/history"),
             (.get, ListRoutes.path + "/room"),
             (.post, ItemRoutes.path), (.patch, ItemRoutes.path + "/{item}"),
-            (.delete, ItemRoutes.path + "/{item}"), (.get, MemberRoutes.path),
+            (.delete, ItemRoutes.path + "/{item}"), (.post, ClearRoutes.path),
+            (.get, MemberRoutes.path),
             (.delete, MemberRoutes.path + "/{user}"), (.get, ProductRoutes.path),
             (_, ShopRoutes.path), (_, ShopRoutes.one), (_, PhotoRoutes.ofItem),
             (_, PhotoRoutes.all), (_, PhotoRoutes.byID):
