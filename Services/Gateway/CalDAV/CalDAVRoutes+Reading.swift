@@ -14,9 +14,10 @@ extension CalDAVRoutes {
 
     private func find(_ list: DocumentID, _ request: DAVRequest) async throws -> Calendars.Found {
         try request.caller.requireScope(covering: list)
-        guard let found = try await calendars.find(list, for: request) else {
-            throw TodoError.notFound
+        let found = try await calendars.ifInUse(list, by: request.caller) {
+            try await calendars.find(list, for: request)
         }
+        guard let found else { throw TodoError.notFound }
         return found
     }
 
@@ -34,6 +35,13 @@ extension CalDAVRoutes {
         var answer = Answer(Array(task.text(for: request.client).bytes), DAVRequest.taskType)
         answer.headers[.eTag] = task.etag
         return answer.response
+    }
+
+    /// What somebody sees who opens an address in a browser.
+    func explain(_ path: DAVPath, _ request: DAVRequest) async throws -> Response {
+        if let list = path.list { _ = try await find(list, request) }
+        let text = "Enter this address in a task app that speaks CalDAV.\n"
+        return Answer(Array(text.utf8), "text/plain").response
     }
 
     func findProperties(of path: DAVPath, _ request: DAVRequest) async throws -> Response {
@@ -60,6 +68,7 @@ extension CalDAVRoutes {
     /// Clients set colours and orders, and give up if PROPPATCH itself fails.
     func refuseProperties(of path: DAVPath, _ request: DAVRequest) async throws -> Response {
         var answer = try Multistatus(for: await request.xml())
+        if let list = path.list { _ = try await find(list, request) }
         try answer.add(request.href(path), [], otherwise: "403 Forbidden")
         return answer.response
     }

@@ -127,8 +127,18 @@ extension CalDAVRoutes {
     private func editableTasks(of list: DocumentID, _ request: DAVRequest) async throws -> TaskList
     {
         try requireScopeToEdit(list, request)
-        let reading = try await handler.library.whole(list, trace: request.caller.trace)
-        return try editableTasks(of: list, in: reading, request)
+        return try editableTasks(of: list, in: await read(list, request), request)
+    }
+
+    /// - Parameter followsMove: whether an edit follows its item to this list, which may then be in the archive.
+    private func read(_ list: DocumentID, _ request: DAVRequest, followsMove: Bool = false)
+        async throws -> DocumentReading
+    {
+        func whole() async throws -> DocumentReading {
+            try await handler.library.whole(list, trace: request.caller.trace)
+        }
+        if followsMove { return try await whole() }
+        return try await calendars.ifInUse(list, by: request.caller, read: whole)
     }
 
     private func editableTasks(
@@ -154,15 +164,18 @@ extension CalDAVRoutes {
         while true {
             var result: Result?
             do {
-                _ = try await handler.edit(
-                    list, at: EntryKey(.items, locked), reading: .whole, by: request.caller
-                ) { edit in
+                _ = try await handler.library.edit(
+                    list, .list, locking: [EntryKey(.items, locked)], isWhole: true,
+                    by: request.caller
+                ) {
+                    try await read(list, request, followsMove: asked.movedWish != nil)
+                } change: { edit in
                     let tasks = try editableTasks(of: list, in: edit.reading, request)
                     if let wish = asked.movedWish ?? tasks.wish(named: asked.file), wish != locked {
                         throw OtherWish(wish: wish)
                     }
                     let outline = handler.library.outline(of: edit.document, list)
-                    result = try edit.run(by: request.caller.user, today: request.today.text) {
+                    result = try edit.run(by: request.caller, today: request.today.text) {
                         editor, _ in
                         editor.store.outline = outline
                         return try commands(tasks, editor)

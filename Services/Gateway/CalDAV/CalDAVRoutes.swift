@@ -93,11 +93,7 @@ package struct CalDAVRoutes: Sendable {
             case ("REPORT", _): throw Self.unsupportedReport
             case ("GET", .task(let list, let file)), ("HEAD", .task(let list, let file)):
                 try await get(file, of: list, request)
-            case ("GET", _), ("HEAD", _):
-                Answer(
-                    Array("Enter this address in a task app that speaks CalDAV.\n".utf8),
-                    "text/plain"
-                ).response
+            case ("GET", let path?), ("HEAD", let path?): try await explain(path, request)
             case ("PUT", .task(let list, let file)): try await put(file, of: list, request)
             case ("DELETE", .task(let list, let file)): try await delete(file, of: list, request)
             case ("MOVE", .task(let list, let file)): try await move(file, of: list, request)

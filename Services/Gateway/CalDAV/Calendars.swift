@@ -95,10 +95,7 @@ final class Calendars: Sendable {
         let shelf = try await library.whole(
             .shelfDocument(request.caller.user), .shelf, trace: request.caller.trace)
         let lists = shelf.document.entries.filter { key, entry in
-            key.collection == .items && request.caller.covers(key.id)
-                && Agenda.includes(
-                    trashed: false, archived: entry.shown[.archived]?.truth == true,
-                    template: entry.shown[.template]?.truth == true)
+            key.collection == .items && request.caller.covers(key.id) && Self.isInUse(entry.shown)
         }
         let described = try await lists.map(\.key.id).concurrentTryMap(
             atOnce: GatewayLimits.readsAtOnceMax
@@ -106,6 +103,28 @@ final class Calendars: Sendable {
             try await find(list, for: request).map { [describe($0)] } ?? []
         }
         return described.flatMap(\.self)
+    }
+
+    /// Reads something of a list, and meanwhile its place on the caller's shelf. Throws `notFound` if it is
+    /// archived or a template: Tasks.org keeps a list that the listing leaves out, unless its address is gone too.
+    func ifInUse<Output>(_ list: DocumentID, by caller: Caller, read: () async throws -> Output)
+        async throws -> Output
+    {
+        let key = EntryKey(.items, list)
+        async let shelf = library.read(
+            .shelfDocument(caller.user), .shelf, .entries([key]), trace: caller.trace)
+        let output = try await read()
+        guard Self.isInUse(try await shelf.document.entries[key]?.shown) else {
+            throw TodoError.notFound
+        }
+        return output
+    }
+
+    /// - Parameter place: what the shelf says about a list. A new one may not be on it yet.
+    private static func isInUse(_ place: Fields?) -> Bool {
+        Agenda.includes(
+            trashed: false, archived: place?[.archived]?.truth == true,
+            template: place?[.template]?.truth == true)
     }
 
     private func keep(_ new: Cached, _ key: Key) {

@@ -45,6 +45,14 @@ enum DAVPath: Equatable {
         }
     }
 
+    /// The list that it names, or that has its task.
+    var list: DocumentID? {
+        switch self {
+        case .list(let list), .task(let list, _): list
+        case .entrance, .root, .principal, .home: nil
+        }
+    }
+
     var text: String {
         switch self {
         case .entrance: "/"

@@ -19,7 +19,7 @@ package struct ResourceName: Sendable {
         }
     }
 
-    /// The value of `Field.calendarResource`. Release 0.5.0 expects a third line.
+    /// The value of `Field.calendarResource`. It is valid only with a third line, which may be empty.
     var stored: String { [file, uid, ""].joined("\n").string }
 
     /// The id for the wish that a client adds, so that two gateways which get the same request add the same one.
