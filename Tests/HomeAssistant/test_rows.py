@@ -5,8 +5,6 @@ from typing import Any
 
 import pytest
 from conftest import Home, Outside
-from custom_components.larder.api import LarderClient
-from homeassistant.config_entries import ConfigEntryState
 from homeassistant.exceptions import HomeAssistantError
 from homeassistant.util import dt as dt_util
 from pytest_homeassistant_custom_component.common import async_fire_time_changed
@@ -180,18 +178,23 @@ async def test_a_chore_is_open_again_when_its_day_comes(
     await home.eventually(lambda: shown(home), [("bins", OPEN)], within=5)
 
 
-async def test_a_server_without_rows_is_said_to_be_too_old(
+async def test_removing_completed_items_leaves_what_was_ticked_or_unticked_meanwhile(
     home: Home, person: Outside, groceries: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    request = LarderClient.request
+    tea = await person.add(groceries, "tea", checked=True)
+    await person.add(groceries, "jam", checked=True)
+    milk = await person.item(groceries, "milk")
+    client = (await home.log_in(person)).runtime_data.client
+    edit = client.edit
 
-    async def without_rows(*arguments: Any) -> Any:
-        return {key: value for key, value in (await request(*arguments)).items() if key != "rows"}
+    async def edit_after_somebody_else(*request: Any) -> Any:
+        await person.edit(groceries, tea["id"], checked=False)
+        await person.edit(groceries, milk["id"], checked=True)
+        return await edit(*request)
 
-    monkeypatch.setattr(LarderClient, "request", without_rows)
-    entry = await home.log_in(person)
-    assert entry.state is ConfigEntryState.SETUP_RETRY
-    assert "too old" in entry.reason
+    monkeypatch.setattr(client, "edit", edit_after_somebody_else)
+    await home.act("remove_completed_items", GROCERIES)
+    assert await person.names(groceries) == ["milk", "apples", "tea"]
 
 
 async def test_tasks_have_times_and_a_suitcase_keeps_what_is_packed(

@@ -19,7 +19,6 @@ _LOGGER = logging.getLogger(__name__)
 POLL_INTERVAL = timedelta(minutes=1)
 # Errors that mean that the person has no part in a list, or that it is gone.
 GONE = ("forbidden", "list_not_found")
-TOO_OLD = "This Larder server is too old for the integration. Upgrade it to a release after 0.2.0."
 
 
 def today() -> str:
@@ -52,7 +51,7 @@ class LarderCoordinator(DataUpdateCoordinator[dict[str, dict[str, Any]]]):
                 lists = [
                     await self._read(place["id"])
                     for place in shelf
-                    if not place.get("archived") and not place.get("template")
+                    if not place["archived"] and not place["template"]
                 ]
             except SessionEnded as error:
                 raise ConfigEntryAuthFailed(str(error)) from error
@@ -80,11 +79,8 @@ class LarderCoordinator(DataUpdateCoordinator[dict[str, dict[str, Any]]]):
 
     async def _read(self, list_id: str) -> dict[str, Any] | None:
         try:
-            found = await self.client.request("GET", f"/v1/lists/{list_id}?today={today()}")
+            return await self.client.request("GET", f"/v1/lists/{list_id}?today={today()}")
         except LarderError as error:
             if error.code in GONE:
                 return None
             raise
-        if "rows" not in found:
-            raise LarderError("too_old", TOO_OLD)
-        return found

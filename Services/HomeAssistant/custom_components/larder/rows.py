@@ -22,13 +22,17 @@ def by_uid(rows: list[Row], before: dict[str, Row]) -> dict[str, Row]:
     }
 
 
+def is_completed(row: Row) -> bool:
+    """Tell whether a row is ticked. One that repeats is completed while it rests."""
+    return bool(row["checked"] or row["resting"])
+
+
 def todo_item(uid: str, row: Row, language: str) -> TodoItem:
-    """Show a row. One that repeats is completed while it rests."""
-    is_done = row["checked"] or row["resting"]
+    """Show a row."""
     return TodoItem(
         uid=uid,
         summary=_summary(row, language),
-        status=TodoItemStatus.COMPLETED if is_done else TodoItemStatus.NEEDS_ACTION,
+        status=TodoItemStatus.COMPLETED if is_completed(row) else TodoItemStatus.NEEDS_ACTION,
         description=row["note"],
         due=_due(row),
     )
@@ -36,7 +40,7 @@ def todo_item(uid: str, row: Row, language: str) -> TodoItem:
 
 def _due(row: Row) -> date | None:
     day: date | None = dt_util.parse_date(row["due"] or "")
-    if day and row.get("time"):
+    if day and row["time"]:
         return datetime.combine(day, time.fromisoformat(row["time"]), dt_util.now().tzinfo)
     return day
 

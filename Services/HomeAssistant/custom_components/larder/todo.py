@@ -20,7 +20,7 @@ from homeassistant.util import dt as dt_util
 from .api import LarderError
 from .const import DOMAIN
 from .coordinator import LarderCoordinator, today
-from .rows import Row, by_uid, todo_item
+from .rows import Row, by_uid, is_completed, todo_item
 
 # Edits of a list are made one after the other, in the order in which they were asked for.
 PARALLEL_UPDATES = 1
@@ -34,10 +34,13 @@ EDITING = (
 )
 DATES = TodoListEntityFeature.SET_DUE_DATE_ON_ITEM
 TIMES = TodoListEntityFeature.SET_DUE_DATETIME_ON_ITEM
-# How many wishes one request removes.
+# How many wishes an address names, so that proxies take it.
 WISHES_MAX = 100
 # The kinds of lists that have no dates, and keep what is ticked.
 REUSED = ("packing", "recipe")
+
+# A method, a path and a body.
+Request = tuple[str, str, dict[str, Any] | None]
 
 
 async def async_setup_entry(
@@ -95,12 +98,12 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
             return  # this entity is being removed
         self._rows = by_uid(found["rows"], self._rows)
         self._attr_name = found["name"]
-        self._kind = found.get("kind")
+        self._kind = found["kind"]
         self._attr_extra_state_attributes = {"kind": self._kind} if self._kind else {}
         features = EDITING
         if self._kind not in REUSED or any(row["due"] for row in found["rows"]):
             features |= DATES
-        if self._kind == "tasks" or any(row.get("time") for row in found["rows"]):
+        if self._kind == "tasks" or any(row["time"] for row in found["rows"]):
             features |= TIMES
         self._attr_supported_features = TodoListEntityFeature(0) if found["role"] == "viewer" else features
         self._attr_todo_items = [
@@ -143,21 +146,26 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
     async def async_delete_todo_items(self, uids: list[str]) -> None:
         """Remove rows, except those that rest.
 
-        "Remove completed items" arrives here like any other removal, and must not end a chore
-        or empty a suitcase.
+        "Remove completed items" arrives here like any other removal. It must not end a chore,
+        empty a suitcase, or remove what somebody has unticked meanwhile.
         """
         rows = [self._rows[uid] for uid in uids if uid in self._rows]
-        if self._kind in REUSED and any(row["checked"] for row in rows):
+        ticked = [wish for row in rows if row["checked"] for wish in row["wishes"]]
+        if self._kind in REUSED and ticked:
             raise _refusal("This list keeps what is ticked. Untick an item to remove it.")
-        wishes = [wish for row in rows if not row["resting"] for wish in row["wishes"]]
-        batches = [wishes[start : start + WISHES_MAX] for start in range(0, len(wishes), WISHES_MAX)]
-        paths = [f"{self._path}/{batch[0]}?wishes={','.join(batch)}" for batch in batches]
-        await self._edit(*(("DELETE", path, None) for path in paths))
-        # Servers up to 0.5.0 remove only the item in the path.
-        listed = {wish for row in self._rows.values() for wish in row["wishes"]}
-        left = [wish for batch in batches for wish in batch[1:] if wish in listed]
-        if left:
-            await self._edit(*(("DELETE", f"{self._path}/{wish}", None) for wish in left))
+        requests = self._removals([row for row in rows if not is_completed(row)])
+        if ticked:
+            body = {"wishes": ticked, "today": today()}
+            requests.append(("POST", f"/v1/lists/{self._list_id}/clear", body))
+        await self._edit(*requests)
+
+    def _removals(self, rows: list[Row]) -> list[Request]:
+        wishes = [wish for row in rows for wish in row["wishes"]]
+        requests: list[Request] = []
+        for start in range(0, len(wishes), WISHES_MAX):
+            batch = wishes[start : start + WISHES_MAX]
+            requests.append(("DELETE", f"{self._path}/{batch[0]}?wishes={','.join(batch)}", None))
+        return requests
 
     async def async_move_todo_item(self, uid: str, previous_uid: str | None = None) -> None:
         """Move a row behind another one, or to the top. A row is where its first wish is."""
@@ -175,7 +183,7 @@ class LarderTodoList(CoordinatorEntity[LarderCoordinator], TodoListEntity):
         body = changes | {"wishes": row["wishes"], "seen": seen, "today": today()}
         await self._edit(("PATCH", f"{self._path}/{uid}", body))
 
-    async def _edit(self, *requests: tuple[str, str, dict[str, Any] | None]) -> None:
+    async def _edit(self, *requests: Request) -> None:
         """Send requests to the server, and show what the list has become."""
         try:
             for method, path, body in requests:
