@@ -65,7 +65,8 @@ function NewToken({ model, lists, forTaskApp, onMade }: { model: Model; lists: r
         event.preventDefault();
         setBusy(true);
         try {
-            const locale = forTaskApp && { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone, language: language.get() };
+            const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+            const locale = { timeZone, ...(forTaskApp && { language: language.get() }) };
             const wanted = { ...locale, name, readOnly, lists: chosen, expiresInSeconds: Number(days) * 86_400 || null };
             onMade((await model.ask<{ token: string }>("POST", path, wanted)).token);
         } catch (error) {
