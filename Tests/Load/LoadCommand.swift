@@ -14,7 +14,7 @@ struct LoadCommand: AsyncParsableCommand {
             FollowingSection.self, AccountsSection.self, GrowthSection.self,
             ShardsSection.self, ClusterSection.self, CostSection.self, ReleaseSection.self,
             BulkSection.self, IsolationSection.self, LagSection.self, FootprintSection.self,
-            LayoutsSection.self, IdleSection.self, DistanceSection.self,
+            IdleSection.self, DistanceSection.self,
             HealingSection.self, StudioSection.self, AbuseSection.self,
             JobsSection.self,
             DocumentSection.self,

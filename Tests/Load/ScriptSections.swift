@@ -29,20 +29,6 @@ struct LagSection: Section {
     }
 }
 
-/// Compares the tables of a shard with denser ones.
-struct LayoutsSection: Section {
-    static let name = "layouts"
-
-    static func run(_ bench: Bench, _ report: inout Report) async throws {
-        guard bench.baskets != nil else {
-            return report.note(section: name, "Left out: `--baskets` names no file.")
-        }
-        try await Stack.run(.measured) {
-            try await report.add(script: name, "Layouts of a shard", bench, [$0])
-        }
-    }
-}
-
 /// Measures what idle servers write to disk.
 struct IdleSection: Section {
     static let name = "idle"
@@ -110,7 +96,6 @@ extension Stack {
         [
             "url": address, "live": liveAddress, "gateway_pid": processID(of: "gateway") ?? 0,
             "larder": layout.release.map { "\($0)/larder" } ?? Programs.path("larder"),
-            "postgres": postgres.url, "postgres_pid": postgres.processID,
             "health": Dictionary(
                 uniqueKeysWithValues: layout.services.map { ($0, healthAddress(of: $0)) }),
         ]
