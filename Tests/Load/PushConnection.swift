@@ -97,6 +97,7 @@ final class PushConnection: ChannelInboundHandler {
             POST /v1/sync HTTP/1.1\r
             Host: 127.0.0.1:\(orders.port)\r
             Authorization: Bearer \(token)\r
+            \(SyncFormat.protocolHeader): \(SyncFormat.protocolNumber)\r
             Content-Type: \(SyncFormat.mediaType)\r
             Accept: \(SyncFormat.mediaType)\r
             Content-Length: 
