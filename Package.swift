@@ -258,13 +258,7 @@ let toolModules: [Module] = [
     module("Tests/Simulation", uses: "Chaos GatewaySync RingRouter RowChecker StorageReplica"),
     module("Tests/Simulation/Command", .executable(), named: "larder-simulate", uses: "Simulation"),
     module(
-        "Tests/Compatibility/KitProgram", .outsideProgram, named: "larder-kit-0.4",
-        uses: "LarderKit"),
-    module(
-        "Tests/Compatibility/KitProgram05", .outsideProgram, named: "larder-kit-0.5",
-        uses: "LarderKit"),
-    module(
-        "Tests/Compatibility/KitProgram06", .outsideProgram, named: "larder-kit-0.6",
+        "Tests/Compatibility/KitProgram", .outsideProgram, named: "larder-kit-check",
         uses: "LarderKit"),
     // scripts/test only checks that it compiles.
     module(
@@ -304,7 +298,7 @@ let testModules: [Module] = [
     module("Tests/StorageReplica", .tests, uses: "StorageReplica TestSupport"),
     module("Tests/SyncBatcher", .tests, uses: "SyncBatcher TestSupport"),
     module("Tests/Bridge", .tests, uses: "Bridge SyncBatcher TestSupport"),
-    module("Tests/Gateway", .tests, uses: "Gateway ReplicaStore TestSupport"),
+    module("Tests/Gateway", .tests, uses: "Gateway LarderKit TestSupport"),
     module("Tests/ReplicaStore", .tests, uses: "Larder MemoryStorage TestSupport"),
     module("Tests/Simulation/Checks", .tests, named: "Simulation", uses: "Simulation"),
     module("Tests/Integration", .tests, uses: "Abuse Chaos Larder"),

@@ -18,8 +18,8 @@ COMPILER_ALLOCATOR=(LD_PRELOAD=libmimalloc.so MIMALLOC_LARGE_OS_PAGES=1)
 # The programs of a deployment: all services in one, the command line, and each service alone.
 SERVICE_PROGRAMS=(gateway ring-router storage-replica sync-batcher bridge)
 PROGRAMS=(larderd larder "${SERVICE_PROGRAMS[@]}")
-# The programs of Tests/Compatibility that were written against a release of LarderKit.
-KIT_PROGRAMS=(larder-kit-0.4 larder-kit-0.5 larder-kit-0.6)
+# The program of Tests/Compatibility that was written against the last release of LarderKit.
+KIT_PROGRAM=larder-kit-check
 
 # The Debian packages that building and running need.
 BUILD_PACKAGES=(libexpat1-dev libhiredis-dev libmimalloc-dev libpq-dev libzmq3-dev libsqlite3-dev zlib1g-dev pkg-config)

@@ -5,13 +5,13 @@ import os
 
 import pytest
 import releases
-from fixture import FIXTURES
+from fixture import RELEASES
 from stack import WEB_ROOT
 from test_update import stack as stack
 from test_update_whole import relay as relay
 from updates import Phone
 
-COMMITS = os.environ.get("LARDER_TEST_COMMITS", "").split() or [each.release for each in FIXTURES]
+COMMITS = os.environ.get("LARDER_TEST_COMMITS", "").split() or RELEASES
 
 
 @pytest.mark.parametrize("commit", COMMITS)

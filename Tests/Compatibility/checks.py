@@ -8,6 +8,7 @@ import profile_copy
 import story_caldav
 import story_kinds
 import story_pantry
+import story_races
 import story_rows
 import story_week
 from api import Person, Refused, ask
@@ -16,14 +17,13 @@ from comparison import differences
 from device import Device
 from programs import PATIENCE_SECONDS
 from story import log_in, open_session, person_of, read_list
-from superseded import assert_kept
 from waiting import equals, eventually
 
 
-def lists_are_whole(release: str, url: str, household: dict[str, Any]) -> None:
+def lists_are_whole(url: str, household: dict[str, Any]) -> None:
     anna = log_in(url, "anna")
     found = {list_id: read_list(anna, list_id) for list_id in household["lists"]}
-    assert_kept(release, differences(household["lists"], found, "stored"))
+    assert not (changed := differences(household["lists"], found, "stored")), "\n".join(changed)
     if "rows" in household:
         story_rows.api_shows(anna, household["rows"]["servers"], "merged")
     if "pantry" in household:
@@ -102,6 +102,14 @@ def browser_delivers(device: Device, person: Person, unsent: dict[str, Any]) -> 
     _arrived_once(person, unsent)
     if "photo" in unsent:
         story_pantry.photo_has_arrived(person, unsent["photo"])
+
+
+def browser_merges(device: Device, household: dict[str, Any]) -> None:
+    """The further edits that the browser of a fixture holds, from 0.3.0 on."""
+    if "rows" in household:
+        story_rows.app_delivers(device, household["rows"]["browser"])
+    if "pantry" in household:
+        story_races.app_finishes(device, household["browser-races"])
 
 
 def browser_goes_on(device: Device, person: Person, list_id: str, mark: str) -> None:

@@ -9,7 +9,7 @@ from traceback import format_exception_only
 
 import pytest
 from deployment import deployed
-from fixture import FIXTURES
+from fixture import FIXTURES, LAST_RELEASE
 from player import Player
 from programs import TODAY
 from story import log_in
@@ -33,7 +33,7 @@ def fixture(request):
 
 
 @pytest.fixture(scope="session")
-def players():
+def deployments():
     """A future for each release, so that a start that failed is not tried again by every test."""
     assert TODAY.is_built(), "the programs and the web app are not built: scripts/test does that"
     with ExitStack() as cleanup, ThreadPoolExecutor(2) as pool:
@@ -47,9 +47,10 @@ def players():
             if fixture.tells_of("push"):
                 # Subscriptions end with their sessions. Listing these renews them from Redis.
                 log_in(servers.url, "bert").call("GET", "/sessions")
-            return cleanup.enter_context(closing(Player(servers, fixture.release)))
+            return servers
 
-        yield {fixture: pool.submit(start, fixture) for fixture in FIXTURES}
+        # The first tests need the last release.
+        yield {fixture: pool.submit(start, fixture) for fixture in (LAST_RELEASE, *FIXTURES[:-1])}
 
 
 @pytest.fixture(scope="module")
@@ -59,16 +60,23 @@ def browser():
 
 
 @pytest.fixture
-def servers(players, fixture):
-    return started(players[fixture]).servers
+def servers(deployments, fixture):
+    return started(deployments[fixture])
 
 
 @pytest.fixture(scope="session")
-def replay(players):
+def last_servers(deployments):
+    """Today's programs on the data of the last release."""
+    return started(deployments[LAST_RELEASE])
+
+
+@pytest.fixture(scope="session")
+def replay(last_servers):
     """Replays a transcript at most once, and returns how today's answers fall short."""
+    with closing(Player(last_servers)) as player:
 
-    @cache
-    def findings(fixture, transcript):
-        return started(players[fixture]).replay(fixture.read(transcript))
+        @cache
+        def findings(transcript):
+            return player.replay(LAST_RELEASE.read(transcript))
 
-    return findings
+        yield findings

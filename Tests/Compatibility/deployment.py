@@ -27,6 +27,13 @@ SETTINGS = {
 ADDED_SERVERS = ("z1/b", "z2/b", "z3/b")
 ADDED_DATABASE = "added"
 
+START_GATEWAY = """
+export LARDER_REDIS_URL="$(redis_url gateway)" LARDER_SIGNING_KEY="$LARDER_HOME/signing-key"
+export LARDER_HEALTH_LISTEN="127.0.0.1:$(port gateway-health)"
+start gateway "$BIN/gateway" --listen "127.0.0.1:$(port gateway)" --web-root "$1"
+await "$2" gateway curl -fsS "http://$LARDER_HEALTH_LISTEN/readyz"
+"""
+
 
 def role(service: str) -> str:
     """`storage-replica` for `storage-replica-2`."""
@@ -83,6 +90,11 @@ class Deployment:
 
     def stop(self, *names: str) -> None:
         self.shell('for name in "$@"; do stop "$name"; done', *names)
+
+    def serve(self, webapp: Path) -> None:
+        """Restarts the gateway with another build of the web app."""
+        self.stop("gateway")
+        self.shell(START_GATEWAY, webapp, str(PATIENCE_SECONDS))
 
     def operator_variables(self) -> dict[str, str]:
         lines = self.shell('. "$LARDER_HOME/environment"; env | grep ^LARDER_').splitlines()

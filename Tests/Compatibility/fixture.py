@@ -11,6 +11,8 @@ import redis_dump
 from deployment import ADDED_DATABASE, Deployment
 
 FOLDER = Path(__file__).resolve().parent / "fixtures"
+# The commits of all releases, from 0.1.0 to the last.
+RELEASES = ("a726d48", "4ff584e", "d2f27eb", "d81dc795", "2d788332", "4c8ab949")
 TRANSCRIPTS = ("live", "api", "sync", "commands")
 
 LOAD_SHARDS = """
@@ -73,4 +75,6 @@ class Fixture:
         shutil.copyfile(self.folder / "signing-key", servers.home / "signing-key")
 
 
-FIXTURES = [Fixture(folder) for folder in sorted(FOLDER.glob("*"))]
+FIXTURES = [Fixture(FOLDER / release) for release in RELEASES]
+# Only this one has recorded exchanges and a surface.
+LAST_RELEASE = FIXTURES[-1]

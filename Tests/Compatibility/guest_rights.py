@@ -2,17 +2,11 @@
 
 import json
 import re
-from contextlib import closing
-from dataclasses import replace
 from typing import Any
 
 import websocket
-from api import Person, ask
-from command_line import CommandLine
-from deployment import Deployment
-from links import Link
-from programs import PATIENCE_SECONDS, TODAY
-from rolling import START_SPARE
+from api import PROTOCOL_HEADER, Person, ask
+from programs import PATIENCE_SECONDS
 
 LIST = "/v1/lists/{list}"
 READING = {
@@ -32,6 +26,7 @@ EDITING = READING | {
     f"POST {LIST}/items": 201,
     f"PATCH {LIST}/items/{{item}}": 200,
     f"DELETE {LIST}/items/{{item}}": 204,
+    f"POST {LIST}/clear": 200,
     f"POST {LIST}/shops": 201,
     f"PATCH {LIST}/shops/{{shop}}": 200,
     # These are refused for what they ask: the usual shop stays, and JSON is no photo.
@@ -69,7 +64,7 @@ def statuses(url: str, guest: Person, owner: Person, list_id: str) -> dict[str, 
         # Two shops cannot have the same name.
         named = body | {"name": f"pepper by {method}"}
         request = (url, method, target, None if method in ("GET", "DELETE") else named)
-        status = ask(*request, {"Authorization": f"Bearer {guest.token}"})[0]
+        status = ask(*request, {"Authorization": f"Bearer {guest.token}", **PROTOCOL_HEADER})[0]
         if paths[path][method.lower()].get("security") == []:
             assert status == ask(*request)[0], f"{method} {path}"
         else:
@@ -91,39 +86,3 @@ def receive(socket: websocket.WebSocket, event: str) -> Any:
             return int.from_bytes(data[:2]), data[2:].decode()
         if event in (frame := json.loads(data)):
             return frame[event]
-
-
-def release_refuses_guests(servers: Deployment) -> None:
-    """Today's gateway admits guests beside the services of a release that knows none."""
-    old = servers.build
-    servers.up()
-    servers.wait_serving()
-    servers.build = TODAY
-    servers.shell(START_SPARE, "gateway", str(PATIENCE_SECONDS))
-    try:
-        owner = Person.register(servers.address("spare"), "anna", is_unique=True)
-        list_id = owner.create_list("Party")
-        links = [Link.make(owner, list_id, role) for role in ("viewer", "editor", "editor")]
-        guests = [link.enter("Gil") for link in links]
-        links[2].revoke()
-        for guest in guests:
-            found = statuses(servers.url, guest, owner, list_id)
-            assert set(found.values()) == {401}, found
-            with closing(connect(servers.live_url(), guest.token)) as socket:
-                assert receive(socket, "ready") == (1008, "the token is not valid")
-            refresh = {"refreshToken": guest.password}
-            assert ask(servers.url, "POST", "/v1/sessions/refresh", refresh)[0] == 401
-        print(f"ok  its bridge and {len(found)} operations refuse three kinds of guests")
-        for token in links[1].token, links[1].token.removeprefix("link_"):
-            assert ask(servers.url, "GET", f"/v1/invitations/{token}")[0] == 404
-        guests[1].add(list_id, "crisps")
-        larder = CommandLine(old, servers.folder / "anna")
-        larder("login", "anna", "--server", servers.url)
-        larder("add", "Party", "lemonade")
-        larder.sync()
-        assert "crisps" in json.dumps(larder("show", "Party"))
-        assert "lemonade" in guests[1].names(list_id)
-        assert replace(owner, url=servers.url).members(list_id)["anna"] == "owner"
-        print("ok  its gateway and command line go on with a list that has links and guests")
-    finally:
-        servers.stop("spare")

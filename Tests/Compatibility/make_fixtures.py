@@ -30,7 +30,6 @@ def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
     household = story.fill_servers(servers)
     laptop = CommandLine(servers.build, servers.folder / "laptop")
     household["commandLine"] = story.fill_command_line(laptop, servers.url)
-    (fixture.folder / "command-line.sql").write_text(laptop.dump())
     with (
         chromium() as browser,
         device_in(browser, servers.url, story.log_in(servers.url, "bert")) as device,
@@ -40,26 +39,18 @@ def _fill(servers: Deployment, fixture: Fixture) -> dict[str, Any]:
     ):
         script = CommandLine(servers.build, servers.folder / "script")
         household |= story.fill_since_030(servers, household, device, script)
-        if "tokens" in household:
-            (fixture.folder / "script.sql").write_text(script.dump())
-        household |= story.fill_since_040(servers, household, device, guests, "")
-        if "pantry" in household:
-            fixture.write("browser-guest", Profile.of(guests.page).content)
-            for name in story.FOLDERS_SINCE_040:
-                larder = CommandLine(servers.build, servers.folder / name)
-                (fixture.folder / f"{name}.sql").write_text(larder.dump())
-        household |= story.fill_since_050(servers, household, cooks, "kinds")
-        if "kinds" in household:
-            fixture.write("browser-kinds", Profile.of(cooks.page).content)
-            larder = CommandLine(servers.build, servers.folder / "kinds")
-            (fixture.folder / "kinds.sql").write_text(larder.dump())
-        household |= story.fill_since_060(servers, pias, "week")
-        if "weeks" in household:
-            fixture.write("browser-week", Profile.of(pias.page).content)
-            larder = CommandLine(servers.build, servers.folder / "week")
-            (fixture.folder / "week.sql").write_text(larder.dump())
+        household |= story.fill_since_040(servers, household, device, guests)
+        fixture.write("browser-guest", Profile.of(guests.page).content)
+        household |= story.fill_since_050(servers, household, cooks)
+        fixture.write("browser-kinds", Profile.of(cooks.page).content)
+        household |= story.fill_since_060(servers, pias)
+        fixture.write("browser-week", Profile.of(pias.page).content)
         household["browser"] = story.fill_browser(device, household)
         fixture.write("browser", Profile.of(device.page).content)
+    (fixture.folder / "command-line.sql").write_text(laptop.dump())
+    for name in "script", "races", "guest", "kit", "kinds", "week":
+        larder = CommandLine(servers.build, servers.folder / name)
+        (fixture.folder / f"{name}.sql").write_text(larder.dump())
     return household
 
 
@@ -71,15 +62,12 @@ def _back_up(servers: Deployment, fixture: Fixture) -> None:
 def _make(servers: Deployment, fixture: Fixture, redis_url: str) -> None:
     servers.up()
     servers.wait_serving()
-    offered = surface_built.of(servers.build) | set(surface_served.openapi(servers))
     household = _fill(servers, fixture)
-    if story_sentinel.keeps_state(servers.build):
-        household["sentinel"] = story_sentinel.fill(servers)
+    household["sentinel"] = story_sentinel.fill(servers)
     syncing = CommandLine(servers.build, servers.folder / "syncing")
     cellar = tour_network.prepare_sync(servers.url, syncing)
     servers.wait_replicated()
-    if "command larder backup" in offered:
-        _back_up(servers, fixture)
+    _back_up(servers, fixture)
     servers.stop(*servers.services())
     fixture.save_servers(servers, redis_url)
     household["savedAt"] = redis_dump.now_milliseconds()
@@ -97,16 +85,19 @@ def _make(servers: Deployment, fixture: Fixture, redis_url: str) -> None:
     }
     with closing(Player(servers)) as player:
         for name, tour in tours.items():
-            recorder = Recorder(player, offered)
+            recorder = Recorder(player)
             tour(recorder)
             fixture.write(name, recorder.steps)
-    offered |= surface_served.of(servers, household["savedAt"])
+    offered = surface_built.of(servers.build) | surface_served.of(servers, household["savedAt"])
     (fixture.folder / "surface.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
 
 
 def main(commit: str) -> None:
     release = releases.short_name(commit)
-    with deployed(releases.built(release)) as servers, redis_dump.plain_redis(servers) as url:
+    if (FOLDER / release).exists():
+        raise SystemExit(f"error: {release} has a fixture, and fixtures are never written again")
+    build = releases.built_with_kit_program(release)
+    with deployed(build) as servers, redis_dump.plain_redis(servers) as url:
         servers.settings["LARDER_REDIS_URL"] = url
         made = Fixture(servers.folder / release)
         made.folder.mkdir()
@@ -115,8 +106,6 @@ def main(commit: str) -> None:
         finally:
             # Without Redis they take long to stop.
             servers.stop(*servers.services())
-        if (FOLDER / release).exists():
-            shutil.rmtree(FOLDER / release)
         shutil.copytree(made.folder, FOLDER / release)
     print(f"wrote {FOLDER / release}")
 

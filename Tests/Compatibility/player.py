@@ -14,13 +14,13 @@ from string import Template
 from typing import Any
 
 import sync_wire
-from api import PASSWORD, ask
+from api import PASSWORD, PROTOCOL_HEADER, ask
+from breaks import unannounced
 from command_line import CommandLine
 from comparison import differences, masked
 from deployment import Deployment, absent_server
 from live_client import LiveClient, PlainClient, SocketIOClient
 from programs import PATIENCE_SECONDS, run
-from superseded import unexcused
 from waiting import PAUSE_SECONDS
 
 Step = dict[str, Any]
@@ -30,8 +30,7 @@ HEADERS = ("content-type", "x-trace-id", "www-authenticate")
 
 
 class Player:
-    def __init__(self, servers: Deployment, release: str = "") -> None:
-        self.release = release
+    def __init__(self, servers: Deployment) -> None:
         self.servers = servers
         self.variables = servers.operator_variables()
         self.folder = servers.folder / "player"
@@ -61,7 +60,7 @@ class Player:
         while True:
             started = time.monotonic()
             answer = self._play(step)
-            findings = unexcused(self.release, differences(wanted, answer, f"{name}: answer"))
+            findings = unannounced(differences(wanted, answer, f"{name}: answer"))
             if not findings or not step.get("reads") or self.retry_seconds <= 0:
                 return answer, findings
             time.sleep(4 * PAUSE_SECONDS)
@@ -108,6 +107,8 @@ class Player:
     def _http(self, request: str, body: Any, by: str) -> dict[str, Any]:
         method, path = request.split()
         sent = {"Authorization": f"Bearer {self.values[by]}"} if by else {}
+        if path == "/v1/sync":
+            sent |= PROTOCOL_HEADER
         if isinstance(body, bytes):
             sent["Content-Type"] = JPEG
         status, headers, answer = ask(self.servers.url, method, path, body, sent)

@@ -11,7 +11,7 @@ from stack import ROOT
 # How long anything may take. Other suites may keep the machine busy.
 PATIENCE_SECONDS = 90
 # The executable of KitProgram.
-KIT_PROGRAM = "larder-kit-0.4"
+KIT_PROGRAM = "larder-kit-check"
 
 
 def environment(variables: Mapping[str, str] | None = None) -> dict[str, str]:

@@ -6,10 +6,8 @@ from player import Player, Step
 
 
 class Recorder:
-    def __init__(self, player: Player, offered: set[str]) -> None:
+    def __init__(self, player: Player) -> None:
         self.player = player
-        # The release's surface. Tours leave out what is not in it.
-        self.offered = offered
         self.steps: list[Step] = []
 
     def record(self, step: Step, **wanted: int) -> None:

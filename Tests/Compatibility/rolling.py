@@ -1,4 +1,4 @@
-"""Replaces a release's services by today's, one at a time, under edits."""
+"""Replaces the last release's services by today's, one at a time, under edits."""
 
 from contextlib import closing
 from pathlib import Path
@@ -28,6 +28,9 @@ def replace_services(servers: Deployment) -> None:
     servers.build = TODAY
     with traffic.flowing():
         for service in servers.services():
+            if service == "gateway":
+                # Today's gateway would ask for this. Meanwhile it also meets the release's.
+                traffic.larder = CommandLine(TODAY, larder.folder)
             _replace(servers, service, traffic)
             print(f"ok  {service} ran beside today's, and was replaced")
         servers.stop("redis")

@@ -1,5 +1,6 @@
 """Fills a release with a household's data. Each function returns, as JSON, what `checks` expects
-to find later. Only what every release can do is used unconditionally."""
+to find later. `fill_servers`, `fill_command_line` and `fill_browser` must work with every release,
+because the upgrade test uses them."""
 
 import json
 from typing import Any
@@ -23,8 +24,6 @@ from device import Device
 from programs import PATIENCE_SECONDS, output
 from waiting import equals
 from web_app import show_list
-
-FOLDERS_SINCE_040 = ("races", "guest", "kit")
 
 
 def open_session(url: str, path: str, body: dict[str, str]) -> Any:
@@ -129,37 +128,31 @@ def fill_command_line(larder: CommandLine, url: str) -> dict[str, Any]:
 
 
 def fill_since_030(
-    servers: Deployment, household: dict[str, Any], berts: Device, *scripts: CommandLine
+    servers: Deployment, household: dict[str, Any], berts: Device, script: CommandLine
 ) -> dict[str, Any]:
-    """Grows the ring under what is stored, and adds what came with 0.3.0. The scripts log in with
-    a token, and leave edits unsent. Earlier releases get nothing."""
-    if "/v1/tokens" not in servers.get("/v1/openapi.json")["paths"]:
-        return {}
+    """Grows the ring under what is stored, and adds what came with 0.3.0. The script logs in with
+    a token, and leaves edits unsent."""
     anna, bert = (person_of(servers.url, session) for session in household["sessions"])
     tokens = story_tokens.fill(anna)
     push = story_push.fill(anna, bert, berts)
-    names = ["servers", "browser", *(larder.folder.name for larder in scripts)]
+    names = "servers", "browser", "script"
     pairs = {name: story_rows.prepare(name, anna, berts) for name in names}
     # It would report the restart of the storage-replicas as errors.
     berts.go_offline()
     ring = story_ring.grow(servers)
     berts.go_online()
     story_rows.edit_by_api(anna, bert, pairs["servers"])
-    for larder in scripts:
-        story_tokens.log_in(larder, servers.url, tokens)
-        story_rows.edit_in_command_line(larder, pairs[larder.folder.name])
-        story_rows.add_meanwhile(bert, pairs[larder.folder.name])
+    story_tokens.log_in(script, servers.url, tokens)
+    story_rows.edit_in_command_line(script, pairs["script"])
+    story_rows.add_meanwhile(bert, pairs["script"])
     lists = household["lists"] | {each: read_list(anna, each) for each in pairs["servers"]["ids"]}
     return {"lists": lists, "tokens": tokens, "push": push, "rows": pairs, "ring": ring}
 
 
 def fill_since_040(
-    servers: Deployment, household: dict[str, Any], berts: Device, guests: Device, *prefixes: str
+    servers: Deployment, household: dict[str, Any], berts: Device, guests: Device
 ) -> dict[str, Any]:
-    """Adds what came with 0.4.0. Each prefix gets three data folders, whose names go on with
-    `races`, `guest` and `kit`. Earlier releases get nothing."""
-    if "/v1/guests" not in servers.get("/v1/openapi.json")["paths"]:
-        return {}
+    """Adds what came with 0.4.0. It leaves the data folders `races`, `guest` and `kit`."""
 
     def larder(name: str) -> CommandLine:
         return CommandLine(servers.build, servers.folder / name)
@@ -172,24 +165,18 @@ def fill_since_040(
         "browser-races": story_races.prepare_app(berts),
         "browser-guest": story_guests.fill_browser(guests, anna),
     }
-    for prefix in prefixes:
-        races, guest, kit = (prefix + name for name in FOLDERS_SINCE_040)
-        mia, kim = (Person.register(servers.url, name) for name in ("mia", "kim"))
-        mia.join(anna.invite(pantry["id"], "viewer"))
-        added[races] = story_races.fill_command_line(larder(races), mia)
-        pantry["offline"] = larder(races)("products", pantry["id"], "--offline")
-        added[guest] = story_guests.fill_command_line(larder(guest), anna)
-        added[kit] = story_kit.fill(larder(kit), kim, anna)
+    mia, kim = (Person.register(servers.url, name) for name in ("mia", "kim"))
+    mia.join(anna.invite(pantry["id"], "viewer"))
+    added["races"] = story_races.fill_command_line(larder("races"), mia)
+    pantry["offline"] = larder("races")("products", pantry["id"], "--offline")
+    added["guest"] = story_guests.fill_command_line(larder("guest"), anna)
+    added["kit"] = story_kit.fill(larder("kit"), kim, anna)
     return added | {"lists": household["lists"] | {pantry["id"]: read_list(anna, pantry["id"])}}
 
 
-def fill_since_050(
-    servers: Deployment, household: dict[str, Any], cooks: Device, *folders: str
-) -> dict[str, Any]:
-    """Adds what came with 0.5.0. The browser and the command lines in the folders log in, and
-    leave edits unsent. Earlier releases get nothing."""
-    if "/v1/lists/{list}/ingredients" not in servers.get("/v1/openapi.json")["paths"]:
-        return {}
+def fill_since_050(servers: Deployment, household: dict[str, Any], cooks: Device) -> dict[str, Any]:
+    """Adds what came with 0.5.0. The browser and a command line in the folder `kinds` log in, and
+    leave edits unsent."""
     anna = person_of(servers.url, household["sessions"][0])
     nora = Person.register(servers.url, "nora")
     cooks.person = Person.register(servers.url, "otto")
@@ -200,10 +187,9 @@ def fill_since_050(
     story_kinds.edit_by_api(anna, kinds["servers"])
     story_kinds.servers_show(anna, kinds["servers"])
     story_kinds.edit_in_app(cooks.open().log_in(), kinds["browser"])
-    for name in folders:
-        larder = CommandLine(servers.build, servers.folder / name)
-        lists = story_kinds.prepare(name, nora, anna)
-        kinds[name] = story_kinds.edit_in_command_line(larder, servers.url, lists)
+    larder = CommandLine(servers.build, servers.folder / "kinds")
+    lists = story_kinds.prepare("kinds", nora, anna)
+    kinds["kinds"] = story_kinds.edit_in_command_line(larder, servers.url, lists)
     caldav = story_caldav.fill(nora)
     anna.join(nora.invite(caldav["read"]["id"]))
     ids = [caldav["read"]["id"], *(kinds["servers"][kind] for kind in story_kinds.KINDS)]
@@ -212,15 +198,15 @@ def fill_since_050(
     return {"kinds": kinds, "caldav": caldav, "lists": household["lists"] | stored}
 
 
-def fill_since_060(servers: Deployment, pias: Device, *folders: str) -> dict[str, Any]:
-    """Adds what came with 0.6.0. The browser and the command lines in the folders log in, and
-    leave edits unsent. Earlier releases get nothing."""
-    if "/v1/lists/{list}/ingredients/{recipe}" not in servers.get("/v1/openapi.json")["paths"]:
-        return {}
-    weeks = {"servers": story_week.fill_servers(servers.url), "browser": story_week.fill_app(pias)}
-    for name in folders:
-        larder = CommandLine(servers.build, servers.folder / name)
-        weeks[name] = story_week.fill_command_line(larder, servers.url)
+def fill_since_060(servers: Deployment, pias: Device) -> dict[str, Any]:
+    """Adds what came with 0.6.0. The browser and a command line in the folder `week` log in, and
+    leave edits unsent."""
+    larder = CommandLine(servers.build, servers.folder / "week")
+    weeks = {
+        "servers": story_week.fill_servers(servers.url),
+        "browser": story_week.fill_app(pias),
+        "week": story_week.fill_command_line(larder, servers.url),
+    }
     return {"weeks": weeks}
 
 

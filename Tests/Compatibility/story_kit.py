@@ -1,4 +1,4 @@
-"""The programs in the folders KitProgram*, each written against one release of LarderKit."""
+"""The program in the folder KitProgram, which was written against the last release of LarderKit."""
 
 import json
 import subprocess
@@ -165,9 +165,15 @@ def works(larder: CommandLine, other: Person) -> None:
     assert kit("show")["lists"]["Baking"]["isTrashed"]
 
 
-def additions_of_050_work(larder: CommandLine, url: str) -> None:
-    KitProgram(larder)("login", url, Person.register(url, "kim").username, secret=PASSWORD)
-    said = output(run(larder.build.bin / "larder-kit-0.5", larder.folder)).splitlines()
+def _tour(larder: CommandLine, url: str, command: str) -> list[str]:
+    """The lines that the tour prints for a new account, without the store's content."""
+    kit = KitProgram(larder)
+    kit("login", url, Person.register(url, "kim").username, secret=PASSWORD)
+    return [line for line in output(run(*kit.command, command)).splitlines() if line[0] != "{"]
+
+
+def edits_lists(larder: CommandLine, url: str) -> None:
+    said = _tour(larder, url, "tour-lists")
     assert said == [
         "task: vet 16:00",
         "kind: packing",
@@ -183,9 +189,8 @@ def additions_of_050_work(larder: CommandLine, url: str) -> None:
     ], said
 
 
-def additions_of_060_work(larder: CommandLine, url: str) -> None:
-    KitProgram(larder)("login", url, Person.register(url, "kim").username, secret=PASSWORD)
-    said = output(run(larder.build.bin / "larder-kit-0.6", larder.folder)).splitlines()
+def edits_chores(larder: CommandLine, url: str) -> None:
+    said = _tour(larder, url, "tour-chores")
     assert said == [
         "added: bins 2099-06-09 FREQ=WEEKLY",
         "put off: bins 2099-06-10 FREQ=WEEKLY",

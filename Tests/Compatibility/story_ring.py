@@ -30,9 +30,3 @@ def grow(servers: Deployment) -> dict[str, Any]:
 
 def is_as_grown(servers: Deployment, layout: dict[str, Any]) -> None:
     assert (found := _layout(servers)) == layout, found
-
-
-def drain(servers: Deployment) -> None:
-    _change(servers, "drain", *ADDED_SERVERS)
-    used = {name: count for name, (_, count) in _layout(servers).items() if count}
-    assert used == {"z1": 256, "z2": 256, "z3": 256}, used

@@ -11,7 +11,6 @@ from api import Person
 from command_line import CommandLine
 from deployment import absent_server
 from device import Device
-from playwright.sync_api import expect
 from programs import PATIENCE_SECONDS
 from waiting import equals
 from web_app import move_in_app, show_list
@@ -43,7 +42,8 @@ def prepare(name: str, anna: Person, berts: Device) -> Pair:
     weekly = ids[0]
     for text in "0.5 kg flour", "2 onions", "soap":
         _add(anna, weekly, text)
-    _add_shops(show_list(berts, weekly, names[0]), weekly)
+    for shop in "Bakery", "Market":
+        bert.call("POST", f"/lists/{weekly}/shops", {"name": shop})
     _add(anna, weekly, "12 eggs", "Market")
     _add(bert, weekly, "6 eggs", "Market")
     _add(bert, weekly, "6 rolls", "Bakery")
@@ -54,24 +54,6 @@ def prepare(name: str, anna: Person, berts: Device) -> Pair:
     pair = {"ids": ids, "names": names, **STAGES}
     app_shows(berts, pair, "synced")
     return pair
-
-
-def _add_shops(device: Device, list_id: str) -> None:
-    """In 0.3.0 only the app can."""
-    names = "Bakery", "Market"
-    if "/v1/lists/{list}/shops" in device.person.call("GET", "/openapi.json")["paths"]:
-        for name in names:
-            device.person.call("POST", f"/lists/{list_id}/shops", {"name": name})
-        return
-    device.choose("Arrange aisles")
-    sheet = device.page.get_by_role("dialog")
-    for name in names:
-        sheet.get_by_role("button", name="Add a shop").click()
-        sheet.get_by_role("textbox").fill(name)
-        sheet.get_by_role("textbox").press("Enter")
-        expect(sheet.get_by_role("radio", name=name)).to_be_checked()
-    sheet.get_by_role("button", name="Close").click()
-    device.wait_saved(within=PATIENCE_SECONDS)
 
 
 def add_meanwhile(person: Person, pair: Pair) -> None:

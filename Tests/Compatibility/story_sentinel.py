@@ -12,16 +12,13 @@ from pathlib import Path
 from typing import Any
 
 from deployment import Deployment
-from programs import PATIENCE_SECONDS, Build, environment, output, run
+from programs import PATIENCE_SECONDS, environment, output, run
 from waiting import equals, eventually
 
 HOSTS = {"first": "127.0.4.1", "second": "127.0.4.2", "sentinel": "127.0.4.3"}
 FILES = {"first": "member.conf", "sentinel": "sentinel.conf"}
 PASSWORD = "only-for-this-fixture"
-
-
-def keeps_state(build: Build) -> bool:
-    return (build.root / "compose" / "servers" / "larder-redis-sentinel.sh").exists()
+USERS = "GATEWAY", "RING_ROUTER", "STORAGE_REPLICA", "SYNC_BATCHER", "BRIDGE", "OPERATOR", "PEER"
 
 
 class Group:
@@ -60,8 +57,7 @@ class Group:
             "LARDER_REDIS_SENTINELS": self._address("sentinel"),
             "LARDER_REDIS_BIND": HOSTS[name],
             "LARDER_REDIS_FOLDER": str(self.folder / name),
-            "LARDER_REDIS_PASSWORD": PASSWORD,
-            "LARDER_REDIS_PEER_PASSWORD": PASSWORD,
+            **{f"LARDER_REDIS_{user}_PASSWORD": PASSWORD for user in USERS},
         }
         command = (self.script, "sentinel" if name == "sentinel" else "member")
         with subprocess.Popen(command, cwd=self.folder, env=environment(settings)) as server:

@@ -21,11 +21,11 @@ PRIVATE_STREAM = "larder:sessions-ended"
 
 def of(servers: Deployment, since_milliseconds: int) -> set[str]:
     """Earlier stream entries do not count: a release may have written them."""
-    found = {*openapi(servers), *_health(servers), *_streams(servers, since_milliseconds)}
+    found = {*_openapi(servers), *_health(servers), *_streams(servers, since_milliseconds)}
     return {line for line in found if not BY_CHANCE.match(line)}
 
 
-def openapi(servers: Deployment) -> Iterator[str]:
+def _openapi(servers: Deployment) -> Iterator[str]:
     document = servers.get("/v1/openapi.json")
     for path, methods in _resolved(document["paths"], document).items():
         for method, operation in methods.items():

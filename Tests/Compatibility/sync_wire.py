@@ -8,13 +8,14 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 from urllib.parse import urlsplit
 
+from api import PROTOCOL_HEADER
 from programs import PATIENCE_SECONDS
 
 MEDIA_TYPE = "application/vnd.larder.sync"
 
 
 def post(url: str, token: str, request: bytes) -> bytes:
-    headers = {"Content-Type": MEDIA_TYPE, "Authorization": f"Bearer {token}"}
+    headers = {"Content-Type": MEDIA_TYPE, "Authorization": f"Bearer {token}", **PROTOCOL_HEADER}
     with closing(HTTPConnection(urlsplit(url).netloc, timeout=PATIENCE_SECONDS)) as connection:
         connection.request("POST", "/v1/sync", request, headers)
         answer = connection.getresponse()

@@ -1,9 +1,10 @@
 """The comparison on which the other tests rest can fail."""
 
 import pytest
+from breaks import BREAKS, assert_kept
 from comparison import differences, masked
-from fixture import FIXTURES
-from superseded import assert_kept
+from fixture import FOLDER, LAST_RELEASE, RELEASES
+from programs import TODAY
 
 
 @pytest.mark.parametrize(
@@ -29,12 +30,18 @@ def test_additions_and_other_ids_are_allowed():
     assert differences(masked(released), masked(today), "") == []
 
 
-def test_a_finding_that_no_later_release_superseded_fails():
+def test_a_finding_without_an_upgrade_step_fails():
     with pytest.raises(AssertionError, match="flag larder add --unit"):
-        assert_kept("a726d48", ["flag larder add --unit"])
+        assert_kept(["flag larder add --unit"])
 
 
-def test_the_first_releases_have_fixtures():
-    assert {"a726d48", "4ff584e", "d2f27eb", "d81dc795", "2d788332", "4c8ab949"} <= {
-        fixture.release for fixture in FIXTURES
-    }
+@pytest.mark.parametrize("words", BREAKS)
+def test_each_break_has_its_upgrade_step_in_the_changelog(words):
+    changelog = (TODAY.root / "CHANGELOG.md").read_text()
+    unreleased = changelog.split("\n## ")[1]
+    assert words in " ".join(unreleased.split())
+
+
+def test_every_release_has_a_fixture_and_only_the_last_has_recordings():
+    assert {folder.name for folder in FOLDER.iterdir()} == set(RELEASES)
+    assert [file.parent for file in FOLDER.glob("*/surface.txt")] == [LAST_RELEASE.folder]

@@ -1,4 +1,4 @@
-"""What guests may do on real servers. `scripts/test-upgrade` tries the same on earlier releases."""
+"""What guests may do on real servers."""
 
 import gzip
 import json

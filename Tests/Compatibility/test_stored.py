@@ -66,7 +66,7 @@ def delayed_jobs(fixture):
 
 
 def test_shards_keep_accounts_lists_members_and_history(fixture, servers):
-    checks.lists_are_whole(fixture.release, servers.url, fixture.read("story"))
+    checks.lists_are_whole(servers.url, fixture.read("story"))
     servers.wait_replicated()
 
 
@@ -155,16 +155,6 @@ def test_a_larderkit_program_opens_its_folder_and_delivers_unsent_edits_once(fix
     story_kit.opens_and_delivers(larder, kim, stored)
 
 
-@releases_that_stored("kit")
-def test_a_larderkit_program_logs_in_edits_syncs_and_follows(fixture, servers, tmp_path):
-    story_kit.works(CommandLine(TODAY, tmp_path), log_in(servers.url, "anna"))
-
-
-@releases_that_stored("kinds")
-def test_a_larderkit_program_uses_kinds_products_and_undo(fixture, servers, tmp_path):
-    story_kit.additions_of_050_work(CommandLine(TODAY, tmp_path), servers.url)
-
-
 @releases_that_stored("kinds")
 def test_the_command_line_shows_and_delivers_edits_of_every_kind_of_list(fixture, servers):
     lists = fixture.read("story")["kinds"]["kinds"]
@@ -185,11 +175,6 @@ def test_the_web_app_shows_and_delivers_edits_of_every_kind_of_list(fixture, ser
 def test_a_task_app_edits_the_copies_that_it_has_from_the_release(fixture, servers):
     stored = fixture.read("story")["caldav"]
     story_caldav.goes_on(log_in(servers.url, stored["username"]), stored)
-
-
-@releases_that_stored("weeks")
-def test_a_larderkit_program_puts_off_skips_and_starts_again(fixture, servers, tmp_path):
-    story_kit.additions_of_060_work(CommandLine(TODAY, tmp_path), servers.url)
 
 
 @releases_that_stored("weeks")
@@ -244,16 +229,15 @@ def test_the_web_app_delivers_unsent_edits_once_and_stays_logged_in(fixture, ser
     with device_in(browser, servers.url, bert, Profile(fixture.read("browser"))) as device:
         checks.browser_delivers(device, bert, unsent)
         checks.browser_goes_on(device, bert, next(iter(unsent["lists"])), "later")
-        if "rows" in household:
-            story_rows.app_delivers(device, household["rows"]["browser"])
+        checks.browser_merges(device, household)
+        if "push" in household:
             anna = log_in(servers.url, "anna")
             story_push.browser_keeps_its_choices(device, anna, household["push"])
         if "pantry" in household:
-            story_races.app_finishes(device, household["browser-races"])
             story_pantry.app_shows(device, household["pantry"])
 
 
-@releases_with(lambda fixture: "command larder backup" in fixture.surface("command"))
+@releases_with(lambda fixture: (fixture.folder / "backup").exists())
 def test_a_backup_is_restored_to_empty_servers(fixture):
     household = fixture.read("story")
     with deployed(TODAY) as servers:
@@ -261,7 +245,7 @@ def test_a_backup_is_restored_to_empty_servers(fixture):
             servers.add_servers()
         servers.up(f"--restore={fixture.folder / 'backup'}")
         servers.wait_serving()
-        checks.lists_are_whole(fixture.release, servers.url, household)
+        checks.lists_are_whole(servers.url, household)
         if "ring" in household:
             story_ring.is_as_grown(servers, household["ring"])
             story_tokens.keep_their_scopes(log_in(servers.url, "anna"), household["tokens"])

@@ -1,6 +1,5 @@
 """What is recorded of a release's command line: JSON, CSV and exit statuses."""
 
-from api import PASSWORD
 from programs import PATIENCE_SECONDS
 from recorder import Recorder
 
@@ -43,9 +42,8 @@ def commands(tour: Recorder) -> None:
     tour.larder("hana", "register hana --json")
     for edit in EDITS:
         tour.larder("hana", f"{edit} --offline --json")
-    if "command larder today" in tour.offered:
-        tour.larder("hana", "add Kitchen mop --due 2026-01-06 --every week --assign hana --offline")
-        tour.larder("hana", "today --until 2026-01-07 --json")
+    tour.larder("hana", "add Kitchen mop --due 2026-01-06 --every week --assign hana --offline")
+    tour.larder("hana", "today --until 2026-01-07 --json")
     tour.larder("hana", "status --json", types_only=True)
     tour.larder("hana", SYNC, types_only=True)
     for line in "lists --all", "show Kitchen", "why Kitchen rice", "history Kitchen --limit 100":
@@ -56,34 +54,24 @@ def commands(tour: Recorder) -> None:
     baskets = {"baskets.csv": "tea,jam\nsoap,tea,rye\n"}
     tour.larder("hana", "import $folder/baskets.csv --prefix Bag --offline --json", files=baskets)
     tour.larder("hana", "show 'Bag 2' --json")
-    if "command larder sessions" in tour.offered:
-        tour.larder("hana", "sessions --json", types_only=True)
-        tour.larder("hana", "export --format=json")
-    if "command larder transfer" in tour.offered:
-        tour.larder("hana", "add Kitchen '2 kg rice' --category Staples --offline --json")
-        tour.larder("hana", "transfer Kitchen rice --to 'Bag 1' --copy --offline --json")
-        for line in "new cron --read-only --list Kitchen --days 1", "list", "revoke cron":
-            tour.larder("hana", f"tokens {line} --json")
+    tour.larder("hana", "sessions --json", types_only=True)
+    tour.larder("hana", "export --format=json")
+    tour.larder("hana", "add Kitchen '2 kg rice' --category Staples --offline --json")
+    tour.larder("hana", "transfer Kitchen rice --to 'Bag 1' --copy --offline --json")
+    for line in "new cron --read-only --list Kitchen --days 1", "list", "revoke cron":
+        tour.larder("hana", f"tokens {line} --json")
     tour.larder("hana", SYNC, types_only=True)
     tour.record({"watch": "Kitchen", "by": "hana", "types_only": True})
-    if "command larder products" in tour.offered:
-        _products_and_links(tour)
-    if "flag larder new --kind" in tour.offered:
-        _kinds(tour)
-    if "command larder skip" in tour.offered:
-        _occurrences(tour)
+    _products_and_links(tour)
+    _kinds(tour)
+    _occurrences(tour)
     _failures(tour)
     tour.larder("ivo", "logout --json")
     _operators(tour)
 
 
 def _sharing(tour: Recorder) -> None:
-    # 0.2.0 knows `--password` only to refuse it.
-    is_refused = "--password" not in tour.player.servers.operate("register", "--help").stdout
-    if is_refused:
-        tour.larder("ivo", "register ivo --json")
-    else:
-        tour.larder("ivo", f"register ivo --password '{PASSWORD}' --json", variables={})
+    tour.larder("ivo", "register ivo --json")
     tour.larder("hana", "share Kitchen --role viewer --json", keep={"token": "token"})
     tour.larder("ivo", "join --json -- $token")
     tour.larder("hana", SYNC, types_only=True)
@@ -155,13 +143,10 @@ def _failures(tour: Recorder) -> None:
     tour.larder("nobody", "login hana --json", 1, variables={"LARDER_PASSWORD": "not her password"})
     tour.larder("nobody", "login hana --server http://$absent --json", 75)
     tour.larder("operator", "jobs retry sync nothing", 1)
-    # The releases differ in this status, so whichever comes is recorded.
-    tour.record({"larder": "ring status --redis-url redis://$absent", "by": "operator"})
+    tour.larder("operator", "ring status --redis-url redis://$absent", 75)
 
 
 def _operators(tour: Recorder) -> None:
     for command, arguments in REPORTS.items():
-        if f"command larder {command}" in tour.offered:
-            form = "--json" if f"flag larder {command} --json" in tour.offered else ""
-            line = " ".join(filter(None, (command, arguments, form)))
-            tour.larder("operator", line, reads=True, types_only=True)
+        line = " ".join(filter(None, (command, arguments, "--json")))
+        tour.larder("operator", line, reads=True, types_only=True)

@@ -4,7 +4,7 @@ so that it can be replayed alone."""
 import inboxes
 import photos
 import sync_wire
-from api import PASSWORD, ask
+from api import PASSWORD
 from command_line import CommandLine
 from recorder import Recorder
 from story import credentials, log_in
@@ -36,19 +36,14 @@ def api(tour: Recorder) -> None:
     tour.http("cleo", "PATCH /v1/lists/$list", 200, {"name": "Bazaar", "trashed": False})
     tour.http("cleo", "GET /v1/lists/$list/history?limit=100", 200)
     tour.http("cleo", "GET /v1/lists", 200)
-    if "route POST /v1/tokens" in tour.offered:
-        _rows(tour)
-        _tokens(tour)
-        _notifications(tour)
-    if "route POST /v1/guests" in tour.offered:
-        _products(tour)
-        _links(tour)
-    if "route POST /v1/lists/{list}/ingredients" in tour.offered:
-        _kinds(tour)
-    if "route DELETE /v1/lists/{list}/ingredients/{recipe}" in tour.offered:
-        _occurrences_and_shares(tour)
-    if "route GET /v1/admin" in tour.offered:
-        _accounts(tour)
+    _rows(tour)
+    _tokens(tour)
+    _notifications(tour)
+    _products(tour)
+    _links(tour)
+    _kinds(tour)
+    _occurrences_and_shares(tour)
+    _accounts(tour)
     tour.http("cleo", "DELETE /v1/sessions", 204)
 
 
@@ -71,10 +66,9 @@ def _items(tour: Recorder) -> None:
     tour.http("cleo", f"POST {items}", 201, {"name": "figs", "after": "$pears"})
     tour.http("cleo", f"PATCH {items}/$pears", 200, {"acquire": 2})
     tour.http("cleo", f"PATCH {items}/$leek", 200, {"name": "leeks", "checked": True})
-    if "field POST /v1/lists/{list}/items request.due" in tour.offered:
-        plan = {"name": "rent", "assignee": "$cleo_id", "due": "2026-01-06", "repeat": "P1W"}
-        tour.http("cleo", f"POST {items}", 201, plan, keep={"rent": "id"})
-        tour.http("cleo", f"PATCH {items}/$rent", 200, {"checked": True, "today": "2026-01-07"})
+    plan = {"name": "rent", "assignee": "$cleo_id", "due": "2026-01-06", "repeat": "P1W"}
+    tour.http("cleo", f"POST {items}", 201, plan, keep={"rent": "id"})
+    tour.http("cleo", f"PATCH {items}/$rent", 200, {"checked": True, "today": "2026-01-07"})
     tour.http("cleo", "GET /v1/lists/$list", 200)
     tour.http("cleo", f"DELETE {items}/$leek", 204)
     tour.http("cleo", f"PATCH {items}/$leek", 404, {"checked": False})
@@ -90,11 +84,9 @@ def _members(tour: Recorder) -> None:
     tour.http("cleo", f"GET {members}", 200)
     tour.http("cleo", f"DELETE {members}/$cleo_id", 409)
     tour.http("dora", "POST /v1/lists/$list/invitations", 403, {"role": "owner"})
-    if "route GET /v1/invitations/{token}" in tour.offered:
-        tour.http("", "GET /v1/invitations/$invitation", 200)
-    if "route POST /v1/lists/{list}/members" in tour.offered:
-        tour.http("cleo", "POST /v1/lists", 201, {"name": "Bakery"}, keep={"other": "id"})
-        tour.http("cleo", "POST /v1/lists/$other/members", 200, {"membersOf": "$list"})
+    tour.http("", "GET /v1/invitations/$invitation", 200)
+    tour.http("cleo", "POST /v1/lists", 201, {"name": "Bakery"}, keep={"other": "id"})
+    tour.http("cleo", "POST /v1/lists/$other/members", 200, {"membersOf": "$list"})
     tour.http("cleo", f"PUT {members}/$dora_id", 200, {"role": "viewer"})
     tour.http("cleo", f"DELETE {members}/$dora_id", 204)
 
@@ -281,11 +273,8 @@ def live(tour: Recorder) -> None:
     _share(tour, "finn", "gus")
     tour.receive("finn", "change", "$invitation_id")
     tour.receive("finn", "change", "$gus_id")
-    bridge = tour.player.servers.address("bridge")
-    if ask(bridge, "GET", "/socket.io/?EIO=4&transport=polling")[0] == 200:
-        _socket_io(tour)
-    if "route POST /v1/guests" in tour.offered:
-        _exact_copy(tour)
+    _socket_io(tour)
+    _exact_copy(tour)
     tour.send("finn", "follow", [{"list": "12" * 16}])
     tour.receive("finn", "error")
     tour.send("finn", "unfollow", ["$list"])
@@ -307,7 +296,6 @@ def _changes(tour: Recorder) -> None:
 
 
 def _exact_copy(tour: Recorder) -> None:
-    """It came with the same release as guests, and has no line in the surface."""
     tour.send("gus", "follow", [{"list": "$list", "items": True, "context": ""}])
     tour.record({"receive": "items", "by": "gus", "containing": "tent", "types_only": True})
     tour.http("finn", "DELETE /v1/lists/$list/items/$tent", 204)

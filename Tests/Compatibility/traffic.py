@@ -90,6 +90,6 @@ class Traffic:
         sent = Counter(["tally", *self.acknowledged, *self.unconfirmed])
         assert not (surplus := names - sent), f"duplicated: {surplus}"
         return (
-            f"{self.taken} edits of the old command line and {len(self.acknowledged)} of the API "
+            f"{self.taken} edits of the command line and {len(self.acknowledged)} of the API "
             f"arrived once; {len(self.unconfirmed)} requests were answered 503"
         )

@@ -1,7 +1,7 @@
-// A program written against LarderKit 0.4.0, which uses all of its public declarations.
-// Never edit it: if it stops compiling or working, so do other people's programs.
+// A program that uses all public declarations of the last release's LarderKit. If it stops
+// compiling or working, so do other people's programs.
 //
-//   larder-kit-0.4 FOLDER COMMAND [ARGUMENT...]
+//   larder-kit-check FOLDER COMMAND [ARGUMENT...]
 //
 // Every command ends by printing the store's content, or the error, as a line of JSON.
 import Foundation
@@ -135,6 +135,8 @@ func run(_ command: String, _ arguments: [String], in folder: URL) async throws(
     case ("remove", 2): try await store.remove(findRow(arguments[1], of: arguments[0], in: store))
     case ("forget", 0): try await store.forgetRefusals()
     case ("follow", 1): try await follow(arguments[0], in: store)
+    case ("tour-lists", 0): try await ListTour(store: store).run()
+    case ("tour-chores", 0): try await ChoreTour(store: store).run()
     case ("sync", 0): try await store.sync()
     case ("sync", 1):
         guard let seconds = Int(arguments[0]) else { exitWithUsage("sync takes seconds") }
@@ -148,7 +150,9 @@ requireSendable(LarderStore.self)
 requireSendable(LarderStore.Changes.self)
 requireValue(LarderStore.List.self)
 requireValue(LarderStore.List.ID.self)
+requireValue(LarderStore.List.Kind.self)
 requireValue(LarderStore.Row.self)
+requireValue(LarderStore.Product.self)
 requireValue(LarderStore.Status.self)
 requireValue(LarderStore.Status.Refusal.self)
 requireValue(LarderStore.Change.self)
@@ -157,7 +161,9 @@ requireValue(LarderError.self)
 requireValue(LarderError.Kind.self)
 
 let words = CommandLine.arguments
-guard words.count >= 3 else { exitWithUsage("usage: larder-kit-0.4 FOLDER COMMAND [ARGUMENT...]") }
+guard words.count >= 3 else {
+    exitWithUsage("usage: larder-kit-check FOLDER COMMAND [ARGUMENT...]")
+}
 do {
     try await run(words[2], Array(words.dropFirst(3)), in: URL(filePath: words[1]))
 } catch {

@@ -1,26 +1,24 @@
-// A program written against LarderKit 0.5.0, which uses all that this release has added.
-// Never edit it: if it stops compiling or working, so do other people's programs.
-//
-//   larder-kit-0.5 FOLDER
-//
-// It edits new lists in a folder that is logged in, and prints what it reads after each step.
-import Foundation
 import LarderKit
 
-/// Compiles only while a type keeps these conformances.
-func requireValue(_: (some Hashable & Sendable).Type) {}
-
-func describe(_ kind: LarderStore.List.Kind?) -> String {
+private func describe(_ kind: LarderStore.List.Kind?) -> String {
     switch kind {
     case .shopping, .tasks, .packing, .recipe: kind?.rawValue ?? ""
     case nil: "none"
     }
 }
 
-func line(_ parts: [String?]) -> String { parts.compactMap { $0 }.joined(separator: " ") }
+private func line(_ parts: [String?]) -> String { parts.compactMap { $0 }.joined(separator: " ") }
 
-struct Tour {
+/// Edits kinds, recipes, rows and products in new lists, and prints what it reads after each step.
+struct ListTour {
     let store: LarderStore
+
+    func run() async throws(LarderError) {
+        try await kinds()
+        try await recipes()
+        try await rows()
+        try await products()
+    }
 
     func show(_ step: String, _ list: LarderStore.List.ID) async throws(LarderError) {
         let rows = try await store.rows(of: list).map { row in
@@ -81,12 +79,3 @@ struct Tour {
         print("products:", try await store.products(of: product.list).count)
     }
 }
-
-requireValue(LarderStore.Product.self)
-requireValue(LarderStore.List.Kind.self)
-
-let tour = Tour(store: try await LarderStore.open(in: URL(filePath: CommandLine.arguments[1])))
-try await tour.kinds()
-try await tour.recipes()
-try await tour.rows()
-try await tour.products()

@@ -1,14 +1,13 @@
-// A program written against LarderKit 0.6.0, which uses all that this release has added.
-// Never edit it: if it stops compiling or working, so do other people's programs.
-//
-//   larder-kit-0.6 FOLDER
-//
-// It edits new lists in a folder that is logged in, and prints what it reads after each step.
-import Foundation
 import LarderKit
 
-struct Tour {
+/// Puts off, skips and starts again in new lists, and prints what it reads after each step.
+struct ChoreTour {
     let store: LarderStore
+
+    func run() async throws(LarderError) {
+        try await chores()
+        try await packing()
+    }
 
     func showDates(_ step: String, _ list: LarderStore.List.ID) async throws(LarderError) {
         for row in try await store.rows(of: list) {
@@ -45,7 +44,3 @@ struct Tour {
         try await showTicks("started again", list)
     }
 }
-
-let tour = Tour(store: try await LarderStore.open(in: URL(filePath: CommandLine.arguments[1])))
-try await tour.chores()
-try await tour.packing()
