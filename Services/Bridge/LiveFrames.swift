@@ -155,19 +155,13 @@ enum LiveFrames {
             guard let news = EntryNews(change) else {
                 return [What(item: item, field: "removed", value: .bool(true))]
             }
-            let aliases = LegacyLiveFields.aliases(news).map {
-                What(item: item, field: $0.name, value: $0.value)
+            let registers = news.registers.map {
+                What(item: item, field: $0.field.word, value: $0.field.readable($0.content.value))
             }
-            let current: [What] =
-                news.registers.map {
-                    What(
-                        item: item, field: $0.field.word,
-                        value: $0.field.readable($0.content.value))
-                }
-                + news.fields.toldCounters.flatMap(\.content.amounts).map {
-                    What(item: item, field: $0.word, value: .int($0.value))
-                }
-            return current + aliases
+            let amounts = news.fields.toldCounters.flatMap(\.content.amounts).map {
+                What(item: item, field: $0.word, value: .int($0.value))
+            }
+            return registers + amounts
         }
     }
 

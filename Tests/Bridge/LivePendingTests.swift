@@ -77,12 +77,12 @@ struct LivePendingTests {
         #expect(
             told.map { "\($0["field"] ?? "") \($0["value"] ?? "")" } == [
                 "name apples", "unit kg", "assignee 00000000000000010000000000000002",
-                "target 3", "acquired 1", "remaining 2",
+                "target 3", "acquired 1",
             ])
     }
 
-    @Test("A field that version 0.1.0 named by its number has both names, in one change")
-    mutating func numberedFields() throws {
+    @Test("A field of the list itself is told once, by its name")
+    mutating func listField() throws {
         let dot = Dot(ReplicaID(rawValue: 5), 1)
         var document = Document(kind: .list)
         let delta = document.edit(
@@ -95,6 +95,6 @@ struct LivePendingTests {
         let changes = try Self.changes(pending.take())
         let told = try #require(changes.first?["what"] as? [[String: Any]])
         let words = told.map { "\($0["field"] ?? "") \($0["value"] ?? "")" }
-        #expect(changes.count == 1 && words == ["created 7", "field-17 7"])
+        #expect(changes.count == 1 && words == ["created 7"])
     }
 }

@@ -73,18 +73,16 @@ struct ChangeWordsTests {
         #expect(
             ChangeWords.describe(delta)
                 == "apples: name apples, unit kg, assignee 00000000000000010000000000000002, "
-                + "due 2025-05-05, repeat P1W, target 3, acquired 1, 2 of 3 to get")
+                + "due 2025-05-05, repeat P1W, target 3, acquired 1")
     }
 
-    @Test("The phrases of version 0.1.0 follow the current ones")
-    func legacyPhrases() {
+    @Test("A member is named, and each field is told once")
+    func member() {
         var document = Document(kind: .list)
         let delta = document.edit(
             EntryKey(.members, .zero),
             [.set(.memberName, .string("bob")), .set(.invitationRole, .int(2))],
             dot: Dot(Self.replica, 1), stamp: Stamp(time: 1 << 16, replica: Self.replica))
-        #expect(
-            ChangeWords.describe(delta)
-                == "member bob: username bob, invitation 2, called bob, field 34 2")
+        #expect(ChangeWords.describe(delta) == "member bob: username bob, invitation 2")
     }
 }

@@ -94,8 +94,7 @@ extension ShardInspector.OperationRow {
         guard let kind else { return "of a document that is missing" }
         do {
             return ChangeWords.describe(
-                Delta(kind: kind, entries: [(key, try EntryDelta(decoding: delta))]),
-                withLegacy: false)
+                Delta(kind: kind, entries: [(key, try EntryDelta(decoding: delta))]))
         } catch { return "damaged: \(error)" }
     }
 }

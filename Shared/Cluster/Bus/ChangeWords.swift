@@ -9,10 +9,9 @@ package enum ChangeWords {
     /// single one may have any number of code points.
     private static let textMax = 100
 
-    /// - Parameter withLegacy: whether to add the phrases that readers of the stream rely on.
-    package static func describe(_ delta: Delta, withLegacy: Bool = true) -> String {
+    package static func describe(_ delta: Delta) -> String {
         let told = delta.entries.lazy.filter { !$0.key.collection.isBookkeeping }
-        let named: [String] = told.prefix(entriesMax).map { describe($0.key, $0.value, withLegacy) }
+        let named: [String] = told.prefix(entriesMax).map { describe($0.key, $0.value) }
         let more = told.count - named.count
         return (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
     }
@@ -37,9 +36,7 @@ package enum ChangeWords {
         }
     }
 
-    private static func describe(_ key: EntryKey, _ change: EntryDelta, _ withLegacy: Bool)
-        -> String
-    {
+    private static func describe(_ key: EntryKey, _ change: EntryDelta) -> String {
         guard let told = EntryNews(change) else { return "\(subject(key, nil)): removed" }
         let fields = told.fields
         let news =
@@ -47,8 +44,7 @@ package enum ChangeWords {
                 words($0.field, $0.field.readable($0.content.value))
             }
             + fields.toldCounters.flatMap { $0.content.amounts.map { "\($0.word) \($0.value)" } }
-        let phrases = news + (withLegacy ? LegacyChangeWords.phrases(told) : [])
-        return "\(subject(key, fields)): \(phrases.joined(separator: ", "))"
+        return "\(subject(key, fields)): \(news.joined(separator: ", "))"
     }
 
     private static func subject(_ key: EntryKey, _ fields: Fields?) -> String {
