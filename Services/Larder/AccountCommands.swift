@@ -16,8 +16,6 @@ struct EntryOptions: ParsableArguments {
     @Argument(help: "The username.")
     var username: String?
 
-    @OptionGroup var legacy: LegacyPasswordOption
-
     @Option(help: "The server's address. Environment: LARDER_SERVER. (default: \(standardServer))")
     var server: String?
 
@@ -35,8 +33,6 @@ struct EntryOptions: ParsableArguments {
         registering: Bool, newName: String? = nil, link: ServerLink? = nil, setup: ServerLink? = nil
     ) async throws {
         guard let username else { throw ValidationError("Missing expected argument '<username>'") }
-        // With --json, standard error of a failed command must be one JSON object.
-        if !device.json { legacy.warn() }
         let folder = try device.folder()
         let visit = GuestVisit(folder: folder)
         let server = address(link ?? setup, orElse: try await visit.server())
@@ -51,7 +47,7 @@ struct EntryOptions: ParsableArguments {
                 Choose a password, and everything on this device comes back.
                 """)
         }
-        guard let password = legacy.password ?? Terminal.password(), !password.isEmpty else {
+        guard let password = Terminal.password(), !password.isEmpty else {
             throw DeviceError(
                 .usage, "no_password",
                 "A password is needed: type it when asked, or give it in LARDER_PASSWORD or on standard input."
@@ -120,7 +116,6 @@ struct EntryOptions: ParsableArguments {
 
     private func welcome(_ store: ReplicaStore, _ server: String, registering: Bool) async throws {
         _ = try await store.sync(.everything, patience: .zero, limit: .seconds(10))
-        if device.json { legacy.warn() }
         try device.write(
             Report(user: store.user.hex, username: store.username, server: server),
             """

@@ -13,7 +13,6 @@ package struct RingRouterCommand: AsyncParsableCommand {
         version: Release.description)
 
     @OptionGroup var common: CommonOptions
-    @OptionGroup var legacy: LegacyRouterOptions
 
     @Option(variable: "LARDER_WRITES", help: "Commits that make a write durable (W), of three.")
     var writes = 2
@@ -39,8 +38,6 @@ package struct RingRouterCommand: AsyncParsableCommand {
         try await ServiceRuntime.run(
             role: "ring-router", options: common, suits: Keys.avoidsChanges
         ) { context in
-            legacy.warn(context.logger)
-            LegacyRouterMetrics.register()
             let bus = try BusServices(context)
             let readiness = context.readiness
             readiness.set("placement", missing: "no placement table yet")

@@ -17,7 +17,6 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
         version: Release.description)
 
     @OptionGroup var common: CommonOptions
-    @OptionGroup var legacy: LegacyStorageOptions
 
     @Option(
         variable: "LARDER_POSTGRES_URLS",
@@ -76,7 +75,6 @@ package struct StorageReplicaCommand: AsyncParsableCommand {
 
     package func run() async throws {
         try await ServiceRuntime.run(role: "storage-replica", options: common) { context in
-            legacy.warn(context.logger)
             let bus = try BusServices(context)
             bus.facts.note { $0.areBackupsOff = backups == 0 }
             let servers = try ShardServers(

@@ -15,7 +15,6 @@ package struct ChangePublisher: Sendable {
     private let onAnnounced: @Sendable (LiveChange) -> Void
     private let dropped = Counter(label: "larder_live_changes_dropped_total")
     private let untold = Counter(label: "larder_stream_changes_dropped_total")
-    private let legacy = LegacyBatches()
 
     package init(
         sender: BusSender, bridges: Bridges, logger: Logger,
@@ -33,7 +32,6 @@ package struct ChangePublisher: Sendable {
     package func handle(_ jobs: [TakenJob]) {
         var changes: [LiveChange] = []
         let outcomes = jobs.map { taken -> JobOutcome in
-            if legacy.isAbandonedPush(taken.job) { return .completed }
             do throws(DecodingFailure) {
                 let job = try SyncJob(json: taken.job.data)
                 if !job.isBackground { onInteractiveEdit() }
@@ -49,7 +47,6 @@ package struct ChangePublisher: Sendable {
                 return .failed(reason: "the job cannot be decoded: \(error)")
             }
         }
-        legacy.record(changes)
         for (taken, outcome) in zip(jobs, outcomes) { taken.finish(outcome) }
         changes.forEach(onAnnounced)
     }

@@ -13,7 +13,6 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
         version: Release.description)
 
     @OptionGroup var common: CommonOptions
-    @OptionGroup var legacy: LegacyBatcherOptions
     @OptionGroup var notifications: NotificationOptions
 
     @Option(variable: "LARDER_BATCH_JOBS", help: "Jobs taken at once.") var batchJobs = 256
@@ -28,7 +27,6 @@ package struct SyncBatcherCommand: AsyncParsableCommand {
 
     package func run() async throws {
         try await ServiceRuntime.run(role: "sync-batcher", options: common) { context in
-            legacy.warn(context.logger)
             let bus = try BusServices(context)
             let bridges = try Bridges(logger: context.logger)
             let ring = RequestClient(redis: bus.redis, sender: bus.sender, logger: context.logger)

@@ -293,27 +293,5 @@ extension Integration.OnSharedStack {
             let words = help.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
             #expect(words.contains("default: editor"), "\(words)")
         }
-
-        @Test("A password on the command line works, with a warning that names the safer ways")
-        func passwordOption() async throws {
-            try await SharedStack.run { stack, names in
-                let secret = "a secret of \(names.ana)"
-                for command in ["register", "login"] {
-                    let result = try await stack.larder(
-                        command, names.ana, "--password", secret, as: command,
-                        environment: ["LARDER_PASSWORD": "overridden at \(command)"])
-                    #expect(result.status == 0, "\(result.errors)")
-                    #expect(
-                        result.errors.contains("LARDER_PASSWORD") && !result.errors.contains(secret)
-                    )
-                }
-                let wrong = try await stack.larder(
-                    "login", names.ana, "--password", "wrong", "--json", as: "script")
-                #expect(wrong.status == 1 && wrong.errors.hasPrefix("{"), "\(wrong)")
-            }
-            let help = try await CommandResult.of(
-                Programs.path("larder"), ["login", "--help"], environment: [:])
-            #expect(help.status == 0 && !help.output.contains("--password"))
-        }
     }
 }

@@ -147,18 +147,4 @@ struct MetricsTests {
                 == nil)
         #expect(ProcessMetrics.render().contains("process_open_fds "))
     }
-
-    @Test("A renamed metric also has its name of version 0.1.0, with the same labels and value")
-    func legacyNames() {
-        Gauge(label: "larder_instance_info", dimensions: [("role", "bridge")], factory: registry)
-            .record(1)
-        #expect(
-            rendered == """
-                # TYPE larder_instance gauge
-                larder_instance{role="bridge"} 1
-                # TYPE larder_instance_info gauge
-                larder_instance_info{role="bridge"} 1
-
-                """)
-    }
 }

@@ -34,6 +34,10 @@ struct ChangePublisherTests {
     func announced() async throws {
         let changes = [Self.change("milk", trace: 1), Self.change("bread", trace: 2)]
         let garbled = NewJob(name: SyncJob.name, data: "{}")
+        // Version 0.1.0 left such jobs in the queue.
+        let push = NewJob(
+            name: "push",
+            data: #"{"from":"gateway-1","by":"ana","documents":"","traces":"","body":"AQE="}"#)
         let jobs = try changes.map { change in
             NewJob(name: SyncJob.name, data: try SyncJob(changes: [change]).json())
         }
@@ -52,11 +56,11 @@ struct ChangePublisherTests {
                 _ = try await queue.add([NewJob(name: SyncJob.name, data: data)])
                 return heard.changes.withLock { !$0.isEmpty }
             }
-            _ = try await queue.add([jobs[0], garbled, jobs[1]])
+            _ = try await queue.add([jobs[0], garbled, push, jobs[1]])
             try await eventually("the bridge has heard of all") {
                 heard.changes.withLock { heard in changes.allSatisfy(heard.contains) }
             }
-            try await eventually("one job has failed") { try await queue.counts().failed == 1 }
+            try await eventually("two jobs have failed") { try await queue.counts().failed == 2 }
             try await eventually("people are told, too") {
                 let entries = try await redis.send(
                     RedisCommand("XRANGE", "larder:changes", "-", "+")
@@ -66,19 +70,6 @@ struct ChangePublisherTests {
                 return told.contains("milk: name milk") && told.contains("bread: name bread")
             }
             listening.cancel()
-        }
-    }
-
-    @Test("A push that version 0.1.0 left in the queue does not become a failed job")
-    func abandonedPush() async throws {
-        try await withWorker { _, queue, _ in
-            _ = try await queue.add([NewJob(name: "push", data: "{}")])
-            try await eventually("the job is finished") {
-                let counts = try await queue.counts()
-                return counts.waiting + counts.active + counts.delayed == 0
-            }
-            let counts = try await queue.counts()
-            #expect(counts.failed == 0)
         }
     }
 

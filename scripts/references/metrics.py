@@ -27,14 +27,12 @@ SERVICES = {
     "SyncBatcher": "sync-batcher",
     "Bridge": "bridge",
 }
-ALIASES = "Shared/Cluster/Observability/LegacyMetrics.swift"
 
 INTRODUCTION = """
 Each service serves its metrics at `/metrics` on `LARDER_HEALTH_LISTEN`, in Prometheus' text format.
 [Monitoring](../host/monitoring.md) sets up alerts and a dashboard on them. A series may be absent
 until it has its first value. A histogram has the series `_bucket`, `_sum` and `_count`.
 """
-EARLIER_NAMES = "These metrics are also exported under the name that they had in 0.1.0."
 
 
 @dataclass(frozen=True)
@@ -100,7 +98,4 @@ def page(swift: dict[str, str], described: dict[str, dict[str, str]]) -> str:
     blocks = [markdown.paragraph(INTRODUCTION)]
     for programs, rows in groups.items():
         blocks += [f"## {programs}", markdown.table(["Metric", "Type", "Labels", "Meaning"], rows)]
-    aliases = re.findall(r'"(\w+)": "(\w+)"', swift[ALIASES])
-    rows = [[code(name), code(alias)] for name, alias in aliases]
-    blocks += ["## Earlier names", EARLIER_NAMES, markdown.table(["Metric", "In 0.1.0"], rows)]
     return markdown.page("Metrics", f"the services' source and `{sources.DESCRIPTIONS}`", blocks)

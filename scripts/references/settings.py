@@ -51,7 +51,7 @@ def service_sections(larderd: Command) -> list[str]:
         own = [argument for argument in service.arguments if argument not in common]
         blocks.append(f"### {service.name.removeprefix('larderd ')}")
         blocks.append(markdown.paragraph(markdown.escaped(service.summary)))
-        blocks.append(option_table(sorted(own, key=lambda argument: argument.is_hidden)))
+        blocks.append(option_table(own))
     return blocks
 
 

@@ -50,9 +50,7 @@ struct ShardsListCommand: AsyncParsableCommand {
         }
         let lines =
             [["SHARD", "ZONE", "DOCUMENTS", "ENTRIES", "OPERATIONS"]] + rows.map(Self.cells)
-        let cells = LegacyHintsColumn.appended(to: lines).map {
-            TerminalText($0.map { $0.padding(12) }.joined())
-        }
+        let cells = lines.map { TerminalText($0.map { $0.padding(12) }.joined()) }
         try report.write(
             Report(shards: rows, silent: silent),
             (cells + silent.map(\.words)).joined(separator: "\n"))

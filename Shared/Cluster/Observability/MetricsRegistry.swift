@@ -35,7 +35,7 @@ package final class MetricsRegistry: MetricsFactory, Sendable {
     /// Returns all metrics as text, sorted by name and then by labels.
     package func render() -> String {
         var text = ""
-        let all = LegacyMetrics.addingAliases(to: families.withLock { $0 })
+        let all = families.withLock { $0 }
         for (name, family) in all.sorted(by: { $0.key < $1.key }) {
             text += "# TYPE \(name) \(family.kind.rawValue)\n"
             for (labels, series) in family.series.sorted(by: { $0.key < $1.key }) {
