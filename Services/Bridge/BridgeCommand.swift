@@ -50,7 +50,7 @@ package struct BridgeCommand: AsyncParsableCommand {
     @Option(
         variable: "LARDER_CHANGES_SECURITY",
         help:
-            "curve: only sync-batchers may publish, encrypted, unless one of 0.2.0 runs; plain: anybody may, in the clear.",
+            "curve: only sync-batchers may publish, encrypted; plain: anybody may, in the clear.",
         valueName: "mode")
     var changesSecurity = ChangeInlet.Security.curve
 
@@ -77,7 +77,8 @@ package struct BridgeCommand: AsyncParsableCommand {
             let bus = try BusServices(context)
             let requestClient = RequestClient(
                 redis: bus.redis, sender: bus.sender, logger: context.logger)
-            let subscriber = try ZeroMQSubscriber(bind: changesBind, logger: context.logger)
+            let subscriber = try ZeroMQSubscriber(
+                bind: changesBind, keys: try changesKeys(), logger: context.logger)
             let presence = PresenceExchange(
                 redis: bus.redis, instance: context.identity.instance, logger: context.logger)
             let access = LiveAccess(requestClient: requestClient)
@@ -99,15 +100,15 @@ package struct BridgeCommand: AsyncParsableCommand {
                 verifier: verifier,
                 logger: context.logger)
             let changes = changesAddress.isEmpty ? subscriber.endpoint : changesAddress
-            let inlet = ChangeInlet(
-                subscriber: subscriber, hub: hub, endpoint: changes, security: changesSecurity,
-                logger: context.logger
-            ) { try await Instances(redis: bus.redis).live() }
+            let changesWithKey = ZeroMQAddress(endpoint: changes, key: subscriber.publicKey).text
+            let inlet = ChangeInlet(subscriber: subscriber, hub: hub, logger: context.logger) {
+                try await Instances(redis: bus.redis).live()
+            }
             let live =
                 publicURL.isEmpty
                 ? "ws://\(HostPort(host: listen.host, port: server.port))/v1/live" : publicURL
             let announcer = bus.presence(door: door(port: server.port, changes: changes)) {
-                Instance.bridgeAddress(live: live, changes: try await inlet.address())
+                Instance.bridgeAddress(live: live, changes: changesWithKey)
             }
             return bus.named(announcer) + [
                 NamedService("request-client", requestClient),
@@ -117,6 +118,18 @@ package struct BridgeCommand: AsyncParsableCommand {
                 NamedService("server", server),
             ]
         }
+    }
+
+    /// Each start has keys of its own. So the bridge's address differs from all earlier ones, and
+    /// sync-batchers replace sockets that libzmq has given up.
+    private func changesKeys() throws -> CurveKeyPair? {
+        guard changesSecurity == .curve else { return nil }
+        guard CurveKeyPair.isCurveSupported else {
+            throw ValidationError(
+                "This libzmq cannot encrypt changes. Install one with CURVE, or set LARDER_CHANGES_SECURITY=plain."
+            )
+        }
+        return try CurveKeyPair.generate()
     }
 
     /// A bridge that listens on all addresses is reached at the host that sync-batchers are told.

@@ -73,13 +73,6 @@ package final class LiveHub: Service {
         self.logger = logger
     }
 
-    package func subscribe(by topics: ChangeTopics) {
-        follows.withLock { follows in
-            let documents = follows.documents.keys
-            follows.subscriptions.use(topics, for: documents)
-        }
-    }
-
     /// Changes may have been lost, so the next digests are all read from the shards.
     package func doubt() { follows.withLock { $0.doubtedUntil = now() + Self.doubtTime } }
 

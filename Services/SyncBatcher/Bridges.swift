@@ -6,7 +6,8 @@ import Synchronization
 package import ZeroMQ
 
 /// Sends changes to the bridges. One that announces a key gets them encrypted, under the topics of
-/// their documents. The others get them as in 0.2.0: in the clear, under those of their partitions.
+/// their documents. One that is set to `plain` gets them in the clear, under those of their
+/// partitions.
 package final class Bridges: Sendable {
     package let encrypted: ZeroMQPublisher
     package let plain: ZeroMQPublisher

@@ -23,20 +23,22 @@ struct ChangeInletTests {
     private static let list = DocumentID(high: 1, low: 1)
 
     private let notes = Notes()
-    private let bridge: QuietBridge
     private let batcher: Bridges
 
-    init() throws {
+    init() throws { batcher = try Bridges(logger: Self.logger) }
+
+    /// A bridge whose shards say that Ana owns the list.
+    private func makeBridge(isEncrypted: Bool = true) throws -> QuietBridge {
         let dot = Dot(ReplicaID(rawValue: 5), 1)
         var document = Document(kind: .list)
         let delta = document.edit(
             EntryKey(.members, QuietBridge.ana), [.set(.role, .int(Role.owner.rawValue))], dot: dot,
             stamp: Stamp(time: 1 << 16, replica: dot.replica))
-        bridge = try QuietBridge { [notes] _, _ in
+        let keys = isEncrypted ? try CurveKeyPair.generate() : nil
+        return try QuietBridge(changesKeys: keys) { [notes] _, _ in
             notes.reads.add(1, ordering: .relaxed)
             return ReadResult(.found, context: delta.context, delta: delta)
         }
-        batcher = try Bridges(logger: Self.logger)
     }
 
     private func announce(batchers: [String], gateways: Int = 0) {
@@ -49,12 +51,11 @@ struct ChangeInletTests {
 
     /// Runs bridge and sync-batcher while Ana follows the list.
     private func following(
-        _ security: ChangeInlet.Security = .curve, _ body: (ChangeInlet) async throws -> Void
+        at bridge: QuietBridge, _ body: (ChangeInlet) async throws -> Void
     ) async throws {
         let subscriber = bridge.subscriber
         let inlet = ChangeInlet(
-            subscriber: subscriber, hub: bridge.hub, endpoint: subscriber.endpoint,
-            security: security, logger: Self.logger
+            subscriber: subscriber, hub: bridge.hub, logger: Self.logger
         ) { [notes] in notes.instances.withLock { $0 } }
         try await withThrowingTaskGroup { [batcher, notes] tasks in
             tasks.addTask { try await subscriber.run() }
@@ -83,10 +84,12 @@ struct ChangeInletTests {
 
     /// Publishes changes of `others` and then one of the followed list, until that arrives.
     /// Returns the topics that have arrived with it.
-    private func topics(beside others: [DocumentID] = [], _ inlet: ChangeInlet) async throws
+    private func topics(beside others: [DocumentID] = [], at bridge: QuietBridge) async throws
         -> Set<String>
     {
-        batcher.connect(to: [try await inlet.address()])
+        let subscriber = bridge.subscriber
+        let address = ZeroMQAddress(endpoint: subscriber.endpoint, key: subscriber.publicKey)
+        batcher.connect(to: [address.text])
         let trace = UInt64.random(in: 1...(.max))
         let changes = (others + [Self.list]).map { Self.change($0, trace: trace) }
         var topics: Set<String> = []
@@ -107,53 +110,48 @@ struct ChangeInletTests {
         announce(batchers: [batcher.address])
         let others = (2...2_000).map { DocumentID(high: 1, low: $0) }
         #expect(others.contains { Partition(of: $0) == Partition(of: Self.list) })
-        try await following { inlet in
-            let address = try await inlet.address()
-            #expect(ZeroMQAddress(address).key != nil)
-            let topics = try await topics(beside: others, inlet)
-            #expect(topics == [LiveChange.topic(of: Self.list)])
+        let bridge = try makeBridge()
+        try await following(at: bridge) { _ in
+            let arrived = try await topics(beside: others, at: bridge)
+            #expect(arrived == [LiveChange.topic(of: Self.list)])
         }
     }
 
     @Test("A sync-batcher that starts later gets through without anybody setting it up")
     func later() async throws {
-        try await following { inlet in
-            _ = try await inlet.address()
+        let bridge = try makeBridge()
+        try await following(at: bridge) { inlet in
+            await inlet.review()
             announce(batchers: [batcher.address])
-            #expect(try await topics(inlet) == [LiveChange.topic(of: Self.list)])
+            let arrived = try await topics(at: bridge)
+            #expect(arrived == [LiveChange.topic(of: Self.list)])
         }
     }
 
-    @Test("While a sync-batcher of 0.2.0 runs, address and topics are those of 0.2.0")
-    func earlier() async throws {
-        announce(batchers: [batcher.address, ""])
-        let partition = LiveChange.topic(of: Partition(of: Self.list))
-        try await following { (inlet) async throws in
-            #expect(try await inlet.address() == bridge.subscriber.endpoint)
-            #expect(try await topics(inlet) == [partition])
-            announce(batchers: [batcher.address])
+    @Test("A sync-batcher without a key does not turn encryption off")
+    func keyless() async throws {
+        announce(batchers: [batcher.address, Instance.batcherAddress(key: nil, lost: 0)])
+        let bridge = try makeBridge()
+        try await following(at: bridge) { inlet in
             await inlet.review()
-            #expect(try await inlet.address() == bridge.subscriber.endpoint)
-            bridge.time.pass(ChangeInlet.absence)
-            await inlet.review()
-            #expect(try await topics(inlet) == [LiveChange.topic(of: Self.list)])
-            announce(batchers: [batcher.address, ""])
-            await inlet.review()
-            #expect(try await topics(inlet) == [partition])
+            let arrived = try await topics(at: bridge)
+            #expect(arrived == [LiveChange.topic(of: Self.list)])
         }
     }
 
-    @Test("An operator can keep the address open to other publishers")
+    @Test("A bridge that is open to other publishers takes changes in the clear, by partition")
     func plain() async throws {
         announce(batchers: [batcher.address])
-        try await following(.plain) { inlet in
-            let address = try await inlet.address()
-            #expect(address == bridge.subscriber.endpoint)
+        let bridge = try makeBridge(isEncrypted: false)
+        try await following(at: bridge) { _ in
+            let arrived = try await topics(at: bridge)
+            #expect(arrived == [LiveChange.topic(of: Partition(of: Self.list))])
         }
     }
 
     @Test("Lists are read again if a gateway ends, or a sync-batcher drops changes or is missing")
     func signsOfLoss() async throws {
+        let bridge = try makeBridge()
         func isRead(_ inlet: ChangeInlet) async -> Bool {
             await inlet.review()
             bridge.time.pass(.seconds(20))
@@ -162,7 +160,7 @@ struct ChangeInletTests {
             return notes.reads.load(ordering: .relaxed) > 0
         }
         let key = try CurveKeyPair.generate().publicKey
-        try await following { inlet in
+        try await following(at: bridge) { inlet in
             for (lost, gateways) in [(0, 2), (0, 1), (7, 1)] {
                 announce(
                     batchers: [Instance.batcherAddress(key: key, lost: lost)], gateways: gateways)

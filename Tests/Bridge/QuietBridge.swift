@@ -21,11 +21,15 @@ struct QuietBridge {
     let subscriber: ZeroMQSubscriber
     let time = ManualTime()
 
-    init(read: @escaping LiveAccess.Read = { _, _ in ReadResult(.unreachable) }) throws {
+    init(
+        changesKeys: CurveKeyPair? = nil,
+        read: @escaping LiveAccess.Read = { _, _ in ReadResult(.unreachable) }
+    ) throws {
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         redis = RedisClient(
             try RedisConfiguration(url: "redis://127.0.0.1:1"), name: "test", logger: logger)
-        subscriber = try ZeroMQSubscriber(bind: "tcp://127.0.0.1:*", logger: logger)
+        subscriber = try ZeroMQSubscriber(
+            bind: "tcp://127.0.0.1:*", keys: changesKeys, logger: logger)
         hub = LiveHub(
             subscriber: subscriber,
             access: LiveAccess(read: read),

@@ -15,46 +15,25 @@ struct CurveTests {
     @Test("A publisher gets through if it knows the subscriber's key, once its own is admitted")
     func keys() async throws {
         let (server, client) = (try CurveKeyPair.generate(), try CurveKeyPair.generate())
-        let (subscriber, later) = (try subscriber(), try CurveKeyPair.generate())
+        let (subscriber, later) = (try subscriber(keys: server), try CurveKeyPair.generate())
         subscriber.admit([client.publicKey])
         let known = try publisher(client, to: subscriber, knowing: server.publicKey)
         let unknown = try publisher(later, to: subscriber, knowing: server.publicKey)
         let wrong = try publisher(client, to: subscriber, knowing: client.publicKey)
         let plain = try publisher(nil, to: subscriber, knowing: nil)
-        try await running([subscriber]) {
-            #expect(await subscriber.rebind(keys: server))
-            try await running([known, unknown, wrong, plain]) {
-                let inbox = Inbox(subscriber)
-                _ = await subscriber.arrivals.first { $0 == later.publicKey }
-                try await eventually("the known one gets through") {
-                    unknown.publish(message("unknown"))
-                    wrong.publish(message("wrong"))
-                    plain.publish(message("plain"))
-                    known.publish(message("known"))
-                    return inbox.texts.count >= 20
-                }
-                #expect(Set(inbox.texts) == ["known"])
-                subscriber.admit([later.publicKey])
-                try await publish("admitted", with: unknown, until: inbox)
-            }
-        }
-        #expect(await !subscriber.rebind(keys: nil))
-    }
-
-    @Test("A subscriber changes between plain and encrypted at one address, with its subscriptions")
-    func rebinding() async throws {
-        let (subscriber, client) = (try subscriber(to: ["round"]), try CurveKeyPair.generate())
-        subscriber.admit([client.publicKey])
-        try await running([subscriber]) {
+        try await running([subscriber, known, unknown, wrong, plain]) {
             let inbox = Inbox(subscriber)
-            for round in 0..<4 {
-                let keys = round.isMultiple(of: 2) ? try CurveKeyPair.generate() : nil
-                #expect(await subscriber.rebind(keys: keys))
-                let publisher = try publisher(client, to: subscriber, knowing: keys?.publicKey)
-                try await running([publisher]) {
-                    try await publish("round \(round)", with: publisher, until: inbox)
-                }
+            _ = await subscriber.arrivals.first { $0 == later.publicKey }
+            try await eventually("the known one gets through") {
+                unknown.publish(message("unknown"))
+                wrong.publish(message("wrong"))
+                plain.publish(message("plain"))
+                known.publish(message("known"))
+                return inbox.texts.count >= 20
             }
+            #expect(Set(inbox.texts) == ["known"])
+            subscriber.admit([later.publicKey])
+            try await publish("admitted", with: unknown, until: inbox)
         }
     }
 

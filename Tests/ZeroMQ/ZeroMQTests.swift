@@ -9,10 +9,11 @@ let quiet = Logger(label: "zeromq tests") { _ in SwiftLogNoOpLogHandler() }
 let loopback = "tcp://127.0.0.1:*"
 
 func subscriber(
-    bind address: String = loopback, to prefixes: [String] = [""], bufferMessagesMax: Int = 1_000
+    bind address: String = loopback, keys: CurveKeyPair? = nil, to prefixes: [String] = [""],
+    bufferMessagesMax: Int = 1_000
 ) throws -> ZeroMQSubscriber {
     let subscriber = try ZeroMQSubscriber(
-        bind: address, logger: quiet, bufferMessagesMax: bufferMessagesMax)
+        bind: address, keys: keys, logger: quiet, bufferMessagesMax: bufferMessagesMax)
     for prefix in prefixes { subscriber.subscribe(prefix: prefix) }
     return subscriber
 }

@@ -8,19 +8,12 @@ import Synchronization
 /// Received messages wait in a buffer of limited size. While it is full, new ones are dropped and
 /// counted.
 package final class ZeroMQSubscriber: Service {
-    private struct Rebinding {
-        let keys: CurveKeyPair?
-        let done: CheckedContinuation<Bool, Never>
-    }
-
     private struct State {
         var listener: Listener?
         var prefixes: Set<String> = []
         /// Prefixes that the socket has yet to subscribe to (true) or to give up.
         var changes: [String: Bool] = [:]
         var admitted: Set<String> = []
-        var rebindings: [Rebinding] = []
-        var failure: ZeroMQError?
         var isStarted = false
         var isStopping = false
 
@@ -32,6 +25,8 @@ package final class ZeroMQSubscriber: Service {
 
     /// The address for publishers to connect to, with the port that was chosen.
     package let endpoint: String
+    /// The key that publishers must know. Nil if connections are not encrypted.
+    package let publicKey: String?
     /// The received messages, each as its frames, in order of arrival. For a single reader. Ends
     /// when `run()` returns.
     package let messages: AsyncStream<[[UInt8]]>
@@ -40,7 +35,6 @@ package final class ZeroMQSubscriber: Service {
     package let arrivals: AsyncStream<String>
 
     private let logger: Logger
-    private let highWaterMark: Int
     private let buffer: AsyncStream<[[UInt8]]>.Continuation
     private let arrived: AsyncStream<String>.Continuation
     private let wakeUp: WakeUp
@@ -48,16 +42,17 @@ package final class ZeroMQSubscriber: Service {
     private let dropped = Atomic(0)
     private let malformed = Atomic(0)
 
-    /// Binds the address at once, without encryption. Messages are received only after `run()` was
-    /// called.
+    /// Binds the address at once. Messages are received only after `run()` was called.
     /// - Parameter address: `tcp://127.0.0.1:*` chooses a free port.
+    /// - Parameter keys: with these, connections are encrypted and only admitted publishers get
+    ///   through.
     package init(
-        bind address: String, logger: Logger,
+        bind address: String, keys: CurveKeyPair? = nil, logger: Logger,
         highWaterMark: Int = ZeroMQLimits.highWaterMarkMessages,
         bufferMessagesMax: Int = ZeroMQLimits.bufferMessages
     ) throws(ZeroMQError) {
-        self.highWaterMark = max(1, highWaterMark)
-        let listener = try Listener(bind: address, highWaterMark: self.highWaterMark, keys: nil)
+        let listener = try Listener(bind: address, highWaterMark: max(1, highWaterMark), keys: keys)
+        publicKey = keys?.publicKey
         endpoint = try listener.socket.lastEndpoint()
         wakeUp = try WakeUp()
         state = Mutex(State(listener: listener))
@@ -86,18 +81,6 @@ package final class ZeroMQSubscriber: Service {
         wakeUp.signal()
     }
 
-    /// Ends all connections, and binds the address anew. With keys, connections are encrypted and
-    /// only admitted publishers get through. Waits for `run()`, and returns false if that has ended.
-    package func rebind(keys: CurveKeyPair?) async -> Bool {
-        await withCheckedContinuation { done in
-            let isTaken = state.withLock { state in
-                if !state.isStopping { state.rebindings.append(Rebinding(keys: keys, done: done)) }
-                return !state.isStopping
-            }
-            if isTaken { wakeUp.signal() } else { done.resume(returning: false) }
-        }
-    }
-
     /// Sets the public keys of the publishers that may make encrypted connections from now on.
     package func admit(_ keys: Set<String>) {
         state.withLock { $0.admitted = keys }
@@ -105,7 +88,7 @@ package final class ZeroMQSubscriber: Service {
     }
 
     /// Receives messages until graceful shutdown or cancellation, then closes the socket and ends
-    /// `messages`. May be called only once. Throws if the address cannot be bound anew.
+    /// `messages`. May be called only once.
     package func run() async throws {
         let isFirst = state.withLock { state in
             defer { state.isStarted = true }
@@ -113,20 +96,13 @@ package final class ZeroMQSubscriber: Service {
         }
         guard isFirst else { throw ZeroMQError.misuse("a subscriber runs once") }
         await withTaskCancellationOrGracefulShutdownHandler {
-            await onOwnThread(named: "zmq-subscriber") {
-                do throws(ZeroMQError) { try self.work() } catch {
-                    self.state.withLock { ($0.failure, $0.isStopping) = (error, true) }
-                }
-            }
+            await onOwnThread(named: "zmq-subscriber") { self.work() }
         } onCancelOrGracefulShutdown: {
             self.state.withLock { $0.isStopping = true }
             self.wakeUp.signal()
         }
         buffer.finish()
         arrived.finish()
-        let (left, failure) = state.withLock { ($0.rebindings, $0.failure) }
-        for rebinding in left { rebinding.done.resume(returning: false) }
-        if let failure { throw failure }
     }
 }
 
@@ -134,23 +110,10 @@ package final class ZeroMQSubscriber: Service {
 extension ZeroMQSubscriber {
     /// Takes over the only reference to the listener, so that its address is free again when this
     /// returns.
-    private func work() throws(ZeroMQError) {
+    private func work() {
         var listener = state.withLock { $0.listener.take() }
-        while true {
-            let (rebinding, isStopping) = state.withLock { ($0.rebindings.first, $0.isStopping) }
-            if isStopping { return }
-            guard let rebinding else {
-                if !serve(&listener) { wakeUp.wait(for: listener?.sockets ?? []) }
-                continue
-            }
-            listener = nil
-            listener = try Listener(
-                bind: endpoint, highWaterMark: highWaterMark, keys: rebinding.keys)
-            state.withLock { state in
-                state.changes = Dictionary(uniqueKeysWithValues: state.prefixes.map { ($0, true) })
-                state.rebindings.removeFirst()
-            }
-            rebinding.done.resume(returning: true)
+        while !state.withLock({ $0.isStopping }) {
+            if !serve(&listener) { wakeUp.wait(for: listener?.sockets ?? []) }
         }
     }
 
