@@ -61,21 +61,6 @@ struct SessionTests {
         }
     }
 
-    @Test("A gateway of 0.2.0 that takes the successor ends the token before it too")
-    func besideOlderGateway() async throws {
-        try await withRedis { redis, _ in
-            let sessions = Sessions(redis: redis)
-            let first = try await sessions.open(user: Self.user, username: "ada")
-            _ = try await sessions.rotate(first.refreshToken)
-            let key = RedisArgument.string("larder:session:\(first.family.hex)")
-            let newer = RedisArgument.bytes(Array(repeating: 7, count: 32))
-            _ = try await redis.send(RedisCommand("HSET", key, "secret", newer))
-            await #expect(throws: SessionError.reused) {
-                try await sessions.rotate(first.refreshToken)
-            }
-        }
-    }
-
     @Test("After logging out the refresh token is worth nothing, and that is known for thirty days")
     func end() async throws {
         try await withRedis { redis, _ in

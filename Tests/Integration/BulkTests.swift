@@ -1,7 +1,10 @@
 import Abuse
 import Bus
 import Foundation
+import JobQueue
 import ListCRDT
+import Logging
+import Redis
 import Ring
 import SyncProtocol
 import TestStack
@@ -177,14 +180,31 @@ extension Integration {
                 #expect(try await stack.runUpkeep("trash") != #"{"lists":0}"#)
                 let planned = try await stack.askRedis("ZRANGE", "bull:trash:delayed", "0", "-1")
                 #expect(planned.contains(old) && planned.contains(left) && !planned.contains(kept))
-                #expect(try await stack.runUpkeep("sessions") == #"{"sessions":0}"#)
                 #expect(try await stack.runUpkeep("duties") == #"{"jobs":0}"#)
                 #expect(try await stack.runUpkeep("provider") == #"{"accounts":0}"#)
                 let schedules = try await stack.larder("jobs").output
-                for name in ["history", "trash", "sessions", "duties", "provider"] {
+                for name in ["history", "trash", "duties", "provider"] {
                     #expect(
                         schedules.contains(try Regex("\(name) +upkeep .* every")), "\(schedules)")
                 }
+                try await endsRetiredSchedule(stack)
+            }
+        }
+
+        /// Sets the schedule `sessions`, which 0.6.0 leaves in Redis, with a job that is due at once.
+        private func endsRetiredSchedule(_ stack: Stack) async throws {
+            let quiet = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
+            let redis = RedisClient(
+                try RedisConfiguration(url: stack.redis.url), name: "test", logger: quiet)
+            try await redis.whileRunning {
+                let queue = try JobQueue(redis: redis, name: "upkeep")
+                try await queue.set(
+                    JobSchedule(id: "sessions", .every(3_600_000), name: "sessions"))
+                try await eventually(within: .seconds(40), "the schedule has ended") {
+                    try await queue.schedules().allSatisfy { $0.schedule.id != "sessions" }
+                }
+                let failed = try await queue.counts().failed
+                #expect(failed == 0)
             }
         }
     }

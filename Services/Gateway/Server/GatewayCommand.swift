@@ -5,6 +5,7 @@ internal import GatewayAccounts
 internal import GatewayDocuments
 internal import GatewayHTTP
 import JobQueue
+import Logging
 import Observability
 import Redis
 import ServiceLifecycle
@@ -194,17 +195,23 @@ package struct GatewayCommand: AsyncParsableCommand {
         of gateway: GatewayAPI, _ shards: ShardSteps, _ redis: RedisClient,
         _ context: ServiceContext
     ) throws -> [NamedService] {
-        let sessions = SessionSweeper(sessions: gateway.sessions, logger: context.logger)
+        let queue = try JobQueue(redis: redis, name: Upkeep.queue, events: .none) { BusClock.now }
         let upkeep = Upkeep(
-            shards: shards, gateway: gateway, sessions: sessions, redis: RedisPruner(redis: redis))
+            shards: shards, gateway: gateway, jobs: queue, redis: RedisPruner(redis: redis))
         // A job may take many minutes. A gateway that stops leaves it to the next one.
         var options = WorkerOptions(context, batchMax: 1, inFlightMax: 1)
         options.closeDuration = .milliseconds(500)
         let worker = JobWorker(
-            queue: try JobQueue(redis: redis, name: Upkeep.queue, events: .none) { BusClock.now },
-            options: options.unhurried, logger: context.logger, each: upkeep.work)
-        let sweep = StartingChore(name: "sessions", logger: context.logger) {
-            _ = try await sessions.sweep()
+            queue: queue, options: options.unhurried, logger: context.logger, each: upkeep.work)
+        let scheduled = ScheduledWorker(
+            worker, schedules: Upkeep.schedules, logger: context.logger,
+            isClockSet: { BusClock.isSet })
+        let logger = context.logger
+        let sessions = StartingChore(name: "sessions", logger: logger) {
+            let count = try await gateway.sessions.adoptAll { BusClock.now }
+            if count > 0 {
+                logger.info("Sessions were taken into the ring", metadata: ["sessions": "\(count)"])
+            }
         }
         // After a restore, a deleted account must not keep its lists until the next scheduled run.
         let duties = StartingChore(name: "duties", logger: context.logger) {
@@ -213,10 +220,8 @@ package struct GatewayCommand: AsyncParsableCommand {
             _ = try await gateway.redoDuties()
         }
         return [
-            NamedService("sessions", sweep), NamedService("duties", duties),
-            NamedService(
-                "upkeep", GuardedWorker(worker, schedules: Upkeep.schedules, logger: context.logger)
-            ),
+            NamedService("sessions", sessions), NamedService("duties", duties),
+            NamedService("upkeep", scheduled),
         ]
     }
 }

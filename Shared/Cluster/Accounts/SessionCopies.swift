@@ -4,7 +4,7 @@ import Redis
 /// What Redis has of a session.
 struct SessionCopy: Sendable {
     let state: SessionState
-    /// The hash of the one token that gateways of 0.2.0 accept. Empty if the session has ended.
+    /// The hash of the newest token. Empty if the session has ended.
     let secret: [UInt8]
     /// Whether it was copied from the ring, and has not been changed since.
     let isOfRing: Bool
@@ -19,8 +19,10 @@ struct SessionCopy: Sendable {
     }
 }
 
-/// The copies of sessions in Redis, in the form of 0.2.0 (`SessionScripts`). Gateways of that version
-/// use nothing else, so both can serve side by side. The copies also outlast a restore of the shards.
+/// The copies of sessions in Redis, as `SessionScripts` keeps them. They outlast a restore of the
+/// shards, and an end takes effect in them even while shards are away.
+///
+/// Versions 0.1.0 and 0.2.0 stored sessions only here, with fewer fields. Those are read too.
 struct SessionCopies: Sendable {
     /// About how many keys Redis examines in one step of a scan.
     private static let pageKeys = 500
@@ -49,10 +51,10 @@ struct SessionCopies: Sendable {
         var tokens = ValidTokens(
             generation: generation ?? 0, used: row[4].bytes.flatMap { $0.isEmpty ? nil : $0 },
             issued: row[5].bytes?.tokenHashes ?? [secret])
-        // Gateways of 0.2.0 replace the secret alone.
+        // Version 0.2.0 stored a refresh by replacing the secret alone.
         let isRotated = tokens.issued.last != secret
         if isRotated { tokens = ValidTokens(generation: tokens.generation + 1, issued: [secret]) }
-        // Those of 0.1.0 noted no times. Every use renewed the expiry, which so dates the last one.
+        // Version 0.1.0 stored no times. Every use renewed the expiry, which so dates the last one.
         let lifetime = UInt64(Sessions.lifetime.milliseconds)
         let expires = now + (left < 0 ? lifetime : UInt64(left))
         let seen = row[9].string.flatMap { UInt64($0) } ?? expires - min(expires, lifetime)

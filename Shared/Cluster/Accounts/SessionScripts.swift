@@ -6,8 +6,8 @@ import Redis
 ///   `ValidTokens`, of which `secret` is the newest. Of a session that has ended, an empty `secret`
 ///   stays for as long as its tokens could live. Only a copy of the ring has a `generation`.
 /// - `larder:sessions:<user>`, a sorted set: the person's sessions by their last use.
-/// - `larder:sessions:<user>:cut`, set when all sessions of a person but one were ended: the one
-///   that was kept. Version 0.1.0 did not list sessions, and its other ones count as ended then.
+/// - `larder:sessions:<user>:cut`, which is only read. Earlier releases stored in it the one session
+///   that was kept when all others were ended. Those of 0.1.0 are in no list, and so end when read.
 /// - `larder:sessions-ended`, a stream, see `EndedSessions`.
 ///
 /// The first key of every script is that stream, and the others are those of the sessions and the
@@ -91,7 +91,7 @@ enum SessionScripts {
     static let endAll = script(
         "session-end-all",
         """
-        -- Guarantees: of the person's sessions none is left but the one to keep. Returns those that ended.
+        -- Guarantees: of the person's listed sessions none is left but the one to keep. Returns those that ended.
         local user, kept = ARGV[3], ARGV[4]
         local ended = {}
         for _, family in ipairs(redis.call('ZRANGE', index(user), 0, -1)) do
@@ -100,7 +100,6 @@ enum SessionScripts {
                 ended[#ended + 1] = family
             end
         end
-        redis.call('SET', index(user) .. ':cut', kept, 'PX', lifetime)
         return ended
         """)
 }

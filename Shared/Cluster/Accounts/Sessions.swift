@@ -108,8 +108,8 @@ package struct Sessions: Sendable {
         return state.open?.tokens.contains(token.secretHash) != true
     }
 
-    /// Takes into the ring what only Redis knows: what gateways of 0.1.0 and 0.2.0 did. Returns how
-    /// many sessions that were. O(keys in Redis).
+    /// Migrates into the ring the sessions that 0.1.0 and 0.2.0 stored in Redis alone, and returns
+    /// how many there were. O(keys in Redis).
     package func adoptAll(now: @Sendable () -> UInt64) async throws(SessionError) -> Int {
         var (cursor, count): (ScanCursor?, Int) = (ScanCursor(), 0)
         while let from = cursor {

@@ -6,9 +6,11 @@ internal import Ring
 /// The scheduled jobs of the queue `upkeep`. One gateway carries out each.
 struct Upkeep: Sendable {
     static let queue = "upkeep"
+    /// Releases up to 0.6.0 left this schedule in Redis. Its next job ends it.
+    private static let retiredSchedule = "sessions"
 
     private enum Chore: String, CaseIterable {
-        case history, trash, sessions, duties, photos, provider
+        case history, trash, duties, photos, provider
 
         /// Each begins at another minute.
         var rule: JobSchedule.Rule {
@@ -17,7 +19,6 @@ struct Upkeep: Sendable {
             case .history: .every(hour, offset: 10 * minute)
             case .trash: .every(24 * hour, offset: 3 * hour + 25 * minute)
             case .photos: .every(24 * hour, offset: 2 * hour + 50 * minute)
-            case .sessions: .every(hour, offset: 40 * minute)
             case .provider: .every(hour, offset: 20 * minute)
             case .duties: .every(10 * minute, offset: 4 * minute)
             }
@@ -33,10 +34,11 @@ struct Upkeep: Sendable {
 
     let shards: ShardSteps
     let gateway: GatewayAPI
-    let sessions: SessionSweeper
+    let jobs: JobQueue
     let redis: RedisPruner
 
     func work(_ job: Job) async -> JobOutcome {
+        if job.name == Self.retiredSchedule { return await endRetiredSchedule() }
         guard let chore = Chore(rawValue: job.name) else {
             return .failed(reason: "there is no upkeep of this name")
         }
@@ -45,13 +47,21 @@ struct Upkeep: Sendable {
                 switch chore {
                 case .history: ("operations", try await pruneHistory())
                 case .trash: ("lists", try await noteTrash())
-                case .sessions: ("sessions", try await sessions.sweep())
                 case .photos: ("photos", try await gateway.sweepPhotos())
                 case .provider: ("accounts", try await gateway.checkWithProvider())
                 case .duties: ("jobs", try await gateway.redoDuties())
                 }
             return .completed(result: #"{"\#(what)":\#(count)}"#)
         } catch { return .retry(reason: "\(error)") }
+    }
+
+    private func endRetiredSchedule() async -> JobOutcome {
+        do {
+            try await jobs.endSchedule(Self.retiredSchedule)
+            return .completed
+        } catch {
+            return .retry(reason: "\(error)")
+        }
     }
 
     /// Returns how many operations the shards have removed. A failure of Redis' part or of theirs does not

@@ -4,8 +4,8 @@ import ListCRDT
 import Redis
 import Testing
 
-@Suite("Sessions of version 0.1.0")
-struct LegacySessionTests {
+@Suite("Sessions that 0.1.0 and 0.2.0 stored in Redis alone")
+struct SessionMigrationTests {
     private static let ada = Identifier(high: 7, low: 7)
     private static let now: UInt64 = 1_700_000_000_000
     private static let day: UInt64 = 86_400_000
@@ -22,6 +22,54 @@ struct LegacySessionTests {
                 "HSET", key, "secret", .bytes(secret), "user", .string(ada.hex), "username", "ada"))
         _ = try await redis.send(RedisCommand("PEXPIRE", key, .int(Int64(29 * day))))
         return (family, "\(family.hex).\(half.hex)\(half.hex)")
+    }
+
+    @Test("One refreshes before the scan has reached it", arguments: ["0.1.0", "0.2.0"])
+    func refreshedFirst(release: String) async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let old = try await Self.store(1, in: redis)
+            if release == "0.2.0" {
+                let key = RedisArgument.string("larder:session:\(old.family.hex)")
+                let time = RedisArgument.int(Int64(Self.now - Self.day))
+                _ = try await redis.send(RedisCommand("HSET", key, "made", time, "seen", time))
+            }
+            let refreshed = try await sessions.rotate(old.token, now: Self.now)
+            #expect(try await sessions.adoptAll { Self.now } == 0)
+            _ = try await redis.send(RedisCommand("FLUSHALL"))
+            let next = try await sessions.rotate(refreshed.refreshToken, now: Self.now)
+            #expect(next.user == Self.ada)
+        }
+    }
+
+    @Test("A refresh that 0.2.0 stored over a copy ends the tokens before it")
+    func refreshedOverCopy() async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let first = try await sessions.open(user: Self.ada, username: "ada")
+            _ = try await sessions.rotate(first.refreshToken)
+            let key = RedisArgument.string("larder:session:\(first.family.hex)")
+            let newer = RedisArgument.bytes(Array(repeating: 7, count: 32))
+            _ = try await redis.send(RedisCommand("HSET", key, "secret", newer))
+            await #expect(throws: SessionError.reused) {
+                try await sessions.rotate(first.refreshToken)
+            }
+        }
+    }
+
+    @Test("One of 0.1.0 stays ended if 0.2.0 has stored that all others were ended")
+    func cut() async throws {
+        try await withRedis { redis, _ in
+            let sessions = Sessions(redis: redis)
+            let kept = try await Self.store(1, in: redis)
+            let ended = try await Self.store(2, in: redis)
+            let key = RedisArgument.string("larder:sessions:\(Self.ada.hex):cut")
+            _ = try await redis.send(RedisCommand("SET", key, .string(kept.family.hex)))
+            #expect(try await sessions.rotate(kept.token, now: Self.now).user == Self.ada)
+            await #expect(throws: SessionError.ended) {
+                try await sessions.rotate(ended.token, now: Self.now)
+            }
+        }
     }
 
     @Test("All are adopted once, dated by their last use, and keep their token and expiry")
@@ -77,8 +125,8 @@ struct LegacySessionTests {
         }
     }
 
-    @Test("What an older gateway ends stays ended", arguments: [true, false])
-    func endedByOlder(adoptedFirst: Bool) async throws {
+    @Test("An end that only Redis has is migrated too", arguments: [true, false])
+    func endedInRedis(adoptedFirst: Bool) async throws {
         try await withRedis { redis, _ in
             let sessions = Sessions(redis: redis)
             let old = try await Self.store(1, in: redis)
