@@ -40,7 +40,6 @@ final class DeliveryLog: Service {
                     return waiting
                 }
                 do { _ = try await redis.send(Delivery.command(for: all, from: instance)) } catch {
-                    // During a rolling upgrade Redis still has the users of 0.2.0.
                     logger.debug("Deliveries not noted", metadata: ["error": "\(error)"])
                 }
             }

@@ -34,7 +34,7 @@ final class ChangeLead: Sendable {
                 hasTurn = try await board.takeTurn(as: sender.instance)
             }
         } catch {
-            // The Redis users of 0.2.0 keep routers from the board, which matters only for a change.
+            // That the board cannot be read matters only during a change.
             logger.log(
                 level: isNeeded(nil) ? .warning : .debug, "A change of the ring cannot go on",
                 metadata: ["error": "\(error)"])

@@ -147,10 +147,6 @@ package final class Router: Service {
                     isTold.store(false, ordering: .relaxed)
                 }
                 return
-            } catch  where stream != Keys.ring && error.code == "NOPERM" {
-                if !isTold.load(ordering: .relaxed) {
-                    logger.warning("\(stream) waits until Redis has this release's users")
-                }
             } catch {
                 if !isTold.load(ordering: .relaxed) {
                     logger.error("Requests cannot be read", metadata: ["error": "\(error)"])
@@ -250,7 +246,6 @@ package final class Router: Service {
         let (isFree, isDue) = core.withLock { ($0.epoch > 0 && !$0.isSurveying, $0.isSurveyDue) }
         do {
             var sight = try SurveyBoard.Sight(replies.dropFirst())
-            // The Redis users of 0.2.0 keep routers from reading the reports.
             let reports = replies.first.flatMap { isCalm && $0.failure == nil ? $0 : nil }
             switch rest.step(reports: reports, board: sight, now: BusClock.now) {
             case .rest: try await board.rest(now: BusClock.now)

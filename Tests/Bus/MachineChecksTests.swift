@@ -57,14 +57,4 @@ struct MachineChecksTests {
         #expect(deployment.findings == ["The bridge on a runs, but c cannot connect to it."])
         #expect(!deployment.hasLiveUpdates(on: "a") && deployment.hasLiveUpdates(on: "b"))
     }
-
-    @Test("A machine that is not upgraded yet is not missed")
-    func upgrade() {
-        var deployment = Deployment()
-        for index in deployment.instances.indices where deployment.instances[index].host == "c" {
-            deployment.instances[index].host = "its-host-name"
-            deployment.facts[deployment.instances[index].name]?.machines = nil
-        }
-        #expect(deployment.findings.isEmpty)
-    }
 }

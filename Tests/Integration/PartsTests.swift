@@ -9,19 +9,6 @@ import TestSupport
 import Testing
 
 extension Stack {
-    /// Gives all nodes this release's users, or users that know no parts.
-    fileprivate func setUsers(withParts: Bool) async throws {
-        let group = try #require(redisGroup)
-        for line in try await RedisUsers.lines() where !line.hasPrefix("user default") {
-            let words = (withParts ? line : line.replacing(#/ [^ ]*part-[^ )]*/#, with: ""))
-                .split(separator: " ").map(String.init)
-            for node in group.nodes {
-                let rules = [words[1], "clearselectors"] + words[2...]
-                try #require(try await group.ask(node, ["ACL", "SETUSER"] + rules) == "OK")
-            }
-        }
-    }
-
     /// Waits until the gateway's last words on these streams and queues say where it sends.
     fileprivate func awaitSending(to way: String, of names: String...) async throws {
         try await eventually(within: .seconds(30), every: .milliseconds(100), "it sends to \(way)")
@@ -84,10 +71,8 @@ extension Integration {
             #expect(slots.map { $0 * 6 / RedisSlot.count }.sorted() == Array(0..<6))
         }
 
-        @Test(
-            "They are used once Redis' users and all readers know them, and are one queue to operators"
-        )
-        func upgrade() async throws {
+        @Test("They are all used, and are one queue to operators")
+        func use() async throws {
             var layout = Stack.Layout()
             (layout.redisGroup, layout.shards, layout.workers) = (.cluster, 3, 1)
             try await Stack.run(layout) { stack in
@@ -103,18 +88,9 @@ extension Integration {
                             != group.primary(of: Keys.changes))
                 }
 
-                for name in layout.others { try await stack.end(name, SIGTERM) }
-                try await stack.setUsers(withParts: false)
-                let before = try await stack.entriesInRingParts()
-                for name in layout.others { try stack.start(name) }
-                for name in layout.others { try await stack.awaitReady(name) }
-                let ada = try await Person.registered("ada", at: stack)
-                try await editAll(by: ada, stack)
-                #expect(try await stack.entriesInRingParts() == before)
-                #expect(try await stack.jobsInParts(of: "sync").allSatisfy { $0 == 0 })
-
-                try await stack.setUsers(withParts: true)
                 try await stack.awaitSending(to: "the parts", of: Keys.ring, "sync", "bulk")
+                let before = try await stack.entriesInRingParts()
+                let ada = try await Person.registered("ada", at: stack)
                 let lists = try await editAll(by: ada, stack)
                 #expect(zip(try await stack.entriesInRingParts(), before).allSatisfy(>))
                 #expect(try await stack.jobsInParts(of: "sync").allSatisfy { $0 > 0 })
@@ -127,18 +103,6 @@ extension Integration {
                 try await operate(ada, stack)
 
                 try await miscount(stack)
-
-                // Instances of 0.3.0 tell nothing of parts.
-                for role in ["ring-router", "sync-batcher"] {
-                    _ = try await stack.askRedis(
-                        "SET", Keys.inCluster(Keys.alive("\(role)-old")), "host")
-                    _ = try await stack.askRedis(
-                        "HSET", Keys.inCluster(Keys.instances), "\(role)-old", "\(role) 1 ")
-                }
-                try await stack.awaitSending(to: "the plain name", of: Keys.ring, "sync", "bulk")
-                let counts = try await stack.jobsInParts(of: "sync")
-                try await editAll(by: ada, stack)
-                #expect(try await stack.jobsInParts(of: "sync") == counts)
             }
         }
 
@@ -172,7 +136,6 @@ extension Integration {
 
         /// Makes a list for each part of `sync`, the last by a large sync, and waits until all are
         /// announced.
-        @discardableResult
         private func editAll(by person: Person, _ stack: Stack) async throws -> [DocumentID] {
             let lists = try await push(by: person, stack)
             try await awaitAnnouncement(of: lists, stack)

@@ -10,17 +10,6 @@ extension PostgresContract {
             name: "0002-names",
             sql: "ALTER TABLE thing ADD name text; INSERT INTO thing VALUES (1, 'one')")
 
-        @Test("A deferred one waits until it is asked for, and is accepted from then on")
-        func deferred() async throws {
-            let connection = try connection()
-            let all = [first, Migration(name: second.name, sql: second.sql, isDeferred: true)]
-            #expect(try await Migrator.apply(all, schema: "late", on: connection) == [first.name])
-            let asked = try await Migrator.apply(
-                all, schema: "late", on: connection, deferredToo: true)
-            #expect(asked == [second.name])
-            #expect(try await Migrator.apply(all, schema: "late", on: connection) == [])
-        }
-
         @Test("They are applied once, in order, inside the schema")
         func once() async throws {
             let connection = try connection()

@@ -15,7 +15,7 @@ def test_each_relation(filled):
     servers, anna, _ = filled
     # The run outlasts an access token.
     anna.token = anna.call("POST", "/tokens", {"name": "test"})["token"]
-    # This also makes the table of votes.
+    # This also gives the table of votes a row.
     output(servers.operate("shards", "rebuild", "s1"))
     for relation in [*sql(servers, RELATIONS).split(), "toast"]:
         overwrite(servers, sql(servers, TOAST) if relation == "toast" else relation)

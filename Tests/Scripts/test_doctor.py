@@ -147,10 +147,12 @@ def test_a_wrong_clock_and_an_older_version(servers, both):
     servers.shell(start, "/usr/$LIB/faketime/libfaketimeMT.so.1", "sync-batcher")
     finds(servers, "clocks", "fault", "3600 s ahead")
     servers.shell("stop ahead KILL")
+    facts = json.loads(both[1].get(both[1].keys("larder:alive:ring-router-*:facts")[0]))
+    both[1].set("larder:alive:ring-router-old:facts", json.dumps({**facts, "version": "0.0.1"}))
     both[1].set("larder:alive:ring-router-old", "there")
     both[1].hset("larder:instances", "ring-router-old", "ring-router 0 ")
-    finds(servers, "versions", "warning", "0.2.0 or earlier")
-    both[1].delete("larder:alive:ring-router-old")
+    finds(servers, "versions", "warning", "0.0.1")
+    both[1].delete("larder:alive:ring-router-old", "larder:alive:ring-router-old:facts")
 
 
 def test_a_wrong_public_address_and_a_gateway_that_is_not_there(servers):

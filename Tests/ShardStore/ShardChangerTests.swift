@@ -77,7 +77,6 @@ struct ShardChangerTests {
         let (low, high) = (Ballot(round: 1, coordinator: 9), Ballot(round: 2, coordinator: 1))
         let proposal = Vote.Proposal(low, try #require(tables[.writeBoth]))
         try await ShardFixture.run { fixture in
-            #expect(try await count("migration", fixture) == 7, "0.2.0 can serve it until it votes")
             let first = ShardChanger(shard, pool: fixture.pool, memory: fixture.memory)
             let promised = try await first.carryOut(payload(.prepare, .promise(low)), now: 0)
             #expect(promised.vote?.promised == low && promised.vote?.isDoubtful == false)

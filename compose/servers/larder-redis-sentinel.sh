@@ -20,7 +20,7 @@ group_to_join() {
         ask "$server" sentinel master larder |
             awk 'NR % 2 { key = $0; next } { told[key] = $0 } END { if (told["ip"]) print told["config-epoch"], told["ip"] ":" told["port"] }'
     done | sort -rn | grep -m 1 . && return
-    # Up to 0.5.0 sentinels kept nothing, so only the members may know.
+    # If no sentinel answers, the members may still know.
     for server in $nodes; do
         told="$(ask "$server" role | head -n 3 | paste -sd:)"
         case $told in

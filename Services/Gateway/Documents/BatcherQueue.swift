@@ -14,7 +14,7 @@ struct BatcherQueue: Sendable {
         let queue = try PartedQueue(redis: redis, name: name, events: .none)
         (self.queue, plain) = (queue, queue.plain)
         // So a tool that pauses only the plain queue holds up all new jobs.
-        watch = PartsWatch(of: name, readers: "sync-batcher", redis: redis, logger: logger) {
+        watch = PartsWatch(of: name, redis: redis, logger: logger) {
             try await !queue.isPausedAlone()
         }
     }

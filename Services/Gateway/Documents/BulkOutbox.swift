@@ -131,9 +131,8 @@ package final class BulkOutbox: Service {
     private func isQueueServed() async -> Bool {
         do {
             guard try await !queue.plain.isPaused() else { return false }
-            return try await instances.live().contains(where: \.takesBulk)
+            return try await !instances.live(role: "sync-batcher").isEmpty
         } catch {
-            // During a rolling upgrade Redis still has the users of 0.2.0.
             logger.debug("The queue bulk is out of reach", metadata: ["error": "\(error)"])
             return false
         }

@@ -11,15 +11,7 @@ struct ChangeChecks {
     let zones: ZoneList
 
     func run(_ redis: RedisClient) async throws {
-        let instances = try await Instances(redis: redis).live()
-        let facts = try await InstanceFacts.read(of: instances, redis)
-        let outdated = instances.map(\.name).filter {
-            facts[$0]?.placementVersion ?? 1 < PlacementTable.version
-        }
-        guard outdated.isEmpty else {
-            throw refusal("outdated", "\(outdated.listed) cannot follow a change. Upgrade first.")
-        }
-        let workers = instances.filter { $0.role == "storage-replica" }
+        let workers = try await Instances(redis: redis).live(role: "storage-replica")
         for server in Set(first.shards.filter { first.isNew($0.id) }.map(\.server)).sorted() {
             try await checkConnections(of: server, workers: workers.count)
             guard workers.contains(where: { $0.servers.contains(server) }) else {

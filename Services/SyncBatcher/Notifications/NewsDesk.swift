@@ -68,7 +68,10 @@ final class NewsDesk: Service {
                     isFailing = false
                 } catch {
                     dropped.increment(by: taken.count)
-                    if !isFailing { tell(error) }
+                    if !isFailing {
+                        logger.warning(
+                            "Edits cause no notifications", metadata: ["error": "\(error)"])
+                    }
                     isFailing = true
                 }
                 if !Task.isShuttingDownGracefully {
@@ -89,14 +92,6 @@ final class NewsDesk: Service {
         try await body(members.map { try JSONDecoder().decode(Deed.self, from: Data($0.utf8)) })
         _ = try await redis.send(
             RedisCommand("ZREM", arguments: [key] + members.map(RedisArgument.string)))
-    }
-
-    private func tell(_ error: any Error) {
-        if (error as? RedisError)?.code == "NOPERM" {
-            logger.warning("Nobody is notified until Redis has this release's users")
-        } else {
-            logger.warning("Edits cause no notifications", metadata: ["error": "\(error)"])
-        }
     }
 
     private func store(_ news: [DocumentID: [ItemNews]], timed: Set<DocumentID>) async throws {

@@ -53,9 +53,11 @@ struct NotificationOptions: ParsableArguments {
         options.closeDuration = .seconds(1)
         let worker = JobWorker(
             queue: queue, options: options.unhurried, logger: logger, each: notifier.work)
-        let guarded = GuardedWorker(worker, schedules: [NotificationJob.schedule], logger: logger)
+        let scheduled = ScheduledWorker(
+            worker, schedules: [NotificationJob.schedule], logger: logger,
+            isClockSet: { BusClock.isSet })
         return (
-            desk, [NamedService("push-client", client), NamedService("notifications", guarded)]
+            desk, [NamedService("push-client", client), NamedService("notifications", scheduled)]
         )
     }
 }

@@ -5,12 +5,8 @@ package struct Migration: Sendable, Equatable {
     package let name: String
     /// SQL statements that name tables without a schema, and contain no `BEGIN` or `COMMIT`.
     package let sql: String
-    /// Whether it waits until it is asked for, or until a later one is applied. Programs refuse a
-    /// schema with a migration that they do not know, and so can use it for longer.
-    package let isDeferred: Bool
 
-    package init(name: String, sql: String, isDeferred: Bool = false) {
-        self.isDeferred = isDeferred
+    package init(name: String, sql: String) {
         self.name = name
         self.sql = sql
     }
@@ -30,8 +26,7 @@ package enum Migrator {
     /// Throws `.misuse` if the migrations recorded in the database are not the first ones of
     /// `migrations`.
     package static func apply(
-        _ migrations: [Migration], schema: String, on connection: PostgresConnection,
-        deferredToo: Bool = false
+        _ migrations: [Migration], schema: String, on connection: PostgresConnection
     ) async throws(PostgresError) -> [String] {
         let schema = try SchemaName(schema)
         for (earlier, later) in zip(migrations, migrations.dropFirst())
@@ -42,16 +37,14 @@ package enum Migrator {
             try await connection.execute(createLedger(schema))
         }
         var applied: [String] = []
-        let due = migrations.lastIndex { deferredToo || !$0.isDeferred }.map { $0 + 1 } ?? 0
-        while let migration = try await applyNext(of: migrations, due, schema, on: connection) {
+        while let migration = try await applyNext(of: migrations, schema, on: connection) {
             applied.append(migration.name)
         }
         return applied
     }
 
     private static func applyNext(
-        of migrations: [Migration], _ due: Int, _ schema: SchemaName,
-        on connection: PostgresConnection
+        of migrations: [Migration], _ schema: SchemaName, on connection: PostgresConnection
     ) async throws(PostgresError) -> Migration? {
         try await transaction(schema, on: connection) { () throws(PostgresError) in
             let recorded = try await connection.query(readLedger(schema)).rows
@@ -59,7 +52,7 @@ package enum Migrator {
                 checksumStatement, .textArray(migrations.map(\.sql))
             ).rows
             try check(recorded, against: migrations, checksums, schema)
-            guard recorded.count < due else { return nil }
+            guard recorded.count < migrations.count else { return nil }
             let migration = migrations[recorded.count]
             try await connection.execute(migration.sql, timeout: timeout)
             guard connection.isInTransaction else {

@@ -13,7 +13,7 @@ package enum DirectoryLayout {
     /// The key of an account's entry, in every document of the directory.
     package static func key(of user: UserID) -> EntryKey { EntryKey(.items, user) }
 
-    /// An account may have an entry in the root and one beyond it, because gateways of 0.2.0 know
+    /// An account may have an entry in the root and one beyond it, because gateways of 0.2.0 wrote
     /// only the root. Of each field the later value counts.
     package static func account(_ entries: [Entry?]) -> Fields {
         var shown = Fields()

@@ -1,4 +1,4 @@
-/// What a sync-batcher announces to bridges. Those of 0.2.0 announce nothing.
+/// What a sync-batcher announces to bridges.
 extension Instance {
     private static let keyWord = "curve="
 
@@ -7,9 +7,6 @@ extension Instance {
     package static func batcherAddress(key: String?, lost: Int) -> String {
         (key.map { "\(keyWord)\($0) " } ?? "") + "lost=\(lost)"
     }
-
-    /// Whether it is a sync-batcher that works on the queue `bulk`.
-    package var takesBulk: Bool { role == "sync-batcher" && !address.isEmpty }
 
     /// The public key of a sync-batcher. Nil for other programs, and if it cannot encrypt.
     package var batcherKey: String? {

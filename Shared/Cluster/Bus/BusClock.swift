@@ -36,8 +36,8 @@ package enum BusClock {
         return Int64(time.tv_sec) * 1_000 + Int64(time.tv_nsec) / 1_000_000
     }
 
-    /// Takes Redis' answer to `TIME`. A Redis that was set up by 0.2.0 refuses that command, and is
-    /// not followed until its users are renewed.
+    /// Takes Redis' answer to `TIME`. If Redis refuses that command, this machine's clock stays in
+    /// use.
     ///
     /// - Parameter asked: `uptime` before the command was sent.
     static func follow(_ reply: RedisValue, asked: Int64, logger: Logger) {

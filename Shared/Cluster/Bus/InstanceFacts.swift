@@ -17,7 +17,7 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
         package var backedUp: UInt64?
         /// The same for backups to another disk than the server's: 0 for never, nil if not known.
         package var backedUpElsewhere: UInt64?
-        /// Nil if a storage-replica of 0.5.0 or earlier tells.
+        /// Nil if it is not known.
         package var hasChecksums: Bool?
 
         package init(version: String, unsafe: [String], secondsAhead: Int64, backedUp: UInt64?) {
@@ -27,10 +27,10 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
     }
 
     package var version = Release.description
-    /// The newest version of placement tables that it reads. Nil if it knows no changes of the ring.
-    package var placementVersion: UInt8? = PlacementTable.version
-    /// How many parts of a stream or queue it reads in a cluster. Nil if it knows of none.
-    package var clusterParts: Int? = ClusterParts.count
+    /// Only 0.6.0 reads these two. Without them it would refuse changes of the ring during a rolling
+    /// upgrade, and stop using a cluster's parts.
+    private var placementVersion: UInt8? = PlacementTable.version
+    private var clusterParts: Int? = ClusterParts.count
     /// By how much its machine's clock is ahead of Redis'.
     package var secondsAhead: Int64 = 0
     /// By server. Storage-replicas tell this and the next five.
@@ -93,7 +93,7 @@ package struct InstanceFacts: Codable, Equatable, Sendable {
         return (findings.joined(separator: " "), RedisPlan.connectionsAdvice)
     }
 
-    /// By the instances' names. Those of 0.2.0 tell nothing.
+    /// By the instances' names. One whose facts Redis lacks is left out.
     package static func read(of instances: [Instance], _ redis: RedisClient)
         async throws(RedisError) -> [String: InstanceFacts]
     {

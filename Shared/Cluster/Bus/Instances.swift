@@ -13,8 +13,7 @@ package struct Instance: Sendable, Equatable {
     package var host: String
     package var door: Door?
 
-    /// Where gateways reach a bridge. It has a key of its own, because programs of 0.2.0 understand
-    /// no more words in a bridge's address.
+    /// Where gateways reach a bridge. It is announced in a key of its own.
     package struct Door: Sendable, Equatable {
         package let address: HostPort
         /// Whether devices are sent through gateways, since the bridge has no public URL.

@@ -2,14 +2,13 @@
 package struct MachineChecks: Sendable {
     package typealias Trouble = (what: String, todo: String)
 
-    /// Empty on a single machine, and while an instance of 0.5.0 or earlier runs, which names no machine.
+    /// Empty on a single machine.
     package let machines: [String]
     private let instances: [(instance: Instance, facts: InstanceFacts)]
 
     package init(_ instances: [Instance], _ facts: [String: InstanceFacts]) {
         self.instances = instances.map { ($0, facts[$0.name] ?? InstanceFacts()) }
-        let lists = instances.compactMap { facts[$0.name] }.map(\.machines)
-        machines = lists.contains(nil) ? [] : Set(lists.flatMap { $0 ?? [] }).sorted()
+        machines = Set(instances.flatMap { facts[$0.name]?.machines ?? [] }).sorted()
     }
 
     package var troubles: [Trouble] {

@@ -145,8 +145,7 @@ package struct ServerChecks: Sendable {
     }
 
     private var versions: Check {
-        let silent = instances.count > told.count ? ["0.2.0 or earlier"] : []
-        let larder = Set(told.map(\.facts.version)).sorted() + silent
+        let larder = Set(told.map(\.facts.version)).sorted()
         let servers = [
             ("Postgres", Set(postgres.map(\.facts.version)).sorted(), [14]),
             ("Redis", Set(told.compactMap(\.facts.redisVersion)).sorted(), [6, 2]),

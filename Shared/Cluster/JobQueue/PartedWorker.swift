@@ -3,7 +3,7 @@ internal import ServiceLifecycle
 
 /// Works on a queue and on all its parts. Their metrics are those of the queue.
 package struct PartedWorker: Service {
-    private let workers: [GuardedWorker]
+    private let workers: [JobWorker]
 
     /// - Parameter options: the parts share these limits on jobs, so that they need no more memory
     ///   together than the queue alone.
@@ -16,11 +16,10 @@ package struct PartedWorker: Service {
         shared.inFlightMax = max(1, options.inFlightMax / max(1, queue.parts.count))
         workers = queue.all.map { member in
             let isPlain = member.keys == queue.plain.keys
-            let worker = JobWorker(
+            return JobWorker(
                 queue: member, options: isPlain ? options : shared, logger: logger,
                 metrics: (queue.plain.keys.queue, waitingIn: isPlain ? queue.all : []),
                 handler: handler)
-            return GuardedWorker(worker, logger: logger)
         }
     }
 

@@ -11,7 +11,6 @@ package final class ShardChanger {
     private let shard: ShardID
     private let pool: PostgresPool
     private let memory: ShardMemory
-    private var hasVoteTable = false
 
     package init(_ shard: ShardID, pool: PostgresPool, memory: ShardMemory) {
         (self.shard, self.pool, self.memory) = (shard, pool, memory)
@@ -20,7 +19,6 @@ package final class ShardChanger {
     /// To be called before a shard is served that was found in an older state: its vote may be older
     /// too.
     package func doubtVote() async throws {
-        try await makeVoteTable()
         try await commit([(ChangeStatements.putVote, [.bytes(Vote(isDoubtful: true).encoded)])])
     }
 
@@ -37,15 +35,6 @@ package final class ShardChanger {
         let results = try await pool.pipeline([memory.hold] + steps)
         memory.committed(.fence, deleting: [], batch: try results[0].rows[0][0].int())
         return results[steps.count]
-    }
-
-    private func makeVoteTable() async throws {
-        if hasVoteTable { return }
-        let schema = ShardSchema(shard).name
-        _ = try await pool.withConnection {
-            try await Migrator.apply(ShardMigrations.all, schema: schema, on: $0, deferredToo: true)
-        }
-        hasVoteTable = true
     }
 
     package func carryOut(_ payload: ChangePayload, now: UInt64) async throws(ShardFailure)
@@ -75,7 +64,6 @@ package final class ShardChanger {
 
     /// Only this owner writes the vote. If the schema is no longer its own, writing it fails.
     private func vote(after payload: ChangePayload) async throws -> Vote {
-        try await makeVoteTable()
         // A batch whose outcome is unknown may still be committing a vote: its lock is waited for.
         let row = try await pool.pipeline([
             (ChangeStatements.lockOwner, [.int(memory.lastBatch)]), (ChangeStatements.vote, []),

@@ -37,7 +37,7 @@ struct ProbeFollower: Sendable {
 
     init(following document: DocumentID, at bridge: Instance, token: String) async throws {
         guard let door = bridge.door?.address else {
-            throw Failure.unreachable("it is of an earlier version.")
+            throw Failure.unreachable("it has announced no address.")
         }
         let deadline = NIODeadline.now() + Self.patience
         url = "http://\(door)/socket.io/?EIO=4&transport=polling"

@@ -10,7 +10,7 @@ package enum SurveyPayload: Sendable, Equatable {
     /// All homes of these partitions have been joined since the shard's owner with this number said
     /// that the shard is behind. Not answered.
     case whole(Set<Partition>, owner: Int64)
-    /// Whether devices may return to the shard what it has lost. Workers of 0.2.0 do not answer.
+    /// Whether devices may return to the shard what it has lost.
     case takesReturns
     /// The shard was filled from homes that lost nothing, so devices have nothing to return to it.
     /// Not answered.

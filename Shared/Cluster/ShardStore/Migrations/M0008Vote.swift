@@ -1,7 +1,6 @@
 internal import Postgres
 
 extension ShardMigrations {
-    /// Deferred, so that workers of 0.2.0 can serve the shard until the ring first changes.
     static let m0008Vote = Migration(
         name: "0008-vote",
         sql: """
@@ -10,5 +9,5 @@ extension ShardMigrations {
                 body bytea NOT NULL
             );
             COMMENT ON TABLE vote IS 'what the shard has promised and accepted about the next placement table';
-            """, isDeferred: true)
+            """)
 }
