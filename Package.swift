@@ -292,7 +292,7 @@ let testModules: [Module] = [
     module("Tests/ZeroMQ", .tests, uses: "TestSupport ZeroMQ"),
     module("Tests/Observability", .tests, uses: "Observability TestSupport"),
     module("Tests/Bus", .tests, uses: "Bus TestSupport"),
-    module("Tests/JobQueue", .tests, uses: "JobQueue TestStack"),
+    module("Tests/JobQueue", .tests, uses: "JobQueue TestSupport"),
     module("Tests/Accounts", .tests, uses: "Accounts TestSupport"),
     module("Tests/ShardStore", .tests, uses: "Simulation"),
     module("Tests/StorageReplica", .tests, uses: "StorageReplica TestSupport"),

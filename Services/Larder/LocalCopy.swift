@@ -49,10 +49,8 @@ final class LocalCopy {
         }
     }
 
-    /// `LARDER_WAIT_SECONDS` is the name in 0.4.0, which `compose/up` reads for another purpose.
     private static func readPullLimit(from environment: [String: String]) throws -> Duration {
-        let preferred = "LARDER_SYNC_WAIT_SECONDS"
-        let name = environment[preferred] == nil ? "LARDER_WAIT_SECONDS" : preferred
+        let name = "LARDER_SYNC_WAIT_SECONDS"
         guard let seconds = Int(environment[name] ?? "1"), (1...3_600).contains(seconds) else {
             throw DeviceError(.usage, "bad_wait", "\(name) is a whole number from 1 to 3600.")
         }

@@ -44,11 +44,8 @@ extension Integration {
                     try await stack.patiently("lists", as: "ana").output.contains("4 of 5 open"))
 
                 let wrong = try await stack.larder(
-                    "lists", as: "ana", environment: ["LARDER_WAIT_SECONDS": "soon"])
+                    "lists", as: "ana", environment: ["LARDER_SYNC_WAIT_SECONDS": "soon"])
                 #expect(wrong.status == 2 && wrong.errors.contains("1 to 3600"), "\(wrong)")
-                let both = ["LARDER_SYNC_WAIT_SECONDS": "30", "LARDER_WAIT_SECONDS": "soon"]
-                let preferred = try await stack.larder("lists", as: "ana", environment: both)
-                #expect(preferred.status == 0, "\(preferred)")
 
                 try await stack.pause("gateway")
                 for read in Self.reads + [["add", "Shop", "figs"]] {

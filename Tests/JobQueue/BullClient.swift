@@ -1,6 +1,5 @@
 import Foundation
 import JobQueue
-import TestStack
 import TestSupport
 import Testing
 

@@ -3,7 +3,6 @@ import Logging
 import Redis
 import ServiceLifecycle
 import Synchronization
-import TestStack
 import TestSupport
 
 /// A job queue on a private Redis, whose clock only the test moves.

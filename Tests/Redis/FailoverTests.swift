@@ -27,7 +27,7 @@ struct FailoverTests {
             try await spreads(redis, group)
             try await followsMovingSlot(redis, group)
         }
-        let plain = "redis://:tests@127.0.0.1:\(group.nodes[0])"
+        let plain = "redis://tests:tests@127.0.0.1:\(group.nodes[0])"
         #expect(try await failure(at: plain).contains("begins with redis+cluster://"))
         #expect(try await failure(at: group.url(password: "wrong")).contains("WRONGPASS"))
         try await group.stop()
@@ -106,7 +106,7 @@ struct FailoverTests {
             try await group.ask(from, ["INFO", "errorstats"]).contains("TRYAGAIN")
         }
         try await group.ask(
-            from, ["MIGRATE", "127.0.0.1", "\(to)", "b", "0", "20000", "AUTH", "tests"])
+            from, ["MIGRATE", "127.0.0.1", "\(to)", "b", "0", "20000", "AUTH2", "tests", "tests"])
         for node in [to, from] {
             try await group.ask(node, ["CLUSTER", "SETSLOT", slot, "NODE", target])
         }
@@ -161,7 +161,7 @@ struct FailoverTests {
         #expect(try await failure(at: url + "x").contains("No such master"))
         let login = "?sentinel_username=peer&sentinel_password="
         #expect(try await failure(at: url + login + "wrong").contains("WRONGPASS"))
-        let single = "redis+cluster://:tests@127.0.0.1:\(group.nodes[0])"
+        let single = "redis+cluster://tests:tests@127.0.0.1:\(group.nodes[0])"
         #expect(try await failure(at: single).contains("cluster support disabled"))
 
         for sentinel in group.sentinels.prefix(2) { try await group.kill(sentinel) }

@@ -96,13 +96,9 @@ def test_the_environment_comes_first_but_names_no_servers(folder):
 
 @pytest.mark.parametrize(
     ("text", "seconds"),
-    [
-        ("LARDER_SYNC_WAIT_SECONDS=5", "120"),
-        ("LARDER_WAIT_SECONDS=30", "30"),
-        ("LARDER_START_WAIT_SECONDS=60\nLARDER_WAIT_SECONDS=30", "60"),
-    ],
+    [("LARDER_SYNC_WAIT_SECONDS=5", "120"), ("LARDER_START_WAIT_SECONDS=60", "60")],
 )
-def test_the_start_timeout_prefers_its_own_name_to_the_earlier_one(folder, text, seconds):
+def test_the_start_timeout_has_a_setting_of_its_own(folder, text, seconds):
     write(folder, text)
     assert call(folder, "eval", '. lib/starting.sh; echo "$WAIT_SECONDS"') == seconds
 
@@ -177,7 +173,7 @@ def test_the_settings_choose_the_servers(folder, text, servers):
         ("LARDER_REDIS_URL=redis://:secret@localhost:6379", "names localhost"),
         ("LARDER_POSTGRES_URLS=z1=postgresql://127.0.0.1/larder", "names 127.0.0.1"),
         ("LARDER_REDIS_MODE=clustered", "single, sentinel or cluster, not clustered"),
-        ("LARDER_WAIT_SECONDS=soon", "not a number of seconds"),
+        ("LARDER_START_WAIT_SECONDS=soon", "not a number of seconds"),
         ("LARDER_REDIS_URL=redis://localhost.example.org", "false does not answer"),
     ],
 )

@@ -25,9 +25,8 @@ READS = {
 FLEETING = tuple(f"larder:{kind}" for kind in ("alive:", "lease", "reply:", "limit:", "open:"))
 
 
-def client(servers, user=None, password=None):
-    if user:
-        password = (servers.home / "secrets" / f"redis-{user}").read_text().strip()
+def client(servers, user):
+    password = (servers.home / "secrets" / f"redis-{user}").read_text().strip()
     port = servers.port("redis")
     return redis.Redis("127.0.0.1", port, username=user, password=password, protocol=2)
 
@@ -178,14 +177,6 @@ def test_a_stranger_can_only_ping_also_while_redis_starts():
         assert "OK" not in answers
         for command in "get key", "set key value", "keys *", "acl list", "config get *", "multi":
             assert anonymous(servers, *command.split()).startswith("NOPERM"), command
-
-
-def test_the_one_password_of_the_first_release_opens_redis():
-    with deployed(TODAY, LARDER_REDIS_PASSWORD="former") as servers:
-        servers.shell("start_redis")
-        with client(servers, password="former") as former:
-            assert former.set("key", "value")
-        assert anonymous(servers, "get", "key").startswith("NOAUTH")
 
 
 def test_a_refused_replay_in_a_log_fails_a_test():

@@ -12,6 +12,7 @@ REWRITTEN = {
     "redis": 'masteruser "peer"\nmasterauth "peer"\n',
     "valkey": 'primaryuser "peer"\nprimaryauth "peer"\n',
 }
+USERS = "GATEWAY", "RING_ROUTER", "STORAGE_REPLICA", "SYNC_BATCHER", "BRIDGE", "OPERATOR"
 
 
 def role_at_start(folder, own, members):
@@ -23,12 +24,12 @@ def role_at_start(folder, own, members):
         "LARDER_REDIS_SENTINELS": f"127.0.0.1:{free_port()}",
         "LARDER_REDIS_FOLDER": str(folder),
         "LARDER_REDIS_BIND": "127.0.0.1",
-        "LARDER_REDIS_PASSWORD": "tests",
         "LARDER_REDIS_PEER_PASSWORD": "peer",
+        **{f"LARDER_REDIS_{user}_PASSWORD": "unused" for user in USERS},
     }
 
     def role():
-        command = ["redis-cli", "-e", "-p", str(own), "-a", "tests", "role"]
+        command = ["redis-cli", "-e", "-p", str(own), "--user", "peer", "-a", "peer", "role"]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         return done.stdout.split() if done.returncode == 0 else []
 

@@ -67,7 +67,7 @@ package final class Stack: Sendable {
         options.users = try await RedisUsers.lines()
         redis = try RedisServer(options)
         if let kind = layout.redisGroup {
-            redisGroup = try await RedisGroup.started(kind, passwords: RedisUsers.passwords)
+            redisGroup = try await RedisGroup.started(kind)
         } else {
             redisGroup = nil
             if layout.clocks[Stack.redisClock] == nil { try await redis.start() }

@@ -19,7 +19,7 @@ package final class RedisGroup: Sendable {
     private let directory: TemporaryDirectory
     private let processes = Mutex<[Int: ChildProcess]>([:])
 
-    private init(_ kind: Kind, silence: Duration, passwords: [String: String]) throws {
+    private init(_ kind: Kind, silence: Duration) throws {
         self.kind = kind
         directory = try TemporaryDirectory("redis-group")
         nodes = try (0..<(kind == .cluster ? 6 : 3)).map { _ in try LoopbackPort.free() }
@@ -30,10 +30,11 @@ package final class RedisGroup: Sendable {
                 "127.0.0.1:\(port)" + (kind == .cluster ? "@\(try LoopbackPort.free())" : "")
         }
         self.names = names
-        environment = passwords.merging([
+        environment = RedisUsers.passwords.merging([
             "LARDER_REDIS_NODES": nodes.compactMap { names[$0] }.joined(separator: " "),
             "LARDER_REDIS_SENTINELS": sentinels.compactMap { names[$0] }.joined(separator: " "),
-            "LARDER_REDIS_PASSWORD": "tests", "LARDER_REDIS_PEER_PASSWORD": Self.peerPassword,
+            "LARDER_REDIS_SETTINGS": "user tests on >tests ~* &* +@all",
+            "LARDER_REDIS_PEER_PASSWORD": Self.peerPassword,
             "LARDER_REDIS_BIND": "127.0.0.1",
             "LARDER_REDIS_FAILOVER_MILLISECONDS": "\(Int(silence / .milliseconds(1)))",
         ]) { $1 }
@@ -42,18 +43,17 @@ package final class RedisGroup: Sendable {
     /// Returns when every primary has its replicas.
     ///
     /// - Parameter silence: after which a server counts as failed.
-    /// - Parameter passwords: the variables from which the services' users are made.
-    package static func started(
-        _ kind: Kind, silence: Duration = .seconds(3), passwords: [String: String] = [:]
-    ) async throws -> RedisGroup {
-        let group = try RedisGroup(kind, silence: silence, passwords: passwords)
+    package static func started(_ kind: Kind, silence: Duration = .seconds(3)) async throws
+        -> RedisGroup
+    {
+        let group = try RedisGroup(kind, silence: silence)
         for port in group.nodes + group.sentinels { try group.start(port) }
         try await group.awaitWhole()
         return group
     }
 
     /// By default as a user that may do everything.
-    package func url(as user: String = "", password: String = "tests") -> String {
+    package func url(as user: String = "tests", password: String = "tests") -> String {
         let hosts = (kind == .cluster ? nodes : sentinels).map { "127.0.0.1:\($0)" }
         return "redis+\(kind)://\(user):\(password)@\(hosts.joined(separator: ","))"
             + (kind == .sentinel ? "/larder" : "")
@@ -111,8 +111,9 @@ package final class RedisGroup: Sendable {
         try await eventually(within: .seconds(60), "the keys of slot \(slot) have moved") {
             let keys = try await ask(from, ["CLUSTER", "GETKEYSINSLOT", slot, "10"])
             if keys.isEmpty { return true }
-            let move = ["MIGRATE", "127.0.0.1", "\(to)", "", "0", "5000", "AUTH", "tests", "KEYS"]
-            try await ask(from, move + keys.components(separatedBy: "\n"))
+            let move = ["MIGRATE", "127.0.0.1", "\(to)", "", "0", "5000"]
+            let login = ["AUTH2", "tests", "tests"]
+            try await ask(from, move + login + ["KEYS"] + keys.components(separatedBy: "\n"))
             return false
         }
         for node in [to, from] {
@@ -126,7 +127,7 @@ package final class RedisGroup: Sendable {
     /// What redis-cli prints, errors included. It follows a cluster's redirections.
     @discardableResult
     package func ask(_ port: Int, _ words: [String]) async throws -> String {
-        let user = sentinels.contains(port) ? "peer" : "default"
+        let user = sentinels.contains(port) ? "peer" : "tests"
         let answer = try await CommandResult.of(
             "/usr/bin/redis-cli", ["-c", "-p", "\(port)", "--user", user] + words,
             environment: ["REDISCLI_AUTH": user == "peer" ? Self.peerPassword : "tests"])
@@ -140,7 +141,7 @@ package final class RedisGroup: Sendable {
             told = try await ask(sentinels[0], ["SENTINEL", "GET-MASTER-ADDR-BY-NAME", "larder"])
         } else {
             let answer = try await CommandResult.of(
-                "/usr/bin/redis-cli", ["-p", "\(nodes[0])", "EXISTS", key],
+                "/usr/bin/redis-cli", ["-p", "\(nodes[0])", "--user", "tests", "EXISTS", key],
                 environment: ["REDISCLI_AUTH": "tests"])
             told = answer.output.hasPrefix("MOVED") ? answer.output : "\(nodes[0])"
         }

@@ -11,10 +11,8 @@
 # The label larder.form of the images that compose.yaml can run.
 declare -A IMAGE_FORMS=([larder]=3 [larder-servers]=2)
 
-# LARDER_WAIT_SECONDS is the name up to 0.4.0, which the command line reads for another purpose.
-WAIT_SECONDS="$(setting LARDER_START_WAIT_SECONDS "$(setting LARDER_WAIT_SECONDS 120)")"
-[[ "$WAIT_SECONDS" =~ ^[1-9][0-9]*$ ]] ||
-  die "LARDER_START_WAIT_SECONDS or LARDER_WAIT_SECONDS is not a number of seconds: $WAIT_SECONDS"
+WAIT_SECONDS="$(setting LARDER_START_WAIT_SECONDS 120)"
+[[ "$WAIT_SECONDS" =~ ^[1-9][0-9]*$ ]] || die "LARDER_START_WAIT_SECONDS is not a number of seconds: $WAIT_SECONDS"
 
 # Refuses what cannot work.
 check_start() {

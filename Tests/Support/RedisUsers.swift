@@ -1,5 +1,4 @@
-internal import Foundation
-package import TestSupport
+import Foundation
 
 /// Redis users with the same rights as in a deployment: both come from
 /// `compose/servers/larder-redis-users`. Every test of all services thereby shows that these rights
