@@ -36,10 +36,8 @@ extension MemoryStore: InMemoryListStore {
 
     package var repairCandidates: [ItemAddress] {
         lists.flatMap { list in
-            list.document.entries.filter {
-                [.retired, .moved].contains($0.key.collection) || $0.value.versions.count > 1
-            }
-            .map(\.key.id).sorted().map { ItemAddress(list.standing.id, $0) }
+            list.document.entries.filter { [.retired, .moved].contains($0.key.collection) }
+                .map(\.key.id).sorted().map { ItemAddress(list.standing.id, $0) }
         }
     }
 }

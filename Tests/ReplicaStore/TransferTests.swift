@@ -216,8 +216,7 @@ struct TransferTests {
         #expect(stored == [["bread"], []])
     }
 
-    @Test(
-        "A tick that a raise has outgrown is stored as one version, which any release reads alike")
+    @Test("A tick that a raise has outgrown counts as taking, and no device writes the merge")
     func outgrown() async throws {
         let other = try await Device(server)
         try await other.sync()
@@ -230,7 +229,7 @@ struct TransferTests {
         try await other.change(milk, of: home, .set(.checked, .bool(true)))
         try await other.sync()
         let item = try #require(server.document(home)?.item(milk))
-        #expect(!item.checked && item.quantity?.remaining == 10 && item.versions == 1)
+        #expect(!item.checked && item.quantity?.remaining == 10 && item.versions == 2)
     }
 
     @Test("Staples that are copied and ticked every week take no more room")

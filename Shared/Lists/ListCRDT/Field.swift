@@ -22,7 +22,7 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// Set on a shop: the categories in the order in which they are found there, one a line.
     package static let aisles = Field(rawValue: 11)
 
-    /// The summary of a `Series`.
+    /// A `Series.Summary`, which releases up to 0.6.0 have stored. It is only read.
     package static let series = Field(rawValue: 12)
     /// A text of an item that `ItemDraft` in ItemRules explains.
     package static let origin = Field(rawValue: 13)
@@ -64,8 +64,7 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let unticked = Field(rawValue: 40)
     /// Only its stamp matters: that of the amount to which an undo of the last change returns.
     package static let amendedBefore = Field(rawValue: 41)
-    /// Never stored. Shown if releases up to 0.3.0 read the entry's versions differently.
-    package static let reconciled = Field(rawValue: 28)
+    // The number 28 is taken: unsent edits of releases up to 0.6.0 may have it.
     /// Only the stamps of these two matter: that of the last `FieldChange.adopt`, and that of the
     /// last move to another list.
     package static let adopted = Field(rawValue: 29)
@@ -97,7 +96,7 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// The days of a weekly `Repetition`: “MO,TH”.
     package static let weekdays = Field(rawValue: 46)
 
-    /// The text of a `TimeOfDay`. It is apart from `due`, which releases up to 0.4.0 must still read.
+    /// The text of a `TimeOfDay`.
     package static let time = Field(rawValue: 47)
     /// The text of `Turns`.
     package static let turns = Field(rawValue: 86)

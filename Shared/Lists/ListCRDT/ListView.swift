@@ -54,7 +54,6 @@ package struct ItemView: Hashable, Sendable {
     package let origin, within, author, amendedBy: String?
     /// The time of the stamp of `Field.arrived`, or 0.
     package let arrived: UInt64
-    package let isReconciled: Bool
     package let position: [UInt8]
     /// The latest stamp of any of its fields.
     package let updated: Stamp
@@ -192,7 +191,6 @@ extension ItemView {
         (amendedBy, arrived) = (
             fields[.amendedBy]?.text, fields.register(.arrived)?.stamp.time ?? 0
         )
-        isReconciled = fields[.reconciled] != nil
         position = fields[.position]?.data ?? []
         updated = fields.latestStamp ?? .zero
         versions = entry.versions.count

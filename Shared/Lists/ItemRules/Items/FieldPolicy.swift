@@ -14,12 +14,15 @@ package struct FieldPolicy: Sendable {
     package init?(_ field: Field) {
         switch field {
         case .name, .note, .category, .checked, .quantity, .unit, .assignee, .due, .repetition,
-            .weekdays, .rule, .series, .progress, .time, .turns, .shops, .photo, .recipe, .pasted,
+            .weekdays, .rule, .progress, .time, .turns, .shops, .photo, .recipe, .pasted,
             .language, .recipeID,
             .guessedCategory, .section, .aisle, .calendarProperties:
             self.init(isCopied: true, isExported: true, isReverted: true)
         // A new item has its own place, is tied to no other wish, and has its guess as `category`.
         case .position, .origin, .within, .laterGuess:
+            self.init(isCopied: false, isExported: false, isReverted: true)
+        // A copy has all of it in `progress`.
+        case .series:
             self.init(isCopied: false, isExported: false, isReverted: true)
         // A copy is another task, and has only `calendarProperties`.
         case _ where field.isOfSentTask:
@@ -29,7 +32,7 @@ package struct FieldPolicy: Sendable {
             self.init(isCopied: false, isExported: false, isReverted: false)
         // These record how the entry was edited, for merging.
         case .amendedBy, .amendments, .countedSince, .formerUnit, .scale, .tickedTarget,
-            .tickUndone, .amountUndone, .unticked, .amendedBefore, .reconciled, .adopted, .arrived,
+            .tickUndone, .amountUndone, .unticked, .amendedBefore, .adopted, .arrived,
             .writtenFor, .converted, .scheduleMark, .concurrentTicks, .recipeAmount, .takenOff:
             self.init(isCopied: false, isExported: false, isReverted: false)
         default: return nil

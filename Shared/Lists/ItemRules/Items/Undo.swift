@@ -45,7 +45,9 @@ package enum Undo {
 
     private static func undoing(_ item: Item, isRedo: Bool) -> [EntryEdit] {
         guard let after = item.after else {
-            return item.before.map { [Mending.rewriting($0.id)] } ?? []
+            guard let removed = item.before else { return [] }
+            let key = EntryKey(.items, removed.id)
+            return [EntryEdit(key, adopting: key)]
         }
         guard let current = item.now else { return [] }
         let now = current.draft

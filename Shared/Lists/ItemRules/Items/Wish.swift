@@ -6,10 +6,9 @@ package struct Wish: Sendable {
     package var id: EntryID
     package var draft: ItemDraft
     package var updatedMilliseconds: UInt64 = 0
-    /// These three are as in `ItemView`.
+    /// These two are as in `ItemView`.
     package var scheduleMark = ScheduleMark()
     package var arrived: UInt64 = 0
-    package var isReconciled = false
     /// As `Field.recipeAmount`.
     package var recipeAmount: String?
 
@@ -39,11 +38,11 @@ package struct Wish: Sendable {
         updatedMilliseconds = item.updated.milliseconds
         scheduleMark = item.scheduleMark
         recipeAmount = item.recipeAmount
-        (arrived, isReconciled) = (item.arrived, item.isReconciled)
+        arrived = item.arrived
     }
 
     /// The device or gateway that added it.
-    var replica: ReplicaID { ReplicaID(rawValue: id.high) }
+    private var replica: ReplicaID { ReplicaID(rawValue: id.high) }
 
     package var author: ReplicaID { draft.author ?? replica }
 

@@ -9,9 +9,6 @@ package enum Mending: Sendable {
     case edit([EntryEdit])
     /// The wish follows its move to that list, by `Transfer.following`.
     case follow(DocumentID)
-    /// Keeps only the amount that stands. So it waits until all else is mended, and is asked for
-    /// again then: an undo of that amount may follow from another list.
-    case rewrite(EntryEdit)
     /// The wish was taken off with its recipe, and leaves again.
     case takeOff(Wish, TakeOffRecord)
 
@@ -46,7 +43,7 @@ package enum Mending: Sendable {
     private static let movesMax = 8
     private static let noteBytesMax = 1_000
 
-    /// Nil if all is well. That is so unless an id is in two collections, or its item `isReconciled`.
+    /// Nil if all is well. That is so unless an id is in two collections.
     ///
     /// - Parameter trail: begins with the list that is mended.
     package init?(_ trail: [Trace]) {
@@ -74,8 +71,6 @@ package enum Mending: Sendable {
             self = .takeOff(wish, record)
         } else if here.takenOff != nil, here.wish != nil {
             self = .edit([TakeOffRecord.removing(own.id)])
-        } else if here.wish?.isReconciled == true {
-            self = .rewrite(Self.rewriting(own.id))
         } else {
             return nil
         }
@@ -116,10 +111,5 @@ package enum Mending: Sendable {
             EntryEdit(EntryKey(.items, id), adopting: EntryKey(.retired, id)),
             EntryEdit(id: id, in: .retired, changes: nil),
         ]
-    }
-
-    /// One version says the same to every release.
-    static func rewriting(_ id: EntryID) -> EntryEdit {
-        EntryEdit(EntryKey(.items, id), adopting: EntryKey(.items, id))
     }
 }

@@ -8,7 +8,6 @@ extension Fields {
     mutating func finishAmount(after before: Fields) {
         keepUntick(of: before)
         keepTickedTarget(of: before)
-        overwrite(.reconciled, with: nil)
     }
 
     mutating func moveTarget(to target: Int64, stamp: Stamp) {

@@ -38,11 +38,6 @@ extension Fields {
             revokeTickCount(versions, against: winner, in: &count)
         }
         set(count, since: since)
-        if isTicked != lastWriterWins.isTicked || count != lastWriterWins.quantity
-            || unit != lastWriterWins.unit
-        {
-            overwrite(.reconciled, with: Register(stamp: .zero, value: .bool(true)))
-        }
     }
 
     private static func winningAmount(among versions: [Fields]) -> Fields {

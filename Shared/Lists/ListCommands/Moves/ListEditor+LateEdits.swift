@@ -19,8 +19,8 @@ extension ListEditor {
     /// Call it in each transaction that merges changes from elsewhere.
     ///
     /// - Parameter candidates: in ascending order. At least the ids that are in two collections of
-    ///   their list, and the items whose amounts are reconciled. The head stands for a list that has got
-    ///   another kind, or an item that `mayNeedConversion`.
+    ///   their list. The head stands for a list that has got another kind, or an item that
+    ///   `mayNeedConversion`.
     package func repair(_ candidates: [ItemAddress]) {
         repairCandidates += candidates.filter { !$0.isHead }
         var (next, postponed): (Int, [ItemAddress]) = (0, [])
@@ -38,7 +38,10 @@ extension ListEditor {
         }
     }
 
-    /// Returns whether nothing is left to do. Amounts are rewritten last; see `Mending.rewrite`.
+    /// Returns whether nothing is left to do.
+    ///
+    /// - Parameter isLastPass: whether all other repairs are done, so that an item that is still
+    ///   missing on another list has to be fetched.
     @discardableResult
     func repair(_ address: ItemAddress, isLastPass: Bool) -> Bool {
         let list = address.list
@@ -57,8 +60,6 @@ extension ListEditor {
                 takeOffAgain(wish, after: record, from: list)
                 // Another device may have to do it.
                 if trace(address).wish?.isOpenForRecipe == true { return true }
-            case .rewrite(let edit):
-                guard isLastPass, apply([edit], to: list, isUndoable: false) else { return false }
             case .follow(let target):
                 guard let wish = trail[0].wish else { return false }
                 let copy = following(wish, from: list, to: target)

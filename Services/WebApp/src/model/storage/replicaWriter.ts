@@ -11,7 +11,7 @@ import { randomHex } from "../../core/random";
 import type { Library } from "../library";
 import type { Transaction } from "./database";
 import { MoveRows } from "./moveRows";
-import { text, truth, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
+import { text, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
 import { viewOf } from "./views";
 import { mayNeedConversion, photoIn } from "./wishes";
 
@@ -204,7 +204,7 @@ export class ReplicaWriter {
             const row: EntryRow = { document: id, collection: entry.collection, id: entry.id, state: entry.state, view: viewOf(entry, old?.view ?? null, isOurs) };
             this.putEntry(this.moves.hiding(row, old));
             const mayBeLate = isBookkeeping(entry.collection) || hadTraces && entry.collection === collections.items;
-            if (mayBeLate || truth(row.view, fields.reconciled)) this.repairCandidates.push([id, entry.id]);
+            if (mayBeLate) this.repairCandidates.push([id, entry.id]);
             return row;
         });
         const head = written.find((row) => row.collection === collections.head);
