@@ -82,7 +82,7 @@ struct WeekdayTests {
         }
     }
 
-    @Test("A tick rests it until the next of its days; an older device's new rule ends the days")
+    @Test("A tick rests it until the next of its days; a new `repeat` alone ends the days")
     func ticked() {
         var anna = Phone(1)
         anna.add("bins every Monday and Thursday")

@@ -49,7 +49,7 @@ struct RecurrenceTests {
     }
 
     @Test(
-        "Releases up to 0.5.0 get the nearest repetition",
+        "`repeat` and `weekdays` are the nearest repetition to a rule",
         arguments: [
             ("FREQ=MONTHLY;BYDAY=3FR", "P1M"), ("FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,TH", "P1W MO,TH"),
             ("FREQ=WEEKLY;INTERVAL=2;BYDAY=MO", "P2W"),

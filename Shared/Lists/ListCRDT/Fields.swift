@@ -69,6 +69,7 @@ package struct Fields: Hashable, Sendable {
         case .set(let field, let value):
             let register = Register(stamp: stamp, value: value)
             registers.put(Slot(field: field, content: register)) { $0.content.stamp == stamp }
+            if field == .progress { endStoredSummary(before: stamp) }
         case .setTarget(let field, let target):
             let counter = Counter(epoch: stamp, target: target)
             counters.put(Slot(field: field, content: counter)) { $0.content.epoch == stamp }

@@ -214,6 +214,7 @@ extension JSON {
                     "putOffFrom",
                     JSON(draft.series?.open.isPostponed == true ? draft.occurrence?.text : nil)
                 ),
+                ("ticked", JSON(draft.series?.tickedDate?.text)),
             ])
     }
 }

@@ -36,6 +36,7 @@ export interface Draft {
     aisle?: string;
     calendarProperties?: string;
     pasted?: boolean;
+    /** Only a wish that a release up to 0.6.0 has stored has it. */
     series?: string | null;
     progress?: string | null;
     /** Only a stored wish has it. Elsewhere `repeat` has the rule. */
@@ -72,6 +73,8 @@ export interface Row extends Wish {
     skipped?: boolean;
     /** The scheduled date of an occurrence that was put off. */
     putOffFrom?: string;
+    /** The date of the occurrence that was ticked last, unless the open one was put off. */
+    ticked?: string;
 }
 
 export interface Counted {
@@ -144,7 +147,7 @@ export const rules = {
     things: (names: readonly string[]): { thing: string; hasAmount?: boolean; bare?: string }[] => call("things", { names }),
     /**
      * Takes wishes in the order of their list.
-     * A wish by itself, without `hasAmount`, `series`, `rule`, `turns` or a hidden aisle, is its own row. */
+     * A wish by itself, without `hasAmount`, `series`, `progress`, `rule`, `turns` or a hidden aisle, is its own row. */
     rows: (wishes: readonly Wish[], today: string, kind?: Kind | null): Row[] => call("rows", { wishes, today, kind }),
     /** The date that an item needs if it is to repeat so; null if `due` will do. */
     firstDate: (repeat: string, due: string | null, today: string, ticked?: string): string | null =>

@@ -111,9 +111,9 @@ export class ListRows {
     }
 
     /** Whether the row of a single wish says something else than the wish. */
-    private needsRules({ name, series, rule, turns, guessed }: Wish): boolean {
+    private needsRules({ name, series, progress, rule, turns, guessed }: Wish): boolean {
         const hidesAisle = guessed && traitsOf({ kind: this.kind }).sections;
-        return Boolean(series || rule || turns || hidesAisle || hasAmount(name));
+        return Boolean(series || progress || rule || turns || hidesAisle || hasAmount(name));
     }
 
     private keep(rows: readonly Row[], me: string): void {

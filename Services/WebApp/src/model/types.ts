@@ -91,6 +91,8 @@ export interface Item {
     skipped?: boolean;
     /** The scheduled date of an occurrence that was put off. */
     putOffFrom?: string;
+    /** The date of the occurrence that was ticked last, unless the open one was put off. */
+    ticked?: string;
     quantity: Quantity | null;
     unit: string | null;
     /** In the place of `quantity`, if that is no whole number of one unit: "1½ cups", or "1 kg" and "2 tbsp". */

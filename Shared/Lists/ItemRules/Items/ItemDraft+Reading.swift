@@ -20,22 +20,8 @@ extension ItemDraft {
         (due, repetition) = (ending?.plan.due, ending?.plan.repetition)
     }
 
-    /// Reads pasted text. Bullets are left out, and among several lines so are headings.
-    package static func all(typed text: Text, today: CivilDate) -> [ItemDraft] {
-        let lines = text.lines.filter { !$0.trimmed.isEmpty }
-        return lines.compactMap { words in
-            let line = MarkedLine(words)
-            if case .heading = line.mark {
-                return lines.count > 1 ? nil : ItemDraft(typed: words, today: today)
-            }
-            var draft = ItemDraft(typed: line.text, today: today)
-            draft.checked = line.isChecked
-            return line.text.isEmpty ? nil : draft
-        }
-    }
-
     /// What is wanted, and how much. A counter holds whole numbers, so a fraction or a range stays
-    /// in the name, where devices of any release show it, and is read from there.
+    /// in the name, and is read from there.
     package var said: (name: Text, amount: Amount?) {
         let words = Text(name)
         if let target, target > 0 { return (words, Amount(target, unit)) }
@@ -89,7 +75,7 @@ extension ItemDraft {
     var texts: [(field: Field, text: String?)] {
         [
             (.name, name), (.unit, unit), (.note, note), (.category, category), (.due, due?.text),
-            (.repetition, repetition?.text), (.series, seriesSummary), (.origin, origin?.hex),
+            (.repetition, repetition?.text), (.origin, origin?.hex),
             (.shops, shops?.text), (.within, within?.hex), (.author, author?.hex),
             (.weekdays, repetition?.weekdays), (.photo, photo?.hex), (.time, usualTime?.text),
             (.rule, repetition?.exact?.text), (.progress, progressText),

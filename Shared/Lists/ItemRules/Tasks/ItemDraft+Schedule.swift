@@ -25,11 +25,11 @@ extension ItemDraft {
     /// The time of the occurrences that were not put off.
     package var usualTime: TimeOfDay? { series?.open.time == nil ? time : series?.usualTime }
 
-    package var seriesSummary: String? { repetition.flatMap { series?.summaryText(of: $0) } }
-
-    /// It is stored from the start on, so that a merge can tell if an older release has changed the schedule.
+    /// The value of `Field.progress`. It is stored from the start on, so that a merge can tell a new date from
+    /// the tick of a release that wrote none.
     package var progressText: String? {
-        repetition.flatMap { (series ?? due.map { Series(start: $0) })?.text(of: $0) }
+        guard let repetition, let due else { return nil }
+        return series?.storedText(of: repetition) ?? Series(start: due).text(of: repetition)
     }
 
     package mutating func take(_ dates: ItemDates) {
@@ -124,7 +124,7 @@ extension ItemDraft {
         }
 
         let newRepetition = repetition(after: given)
-        // A rule that an older release has replaced must not come back.
+        // A rule that was replaced by way of `repeat` alone must not come back.
         if newRepetition != repetition, newRepetition?.exact == nil { set(.rule, nil) }
         let changesDays = newRepetition?.withoutLastDay != repetition?.withoutLastDay
         let isPostponed = series?.open.isPostponed ?? false
@@ -143,14 +143,12 @@ extension ItemDraft {
             var restarted = Series(start: start)
             restarted.open = kept.open
             restarted.usualTime = kept.usualTime
-            set(.series, restarted.summaryText(of: newRepetition))
-            set(.progress, restarted.text(of: newRepetition))
+            set(.progress, restarted.storedText(of: newRepetition))
         } else if changesDays || movesDate, !takesTickBack, repetition ?? newRepetition != nil {
             if !changesDays, let remainder { set(.rule, remainder.text) }
-            set(.series, nil)
             set(.progress, newRepetition.flatMap { date.map { Series(start: $0) }?.text(of: $0) })
         } else if kept != series {
-            set(.progress, newRepetition.flatMap { kept?.text(of: $0) })
+            set(.progress, newRepetition.flatMap { kept?.storedText(of: $0) })
         }
 
         let newTurns = given.text(for: .turns).map { Turns($0 ?? "", on: nil, nil) }

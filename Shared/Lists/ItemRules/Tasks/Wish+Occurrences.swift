@@ -67,7 +67,7 @@ extension Wish {
             ]
         }
         guard draft.checked else { return [] }
-        // An older release has ticked the last occurrence by moving the date.
+        // A release up to 0.5.0 may have ticked the last occurrence by moving the date.
         let lastOccurrence =
             draft.repetition?.exact?.hasEnd == true ? draft.series.map(draft.changes) : nil
         return [.set(.checked, .bool(false))] + (lastOccurrence ?? [])
@@ -86,7 +86,7 @@ extension Wish {
             draft.series == after.draft.series,
             changes.contains(where: { $0.field == .progress })
         else { return changes }
-        let fields: [Field] = [.due, .series, .progress]
+        let fields: [Field] = [.due, .progress]
         let restored = before.draft.texts.filter { fields.contains($0.field) }.map {
             FieldChange.text($0.field, $0.text)
         }
@@ -118,8 +118,8 @@ extension ItemDraft {
 
     fileprivate func changes(to series: Series) -> [FieldChange] {
         [
-            .text(.due, series.open.due.text), .text(.series, repetition.map(series.summaryText)),
-            .text(.progress, repetition.map(series.text)),
+            .text(.due, series.open.due.text),
+            .text(.progress, repetition.map(series.storedText)),
         ]
     }
 }

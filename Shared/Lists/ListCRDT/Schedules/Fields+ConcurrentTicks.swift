@@ -37,7 +37,8 @@ extension Fields {
 
     mutating func setOccurrence(_ texts: [String], stamp: Stamp) {
         for (field, text) in zip(Self.fieldsOfOccurrence, texts) {
-            overwrite(field, with: Register(stamp: stamp, value: .string(text)))
+            let register = Register(stamp: stamp, value: .string(text))
+            overwrite(field, with: text.isEmpty ? nil : register)
         }
     }
 }

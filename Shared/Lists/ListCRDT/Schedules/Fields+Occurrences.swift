@@ -73,7 +73,8 @@ extension Fields {
     }
 
     mutating func reconcileOccurrences(of versions: [Fields]) {
-        guard self[.series] != nil, self[.due] != .null, versions.count <= Self.versionsMax,
+        guard self[.progress] ?? self[.series] != nil, self[.due] != .null,
+            versions.count <= Self.versionsMax,
             let repetition = ItemDates(self).repetition
         else { return }
         let passedOver = versions.flatMap { version in
@@ -90,7 +91,6 @@ extension Fields {
             }
             return !isReplaced && !takenBack.contains(claim.stamp.time)
         }
-        let latest = self
         if all.contains(where: { $0.mark.isProgress }),
             let base = Self.latestSchedule(among: written)
         {
@@ -98,15 +98,15 @@ extension Fields {
             // Another version may still carry a step along that has been taken back.
             ScheduleMark.remember(takenBack, in: &self)
         } else if let newest = written.max(by: { $0.stamp < $1.stamp }) {
-            dropStaleSummary(beside: newest)
+            dropStaleSeries(beside: newest)
         }
-        let hasChanged = self[.due] != latest[.due] || ItemDates(self) != ItemDates(latest)
-        if hasChanged { overwrite(.reconciled, with: Register(stamp: .zero, value: .bool(true))) }
     }
 
-    /// A summary from an earlier schedule may fit the date or the repetition of the merge by chance.
-    private mutating func dropStaleSummary(beside claim: Claim) {
-        if claim.isAtStart, ItemDates(self).series != nil { replace(.series, by: .null) }
+    /// A series from an earlier schedule may fit the date or the repetition of the merge by chance.
+    private mutating func dropStaleSeries(beside claim: Claim) {
+        guard claim.isAtStart, ItemDates(self).series != nil else { return }
+        replace(.series, by: .null)
+        replace(.progress, by: .null)
     }
 
     private mutating func follow(_ claims: [Claim], in base: Claim, by repetition: Repetition) {
@@ -115,7 +115,7 @@ extension Fields {
         for field in Self.fieldsOfOccurrence {
             overwrite(field, with: furthest.fields.register(field))
         }
-        dropStaleSummary(beside: furthest)
+        dropStaleSeries(beside: furthest)
         // A tick counts also if its author did not know of the new schedule yet, unless a date was set later.
         let changeTime = min(base.stamp.time, max(base.mark.scheduleTime, base.mark.shown.time))
         let unaware = claims.filter {
@@ -203,8 +203,8 @@ extension Fields {
 }
 
 extension Series {
-    /// The values of `Field.due`, `Field.series` and `Field.progress`.
+    /// The values of `Field.due`, `Field.series`, which stays empty, and `Field.progress`.
     fileprivate func texts(of repetition: Repetition) -> [String] {
-        [open.due.text, summaryText(of: repetition), text(of: repetition)]
+        [open.due.text, "", storedText(of: repetition)]
     }
 }

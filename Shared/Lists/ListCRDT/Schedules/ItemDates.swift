@@ -42,12 +42,16 @@ package struct ItemDates: Hashable, Sendable {
             Repetition($0, text(.weekdays), rule: text(.rule))
         }
         time = due == nil && repetition == nil ? nil : text(.time).flatMap { TimeOfDay($0) }
-        if let due, let repetition,
-            let summary = text(.series).flatMap({ Series.Summary($0, of: repetition) })
-        {
-            readSeries(
-                summary, text(.progress).flatMap { Series($0, of: repetition) }, due: due,
-                repetition)
+        if let due, let repetition {
+            let progress = text(.progress) ?? ""
+            let stored = Series(progress, of: repetition)
+            var summary: Series.Summary?
+            if let storedSummary = text(.series) {
+                summary = Series.Summary(storedSummary, of: repetition)
+            } else if let stored, stored.hasBegun(storedAs: progress) {
+                summary = Series.Summary(stored)
+            }
+            if let summary { readSeries(summary, stored, due: due, repetition) }
         }
         turns = text(.turns).flatMap { Turns($0, on: occurrence, repetition, start: series?.start) }
     }
@@ -72,7 +76,7 @@ package struct ItemDates: Hashable, Sendable {
             } else if let shown = stored?.last?.occurrence, stored?.start == summary.start,
                 summary.concerns(shown), repetition.isScheduled(shown, start: summary.start)
             {
-                // Such a release has taken the stored tick back.
+                // A release up to 0.5.0 has taken the stored tick back.
                 found.open = shown
             }
             if due != summary.previous {
@@ -93,7 +97,7 @@ package struct ItemDates: Hashable, Sendable {
         time = found.open.time ?? time
     }
 
-    /// Such a release records no day, and knows only the nearest repetition. Its tick cannot have been
+    /// Releases up to 0.5.0 recorded no day, and knew only the nearest repetition. Their tick cannot have been
     /// before the date that precedes `next` by that.
     private mutating func completeAsOlderRelease(
         _ series: inout Series, next: CivilDate, _ repetition: Repetition

@@ -27,7 +27,7 @@ extension Repetition {
 
     package var followsCompletion: Bool { exact?.followsCompletion ?? false }
 
-    /// The same without the parts that its first date implies, so that all releases can follow it.
+    /// The same without the parts that its first date implies, so that `repeat` and `weekdays` can say it.
     package func simplified(from start: CivilDate) -> Repetition {
         var rule = recurrence
         guard rule.positions.isEmpty else { return self }

@@ -1,5 +1,5 @@
 /// How often an item comes back. Its text is an ISO 8601 duration of one unit, such as `P2W`, as in
-/// `Field.repetition`. Its `weekdays` are stored apart, so that releases up to 0.3.0 repeat it weekly.
+/// `Field.repetition`. Its `weekdays` are a field of their own, as in the API.
 /// A rule that these two cannot express is `exact`, and they are then the nearest to it.
 package struct Repetition: Hashable, Sendable {
     /// The numbers are the letters that stand for the units.
@@ -43,8 +43,8 @@ package struct Repetition: Hashable, Sendable {
         self.init(days: days)
     }
 
-    /// Days count only beside “P1W”, and a rule only beside its nearest repetition, since an older
-    /// device changes the text and leaves them.
+    /// Days count only beside “P1W”, and a rule only beside its nearest repetition, since an API
+    /// client or a stored edit may change the text and leave them.
     package init?(_ text: String, _ weekdays: String?, rule: String? = nil) {
         self.init(text)
         if count == 1, unit == .week, let weekdays {

@@ -37,7 +37,7 @@ package struct ScheduleMark: Hashable, Sendable {
         }
         takenBack = Array(times.dropFirst(Self.fixedCount).prefix(Self.takenBackMax))
         let dueTime = fields.time(of: .due)
-        stepTimes = fields.timesOfStep(in: .due)
+        stepTimes = [dueTime] + fields.concurrentTicks(behind: .due).map { $0.time(of: .due) }
         scheduleTime = dueTime
         if isMarked, markTime == dueTime {
             isProgress = true
@@ -58,20 +58,23 @@ package struct ScheduleMark: Hashable, Sendable {
         if fields.repetitionTime > shown.time { shown = .zero }
     }
 
-    /// Its tick writes the date and the summary, and its untick only the date.
+    /// The tick of a release up to 0.5.0 has written the date and the summary, and its untick only the date.
+    /// Setting the date of the last tick again is such an untick too.
     private mutating func readOlderRelease(
         _ fields: Fields, _ series: Series, _ repetition: Repetition, marked: UInt64?
     ) {
         let stored = fields[.progress]?.text.flatMap { Series($0, of: repetition) }
         let dueTime = fields.time(of: .due)
-        let summaryTime = fields.time(of: .series)
+        let summaryTime = fields.time(of: fields.fieldOfSeries)
         let isTick = summaryTime == dueTime
         guard isTick || summaryTime < dueTime else { return }
         isProgress = true
         if isTick {
             complete(at: dueTime)
         } else if series.last == nil {
-            takenBack = fields.timesOfStep(in: .series) + takenBack
+            // No mark tells of its earlier unticks, which have taken back the merged ticks too.
+            let merged = fields.concurrentTicks(behind: .concurrentTicks)
+            takenBack = [summaryTime] + merged.map { $0.time(of: .due) } + takenBack
             if completionTime == summaryTime { completionTime = previousTime }
         }
         let progressTime = fields.time(of: .progress)
@@ -82,7 +85,7 @@ package struct ScheduleMark: Hashable, Sendable {
                 fields.time(of: .scheduleMark) == progressTime ? marked ?? 0 : progressTime
         } else {
             scheduleTime = max(progressTime, fields.time(of: .repetition)) &+ 1
-            shown = fields.stamp(of: .series)
+            shown = fields.stamp(of: fields.fieldOfSeries)
         }
     }
 
@@ -148,10 +151,6 @@ extension Fields {
         let dates = Array((self[.series]?.text ?? "").fields().dropFirst(2))
         return time(of: .progress) < time(of: .due) && repetitionTime < time(of: .due)
             && dates.place(of: self[.due]?.text ?? "") != nil
-    }
-
-    fileprivate func timesOfStep(in field: Field) -> [UInt64] {
-        [time(of: field)] + concurrentTicks(behind: field).map { $0.time(of: .due) }
     }
 
     /// When it was last changed.

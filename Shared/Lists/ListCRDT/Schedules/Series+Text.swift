@@ -1,44 +1,23 @@
-/// A series is stored twice. `Field.series` has what releases up to 0.5.0 read and write, and
-/// `Field.progress` has all of it. The second counts only while it agrees with the first.
+/// The text of a series, as in `Field.progress`.
 extension Series {
     private static let none = "-"
+    /// Follows the text of a series that has come back to its start. An item that has never left its
+    /// start has the same text without it.
+    private static let reopenedMark = "reopened"
 
-    /// As in `Field.series`: “P1M 2027-01-31 2027-01-31 2027-02-28” has the start, and when the item
-    /// was due before its last tick and after. These two are equal unless it looks ticked.
-    struct Summary: Equatable {
-        let start, previous, due: CivilDate
+    private var isAtStart: Bool { self == Series(start: start) }
 
-        init(_ series: Series) {
-            start = series.start
-            previous = series.tickedDate ?? series.open.due
-            due = series.open.due
-        }
-
-        /// Whether its tick was of this occurrence. One that was brought forward stays so over several ticks.
-        func concerns(_ occurrence: Occurrence) -> Bool {
-            previous == occurrence.due
-                || occurrence.due < previous && previous < occurrence.scheduled
-        }
-
-        /// Nil if it is that of another repetition.
-        init?(_ text: String, of repetition: Repetition) {
-            let words = text.fields()
-            let dates = words.dropFirst().compactMap { CivilDate($0) }
-            guard words.count == 4, dates.count == 3, words[0].hasSameBytes(as: repetition.text)
-            else { return nil }
-            start = dates[0]
-            previous = dates[1]
-            due = dates[2]
-        }
+    /// The value of `Field.progress`.
+    package func storedText(of repetition: Repetition) -> String {
+        isAtStart ? text(of: repetition) + " " + Self.reopenedMark : text(of: repetition)
     }
 
-    package func summaryText(of repetition: Repetition) -> String {
-        let summary = Summary(self)
-        return [repetition.text, summary.start.text, summary.previous.text, summary.due.text]
-            .joined(by: " ")
+    /// Whether the value of `Field.progress` that it was read from says more than the first date.
+    func hasBegun(storedAs text: String) -> Bool {
+        !isAtStart || text.fields().place(of: Self.reopenedMark) != nil
     }
 
-    /// As in `Field.progress`. Later releases may append words.
+    /// Later releases may append words.
     package func text(of repetition: Repetition) -> String { repetition.text + " " + text }
 
     package var text: String {
@@ -54,7 +33,7 @@ extension Series {
         [occurrence.scheduled.text, occurrence.due.text, occurrence.time?.text ?? none]
     }
 
-    /// Nil if it is that of another repetition, which an older release has replaced.
+    /// Nil if it is that of another repetition.
     package init?(_ text: String, of repetition: Repetition) {
         var words = text.fields()
         guard words.count > 5, words.removeFirst().hasSameBytes(as: repetition.text) else {

@@ -4,15 +4,14 @@ extension String {
 
     /// Keeps empty ones.
     @inline(never) func fields(between separator: Unicode.Scalar = " ") -> [String] {
-        var parts: [[UInt8]] = [[]]
-        for byte in utf8 {
-            if byte == separator.value {
-                parts.append([])
-            } else {
-                parts[parts.count - 1].append(byte)
-            }
+        let bytes = Array(utf8)
+        var parts: [String] = []
+        var start = 0
+        for end in 0...bytes.count where end == bytes.count || bytes[end] == separator.value {
+            parts.append(String(decoding: bytes[start..<end], as: UTF8.self))
+            start = end + 1
         }
-        return parts.map { String(decoding: $0, as: UTF8.self) }
+        return parts
     }
 }
 

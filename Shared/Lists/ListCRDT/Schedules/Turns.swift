@@ -2,7 +2,7 @@
 ///
 /// Its text is their ids, and a date on which it is the first one's turn. Whose turn it is on another date
 /// follows from the number of occurrences between the two. So a tick only moves the item's date, and ticks
-/// agree even if they are concurrent or come from an older release.
+/// agree even if they are concurrent.
 package struct Turns: Hashable, Sendable {
     package static let counts = 2...20
 

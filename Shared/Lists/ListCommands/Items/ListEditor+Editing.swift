@@ -14,8 +14,7 @@ extension ListEditor {
             if let newName, !edit.setsCategory { guessAisle(of: row, renamedTo: newName, in: list) }
             write(edit, to: row, in: list)
             if each.wasOpen, edit.tick == nil { reopenRaised(row.wishes, in: list) }
-            if let count = edit.taken { perform(.take(count), on: [each], in: list) }
-            if let tick = edit.tick { setTick(tick, of: each, after: edit, to: row, in: list) }
+            takeAndTick(each, after: edit, to: row, in: list)
             edited.append(row)
         }
         correctProducts(of: edited, name: newName, details: entered.details, in: list)
@@ -26,7 +25,8 @@ extension ListEditor {
         -> RowEdit
     {
         var edit = entered
-        // The date and the tick of an occurrence that is over say nothing about the next one.
+        // The date, the count and the tick of an occurrence that is over say nothing about the next one.
+        if hasPassed(shown, row) { edit.taken = nil }
         if edit.tick != nil || edit.postpones, hasPassed(shown, row) {
             edit.tick = nil
             edit.details.removeAll { $0.field == .due || entered.postpones && $0.field == .time }
@@ -71,7 +71,9 @@ extension ListEditor {
         var changed: [Field] = []
         for case .set(let field, let value) in details {
             let confirmsGuess = field == .category && stored.isCategoryGuessed
-            guard stored[field] ?? .null != value || confirmsGuess else { continue }
+            // It may equal a value that a stored summary has overruled.
+            let endsSummary = field == .progress && stored[.series] ?? .null != .null
+            guard stored[field] ?? .null != value || confirmsGuess || endsSummary else { continue }
             changed += field == .weekdays || field == .rule ? [field, .repetition] : [field]
         }
         var changes = others
@@ -88,22 +90,30 @@ extension ListEditor {
     }
 
     /// - Parameter before: the row before the edit.
-    private func setTick(
-        _ tick: RowEdit.Tick, of shown: ShownRow, after edit: RowEdit, to before: ItemRow,
-        in list: DocumentID
+    private func takeAndTick(
+        _ shown: ShownRow, after edit: RowEdit, to before: ItemRow, in list: DocumentID
     ) {
         var seen = shown
         seen.occurrence = nil
-        switch tick {
+        let count = edit.taken ?? 0
+        switch edit.tick {
+        case nil:
+            if count != 0 { take(count, of: [seen], in: list) }
         case .ticked:
+            // Taking the last would tick too, and so could complete a second occurrence.
+            apply(row(seen.items, in: list)?.counting(count) ?? [], to: list)
             seen.amounts = amounts(shown.amounts, after: edit.amount)
-            _ = self.tick([seen], in: list)
-        case .unticked(let unticking):
+            _ = tick([seen], in: list)
+        case .unticked:
+            var unticked = seen
             // Unticking a resting row would take back the date that was sent along.
             if edit.confirmsDate || edit.details.contains(where: { $0.field == .due }) {
-                seen.items = before.wishes.filter { $0.draft.checked }.map { $0.id }
+                unticked.items = before.wishes.filter { $0.draft.checked }.map { $0.id }
             }
-            untick([seen], unticking, in: list)
+            // Unticking resets a complete count, so pieces are put back before it, and taken after it.
+            if count < 0 { take(count, of: [seen], in: list) }
+            untick([unticked], in: list)
+            if count > 0 { take(count, of: [seen], in: list) }
         }
     }
 

@@ -54,7 +54,7 @@ extension JSON {
             ("acquired", JSON(number: draft.acquired == 0 ? nil : draft.acquired)),
             ("note", JSON(draft.note)), ("category", JSON(draft.category)),
             ("assignee", JSON(draft.assignee?.hex)), ("due", JSON(draft.due?.text)),
-            ("repeat", JSON(draft.repetition?.rule)), ("series", JSON(draft.seriesSummary)),
+            ("repeat", JSON(draft.repetition?.rule)),
             ("progress", JSON(draft.series == nil ? nil : draft.progressText)),
             ("origin", JSON(draft.origin?.hex)), ("within", JSON(draft.within?.hex)),
             ("shops", JSON(draft.shops?.text)), ("photo", JSON(draft.photo?.hex)),

@@ -30,6 +30,7 @@ export function itemOf(row: Wish & Partial<Row>, thing: string, wishes: readonly
         assignee, assigneeName, due: row.due ?? null, repeat: row.repeat ?? null, shops: row.shops ?? null,
         photo: row.photo ?? null, time: row.time ?? null, turns,
         ...row.skipped && { skipped: true }, ...row.putOffFrom && { putOffFrom: row.putOffFrom },
+        ...row.ticked && { ticked: row.ticked },
         // The id of an entry begins with that of the replica that added it.
         wishes: wishes.map((wish) => {
             const by = entries.username(wish.author ?? wish.id);

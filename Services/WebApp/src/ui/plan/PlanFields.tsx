@@ -31,9 +31,8 @@ export function PlanFields({ item, plan, members, isTask, onChange }: PlanFields
     const now = today();
     const scheduled = plan.due === undefined ? item.putOffFrom ?? due : due;
     const repeatSo = (repeat: string | null) => {
-        // As `Series.Summary`.
-        const [, , ticked, next] = item.wishes[0]?.wish.series?.split(" ") ?? [];
-        const first = repeat && (rules.firstDate(repeat, scheduled, now, next === due ? ticked : undefined) ?? (due ? null : now));
+        const ticked = due === item.due ? item.ticked : undefined;
+        const first = repeat && (rules.firstDate(repeat, scheduled, now, ticked) ?? (due ? null : now));
         onChange({ repeat, ...(first && { due: first }) });
     };
     return (
