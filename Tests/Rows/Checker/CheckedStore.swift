@@ -51,10 +51,6 @@ struct CheckedStore: InMemoryListStore {
         switch (fault, write.intent) {
         case (.forgetsMoves, _) where write.key?.collection == .moved: return nil
         case (.keepsTickedCopies, _) where action == .copy && write.key != nil: return nil
-        case (.leavesOlderDevices, _)
-        where action == nil
-            && document(write.list).item(write.key?.id ?? .zero)?.isReconciled == true:
-            return nil
         case (.copiesWithoutRule, .change(let changes)) where memory.index(of: write.list) == 1:
             write.intent = .change(changes.filter { $0.field != .rule })
         case (let fault?, .change(let changes)):

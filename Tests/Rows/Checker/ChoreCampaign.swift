@@ -7,7 +7,6 @@ package struct ChoreCampaign {
     /// Those that were judged to their end.
     package private(set) var judgedCount = 0
     private var changedTwiceCount = 0
-    private var keptLatestCount = 0
 
     package init(fault: Fault?) { self.fault = fault }
 
@@ -17,7 +16,6 @@ package struct ChoreCampaign {
         switch ChoreHistory.play(using: &random, fault: fault) {
         case .passed: judgedCount += 1
         case .scheduleChangedTwice: changedTwiceCount += 1
-        case .releaseKeptLatest: keptLatestCount += 1
         case .broken(let violation, let steps):
             violations.append((violation, (seed.map { "seed \($0): " } ?? "") + steps))
         }
@@ -26,7 +24,7 @@ package struct ChoreCampaign {
     package var report: String {
         let summary = """
             histories of a chore: \(violations.count) break a law, \(judgedCount) keep all, \
-            \(changedTwiceCount) end at two concurrent changes of the schedule, \(keptLatestCount) at an unrepaired edit by 0.5.0
+            \(changedTwiceCount) end at two concurrent changes of the schedule
             """
         let shortest = violations.sorted { $0.steps.count < $1.steps.count }.prefix(3)
         return ([summary] + shortest.map { "\($0.violation)\n\($0.steps)" }).joined(separator: "\n")

@@ -5,12 +5,12 @@ import MemoryStorage
 import ReplicaCore
 package import RowLaws
 
-/// A random history of one chore on three devices, in which weeks pass, for laws 11 to 14. The third edits as 0.5.0 does.
+/// A random history of one chore on three devices, in which weeks pass, for laws 11 to 14.
 package struct ChoreHistory {
     package enum Outcome {
         case passed
-        /// A limit that README.md names has cut it short.
-        case scheduleChangedTwice, releaseKeptLatest
+        /// Two people have changed the schedule at once, and the laws say nothing about what follows.
+        case scheduleChangedTwice
         case broken(Violation, steps: String)
     }
 
@@ -22,7 +22,6 @@ package struct ChoreHistory {
         [.skip, .untick, .tickAndUndo, .note, .meet] + [.putOff, .putOff, .untick]
         + Array(repeating: [Step.tick, .wait, .sync], count: 6).flatMap(\.self)
     private static let stepCount = 40
-    private static let released = 2
 
     private var devices: [Device]
     private var server = [Document(kind: .list), Document(kind: .list)]
@@ -32,7 +31,7 @@ package struct ChoreHistory {
     /// Each step, with the versions that its device had afterwards.
     private var told: [(step: String, versions: [Version])] = []
     private var id = EntryID.zero
-    private var limit: Outcome?
+    private var isJudged = true
 
     package static func play(using random: inout some RandomNumberGenerator, fault: Fault? = nil)
         -> Outcome
@@ -48,10 +47,11 @@ package struct ChoreHistory {
                 try history.act(who, step, choice: .random(in: 0..<1_000, using: &random))
             }
             try history.act(0, .meet, choice: 0)
-            try Law.clientsAgree.require(history.chore(0) == history.chore(1), "the devices differ")
+            try Law.clientsAgree.require(
+                Set(history.devices.indices.map(history.chore)).count == 1, "the devices differ")
             try history.devices[0].checkCopies(of: history.id)
         } catch { return .broken(error, steps: history.report) }
-        return history.limit ?? .passed
+        return history.isJudged ? .passed : .scheduleChangedTwice
     }
 
     private init(fault: Fault?, choice: Int) {
@@ -80,7 +80,7 @@ package struct ChoreHistory {
 
     private var report: String {
         let fields: [Field] = [
-            .due, .series, .progress, .scheduleMark, .repetition, .concurrentTicks,
+            .due, .progress, .scheduleMark, .repetition, .concurrentTicks,
         ]
         func words(_ version: Version) -> String {
             fields.map { field in
@@ -94,10 +94,8 @@ package struct ChoreHistory {
 
     private mutating func sync(_ who: Int) {
         _ = devices[who].exchange(with: &server)
-        if who != Self.released {
-            devices[who].finishSync()
-            _ = devices[who].exchange(with: &server)
-        }
+        devices[who].finishSync()
+        _ = devices[who].exchange(with: &server)
         stored.formUnion(known[who])
         known[who] = stored
     }
@@ -114,28 +112,23 @@ package struct ChoreHistory {
         case .meet: for each in [0, 1, 2, 0, 1] { sync(each) }
         default:
             guard !chore(who).checked else { return }
-            if who == Self.released {
-                actAsReleased(step, choice: choice)
-            } else {
-                edit(who, step, choice: choice)
-            }
+            edit(who, step, choice: choice)
         }
         let shown = chore(who)
         let dates = "\(shown.due?.text ?? "") (\(shown.series?.text ?? ""))"
         let line =
             "\(devices[who].today.text) \(who) \(step): \(shown.repetition?.rule ?? "") \(dates)"
         told.append((line, step == .wait ? [] : versions(on: who)))
-        for each in 0..<Self.released where limit == nil { try check(each) }
+        // No other device has changed, and after a meeting all have the same.
+        if isJudged, step != .wait { try check(shown, on: who) }
     }
 
-    private mutating func check(_ who: Int) throws(Violation) {
-        let shown = chore(who)
+    private mutating func check(_ shown: ItemDraft, on who: Int) throws(Violation) {
         // A tick of the last occurrence is an ordinary tick, and the other laws judge it.
         guard devices[who].lists[0].entries[EntryKey(.items, id)]?.shown[.checked] == nil
         else { return }
-        let isJudged = try occurrences.check(
+        isJudged = try occurrences.check(
             shown.scheduledDays, named: shown.repetition?.rule ?? "", known: known[who])
-        if !isJudged { limit = .scheduleChangedTwice }
     }
 
     private mutating func record(_ deed: Occurrences.Deed, by who: Int) {
@@ -146,7 +139,7 @@ package struct ChoreHistory {
     private mutating func recordSchedule(_ who: Int) {
         let shown = chore(who)
         guard
-            let rule = (ChoreRule.all + ChoreRule.released + ChoreRule.remainders).first(where: {
+            let rule = (ChoreRule.all + ChoreRule.remainders).first(where: {
                 $0.text == shown.repetition?.rule
             }),
             let start = shown.series?.start ?? shown.due
@@ -156,11 +149,9 @@ package struct ChoreHistory {
 
     /// The date from before a tick takes that back, and changes no schedule.
     private func isNew(_ date: CivilDate, on who: Int) -> Bool {
-        let texts = versions(on: who).flatMap { [$0.fields[.due]?.text, $0.fields[.series]?.text] }
-        return date != chore(who).due && !texts.contains { $0?.contains(date.text) == true }
+        let shown = chore(who)
+        return date != shown.due && date != shown.series?.tickedDate
     }
-
-    // MARK: Devices of this release
 
     private mutating func edit(_ who: Int, _ step: Step, choice: Int) {
         let before = chore(who)
@@ -212,41 +203,5 @@ package struct ChoreHistory {
         editor.must(command, on: devices[who].id(0))
         devices[who].commit(editor)
         return editor.undoStep
-    }
-
-    // MARK: The device of 0.5.0
-
-    private mutating func actAsReleased(_ step: Step, choice: Int) {
-        let who = Self.released
-        let today = devices[who].today
-        guard let entry = devices[who].lists[0].entries[EntryKey(.items, id)],
-            let item = Device.ReleasedItem(entry)
-        else { return }
-        if entry.shown[.reconciled] != nil { limit = limit ?? .releaseKeptLatest }
-        if entry.versions.count > 1 { occurrences.mergedByRelease.formUnion(known[who]) }
-        let before = chore(who)
-        let date = today.adding(days: choice % 9)
-        let rule = ChoreRule.released[choice % 2].text
-        switch step {
-        case .tick where !item.isResting(on: today):
-            devices[who].editAsReleased(id, item.ticking(on: today))
-            // It may show a date between two occurrences.
-            let seen = item.due == before.due ? before.scheduledDays[0] : item.due.daysSince1970
-            let latest = max(seen, item.due.daysSince1970, today.daysSince1970)
-            let least = before.repetition?.exact == nil ? latest : seen
-            // As any tick does, it confirms those that it follows.
-            let most = max(latest, before.scheduledDays[0] - 1)
-            record(.completion(through: least...most), by: who)
-        case .untick where item.isResting(on: today):
-            devices[who].editAsReleased(id, [.text(.due, item.series?[1].text)])
-            record(.reopening, by: who)
-        case .moveAll where isNew(date, on: who):
-            devices[who].editAsReleased(id, [.text(.due, date.text)])
-            recordSchedule(who)
-        case .changeRule where rule != item.repetition.text:
-            devices[who].editAsReleased(id, [.text(.repetition, rule)])
-            recordSchedule(who)
-        default: devices[who].editAsReleased(id, [.text(.note, "\(choice)")])
-        }
     }
 }

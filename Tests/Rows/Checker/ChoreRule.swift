@@ -34,8 +34,6 @@ struct ChoreRule: Sendable {
     ]
     /// What is left of the course of six when it is moved.
     static let remainders = (1...5).map { every(7, "FREQ=WEEKLY;COUNT=\($0)", count: $0) }
-    /// For the device of 0.5.0. They are the nearest to no rule.
-    static let released = [every(5, "P5D"), every(21, "P3W")]
 
     func schedule(from start: CivilDate) -> Occurrences.Schedule {
         let next = has.map { has in

@@ -18,7 +18,7 @@ extension Device {
         return (0..<2).flatMap { list in
             let rows = ItemRow.all(
                 editor.wishes(in: id(list)), today: today, kind: editor.kind(of: id(list)))
-            return (fault?.joining(rows) ?? rows).map { (list, $0) }
+            return (fault?.regrouping(rows) ?? rows).map { (list, $0) }
         }
     }
 
@@ -63,25 +63,5 @@ extension Device {
         )
         line.photo = draft.photo.map { Int($0.low) }
         return line
-    }
-
-    /// Devices up to 0.3.0 take the latest of each field.
-    func checkOlderDevices() throws(Violation) {
-        for list in lists {
-            for (key, entry) in list.entries
-            where key.collection == .items && entry.versions.count > 1 {
-                var fields = Fields()
-                for version in entry.versions { fields.merge(version.fields) }
-                let (old, new) = (
-                    ItemView(
-                        key.id,
-                        Entry(versions: [Version(dot: entry.versions[0].dot, fields: fields)])),
-                    ItemView(key.id, entry)
-                )
-                try Law.clientsAgree.require(
-                    (old.checked, old.quantity, old.unit) == (new.checked, new.quantity, new.unit),
-                    "an older device shows something else")
-            }
-        }
     }
 }

@@ -202,7 +202,6 @@ package struct Household {
             guard changed & 1 << who != 0 else { continue }
             people[who].look()
             try history.check(people[who].sight, knowing: stored)
-            try people[who].device.checkOlderDevices()
         }
     }
 }

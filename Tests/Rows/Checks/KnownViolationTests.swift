@@ -9,14 +9,6 @@ struct KnownViolationTests {
         (
             Story(
                 [
-                    .act(0, .addPlain), .meet, .act(0, .typeTwenty), .act(2, .addSix),
-                    .act(0, .repeatDaily), .sync(0), .act(0, .undo), .act(2, .plus), .sync(2),
-                    .act(2, .undo), .sync(1), .sync(0), .act(1, .typeFour), .sync(2), .sync(1),
-                ], clocks: [1042, 1038, 1045]), "law 4: an undo has overruled another's amount"
-        ),
-        (
-            Story(
-                [
                     .act(0, .addSix), .meet, .act(1, .tick), .act(2, .typeFour), .act(2, .addPlain),
                     .act(2, .minus), .act(2, .move, row: 1), .sync(1), .act(2, .move),
                     .act(2, .addPlain), .act(2, .tick, row: 2), .act(1, .untick), .sync(2),
@@ -34,27 +26,10 @@ struct KnownViolationTests {
         (
             Story(
                 [
-                    .act(0, .addSix), .meet, .act(1, .typeFour), .meet, .act(1, .undo),
-                    .act(1, .plus), .act(0, .minus), .sync(0), .act(0, .undo), .sync(1), .sync(0),
-                    .act(1, .tick), .meet,
-                ], clocks: [1048, 1016, 1042]), "law 1: a raised amount is lost"
-        ),
-        (
-            Story(
-                [
                     .act(0, .addPlain), .meet, .fetch, .act(1, .tick), .call(.typeTwenty),
                     .act(1, .addPlain), .act(1, .typeTwenty), .act(1, .revert, row: 3),
                 ], clocks: [1020, 1033, 1011], kinds: [.shopping, .tasks]),
             "law 3: a row asks for more than its wishes"
-        ),
-        (
-            Story(
-                [
-                    .act(0, .addSix), .meet, .act(0, .minus), .act(2, .minus), .sync(2), .sync(0),
-                    .act(2, .photo), .sync(1), .act(0, .undo), .sync(2), .sync(0), .act(1, .minus),
-                    .sync(1),
-                ], clocks: [1051, 1007, 1031], kinds: [.shopping, .packing]),
-            "law 4: an undo has overruled another's amount"
         ),
         (
             Story(

@@ -86,11 +86,11 @@ struct LawTests {
             ["6 eggs (1 taken)"]
         ),
         ([.act(0, .useTemplate), .act(1, .useTemplate)], ["5 eggs"]),
-        (bought + [.act(0, .addPlain), .act(1, .addPlain)], ["6 eggs (note 0, photo 0)"]),
+        (bought + [.act(0, .addPlain), .act(1, .addPlain)], ["6 eggs (photo 0)"]),
         (bought + [.act(1, .forget), .meet, .act(0, .addPlain)], ["eggs"]),
         (
             bought + [.act(1, .forget), .act(1, .undo), .act(1, .addPlain)],
-            ["6 eggs (note 0, photo 0)"]
+            ["6 eggs (photo 0)"]
         ),
         (
             [
@@ -249,6 +249,24 @@ struct LawTests {
             let story = Story(moves + [.meet], clocks: clocks)
             #expect(try story.ending().sorted() == wanted.sorted(), "\(story.steps)")
         }
+    }
+
+    @Test("An undo overrules no amount that a third person has chosen meanwhile")
+    func undoBesideThird() throws {
+        let typed = Story(
+            Self.plain + [
+                .act(0, .typeTwenty), .act(2, .addSix), .act(0, .repeatDaily), .sync(0),
+                .act(0, .undo), .act(2, .plus), .sync(2), .act(2, .undo), .sync(1), .sync(0),
+                .act(1, .typeFour), .sync(2), .sync(1), .meet,
+            ], clocks: [1_042, 1_038, 1_045])
+        #expect(try typed.ending() == ["10 eggs"], "\(typed.steps)")
+
+        let lowered = Story(
+            Self.six + [
+                .act(0, .minus), .act(2, .minus), .sync(2), .sync(0), .act(2, .photo), .sync(1),
+                .act(0, .undo), .sync(2), .sync(0), .act(1, .minus), .sync(1), .meet,
+            ], clocks: [1_051, 1_007, 1_031], kinds: [.shopping, .packing])
+        #expect(try lowered.ending() == ["4 eggs (photo 2)"], "\(lowered.steps)")
     }
 
     @Test("What was taken beyond a lowered amount does not count against the next add")

@@ -32,8 +32,6 @@ package struct Occurrences {
 
     /// In the order of time.
     private var events: [Event] = []
-    /// The events that a device of 0.5.0 knew when it edited a merge. Of concurrent ticks it keeps only the latest.
-    package var mergedByRelease = Set<Int>()
 
     package init() {}
 
@@ -112,14 +110,13 @@ package struct Occurrences {
         }
     }
 
-    /// An untick reopens only what its author has seen ticked, unless 0.5.0 has dropped the other tick.
+    /// An untick reopens only what its author has seen ticked.
     private func mayBeTakenBack(_ tick: Int, _ through: ClosedRange<Int>, among numbers: [Int])
         -> Bool
     {
         numbers.contains { number in
             guard case .reopening = events[number].deed else { return false }
-            return events[number].open <= through.upperBound
-                && (events[number].known.contains(tick) || mergedByRelease.contains(tick))
+            return events[number].open <= through.upperBound && events[number].known.contains(tick)
         }
     }
 
