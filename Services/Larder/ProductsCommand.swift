@@ -37,7 +37,8 @@ struct ProductsCommand: AsyncParsableCommand {
         let copy = try await options.open(pulling: .named([list]))
         guard let name = rename ?? forget else { return try await show(copy) }
         let new = try to.map { Text(try ReplicaWriter.checked($0, of: "product")).trimmed }
-        let (id, old) = try await copy.edit(list, to: .destroy) { writer, list in
+        let purpose: NameChoice.Purpose = new == nil ? .remove : .destroy
+        let (id, old) = try await copy.edit(list, to: purpose) { writer, list in
             guard let new else { return try writer.forgetProduct(named: name, of: list).string }
             return try writer.renameProduct(named: name, of: list, to: new).string
         }

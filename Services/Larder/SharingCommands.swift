@@ -125,7 +125,7 @@ struct MembersCommand: AsyncParsableCommand {
 
     func run() async throws {
         let copy = try await options.open(pulling: .named([list]))
-        let id = try await copy.list(named: list, to: remove ? .destroy : .use)
+        let id = try await copy.list(named: list, to: remove ? .remove : .use)
         if let member { try await change(member, of: id, copy) }
         let members = try await copy.store.document(id)?.list.members ?? []
         let rows = members.map { FileWriter.json(FileList.Member($0)) }
@@ -140,7 +140,7 @@ struct MembersCommand: AsyncParsableCommand {
             return try NameChoice.choose(
                 member, "member",
                 from: members.map { NameChoice.Candidate(id: $0.user, name: $0.name) },
-                to: .destroy, exactly: copy.exact)
+                to: remove ? .remove : .destroy, exactly: copy.exact)
         }
         try await store.deliver()
         let before = try await store.document(list)?.links ?? []

@@ -37,7 +37,8 @@ struct ShopsCommand: AsyncParsableCommand {
                 shops.map { TerminalText($0.title) }.joined(separator: "\n"))
         }
         let (isNew, to) = (add != nil, to)
-        let (id, words) = try await copy.edit(list, to: isNew ? .use : .destroy) { writer, list in
+        let purpose: NameChoice.Purpose = remove != nil ? .remove : isNew ? .use : .destroy
+        let (id, words) = try await copy.edit(list, to: purpose) { writer, list in
             if isNew {
                 let isMade = try writer.addShop(named: name, to: list)
                 return isMade ? "added the shop \(name)" : "a shop already: \(name)"

@@ -38,7 +38,7 @@ struct NewTokenCommand: AsyncParsableCommand {
     @Flag(help: "It may change nothing.") var readOnly = false
     @Option(help: "A list that it is for. May be repeated. (default: all)") var list: [String] = []
     @Option(help: "For how many days it works. (default: until it is revoked)") var days: Int?
-    @Option(help: "The zone of its times in task apps: Europe/Berlin. (default: this device's)")
+    @Option(help: "The zone of its dates and times: Europe/Berlin. (default: this device's)")
     var timeZone: String?
 
     func validate() throws {
@@ -85,15 +85,20 @@ struct RevokeTokenCommand: AsyncParsableCommand {
 }
 
 extension [TokenAnswer] {
-    /// The token with this name, or whose id begins so.
+    /// The token with this name, or whose id begins so. A part of a name, such as “b” for “backup”, is never
+    /// taken for an id.
     func one(named word: String) throws -> TokenAnswer {
         let named = filter { $0.name == word }
+        let hint = NameChoice.hint(for: word, among: map(\.name))
+        if named.isEmpty, !hint.isEmpty, word.count < TokenAnswer.shownIDDigits {
+            throw DeviceError.refused("token_not_found", "You have no such token." + hint)
+        }
         let found = named.isEmpty ? filter { !word.isEmpty && $0.id.hasPrefix(word) } : named
         guard let one = found.first, found.count == 1 else {
             throw DeviceError.refused(
                 "token_not_found",
                 found.isEmpty
-                    ? "You have no such token. See: larder tokens"
+                    ? "You have no such token.\(hint) See: larder tokens"
                     : "Several tokens fit. Name one by its id, as `larder tokens` shows it.")
         }
         return one
@@ -101,7 +106,9 @@ extension [TokenAnswer] {
 }
 
 extension TokenAnswer {
-    var line: TerminalText { "\(id.prefix(8))  \(name)  \(Terminal.dim(words))" }
+    fileprivate static let shownIDDigits = 8
+
+    var line: TerminalText { "\(id.prefix(Self.shownIDDigits))  \(name)  \(Terminal.dim(words))" }
 
     private var words: String {
         let facts = [

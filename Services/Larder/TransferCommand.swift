@@ -26,8 +26,8 @@ struct TransferCommand: AsyncParsableCommand {
     func run() async throws {
         let local = try await options.open(pulling: .named([list, to]))
         let (named, items, to, copy) = (list, items, to, copy)
-        let purpose: NameChoice.Purpose = copy ? .use : .destroy
-        let (target, _) = try await local.edit(to) { writer, target in
+        let purpose: NameChoice.Purpose = copy ? .use : .remove
+        let (target, _) = try await local.edit(to, to: purpose) { writer, target in
             try writer.checkDestination(target, from: writer.list(named: named, to: purpose))
         }
         let (source, (made, words, photos)) = try await local.edit(named, to: purpose) {

@@ -5,19 +5,21 @@ import Testing
 @Suite("Which list or item a name means, by what is to be done with it")
 struct NameTests {
     @Test(
-        "What destroys takes whole words only",
+        "What overwrites takes whole words only, and what removes the whole name",
         arguments: [
             ("butter", "buttermilk", false), ("Basket 1", "Basket 10", false),
             ("men", "men's socks", false), ("t", "T-shirt", false), ("牛", "牛乳", false),
             ("BUTTER", "butter", true), ("oat", "oat milk", true), ("0100", "buttermilk", true),
         ])
-    func words(text: String, name: String, isTaken: Bool) throws {
+    func words(text: String, name: String, hasWholeWords: Bool) throws {
         let id = Identifier(high: 1 << 56, low: 0)
         let candidates = [NameChoice.Candidate(id: id, name: name)]
         #expect(try NameChoice.choose(text, "item", from: candidates) == id)
         let exact = try? NameChoice.choose(text, "item", from: candidates, exactly: true)
-        #expect((exact == id) == ["BUTTER", "0100"].contains(text))
-        for purpose in [NameChoice.Purpose.destroy, .trash] {
+        let isWhole = ["BUTTER", "0100"].contains(text)
+        #expect((exact == id) == isWhole)
+        for purpose in [NameChoice.Purpose.destroy, .remove, .trash, .deleteForGood] {
+            let isTaken = purpose == .destroy ? hasWholeWords : isWhole
             let chosen = Result {
                 try NameChoice.choose(text, "item", from: candidates, to: purpose)
             }

@@ -15,13 +15,15 @@ package enum NameChoice {
     /// What is to be done with what is named.
     package enum Purpose: Sendable {
         case use
-        /// To remove or overwrite it, or something in it.
+        /// To overwrite it, or something in it. That takes whole words of a name.
         case destroy
+        /// To remove or move it, or something in it. That takes the whole name, as the trash does.
+        case remove
         case trash
         case restore
         case deleteForGood
 
-        var isDestructive: Bool { self != .use && self != .restore }
+        fileprivate var needsWholeName: Bool { [.remove, .trash, .deleteForGood].contains(self) }
 
         /// A list in use comes before a template or an archived one, and those before one in the
         /// trash. Not so for trashing, which would take the template when it is repeated.
@@ -29,7 +31,7 @@ package enum NameChoice {
             switch self {
             case .restore, .deleteForGood: place == .trash ? 0 : 1
             case .trash: place == .trash ? 1 : 0
-            case .use, .destroy: place == .trash ? 2 : place == nil ? 0 : 1
+            case .use, .destroy, .remove: place == .trash ? 2 : place == nil ? 0 : 1
             }
         }
     }
@@ -56,8 +58,7 @@ package enum NameChoice {
         return []
     }
 
-    /// Throws if nothing fits, or if several candidates do. A destructive purpose does not take a
-    /// name of which `text` is only a part of a word.
+    /// Throws if nothing fits, if several candidates do, or if `text` is less of a name than the purpose needs.
     ///
     /// - Parameters:
     ///   - exactly: whether the beginning of a name is not enough.
@@ -78,19 +79,36 @@ package enum NameChoice {
         let unknown = "There is no \(what) “\(text)” here."
         if found.count > 1 {
             guard exactly, character(after: text, in: found[0].name) != nil else {
-                throw try ambiguous(text, what, found, place)
+                throw try ambiguous(text, what, found, purpose, place)
             }
             throw DeviceError.refused(
                 "unknown_\(what)", "\(unknown) \(found.count) names begin like that.")
         }
-        guard let one = found.first else { throw DeviceError.refused("unknown_\(what)", unknown) }
-        if let next = character(after: text, in: one.name),
-            exactly || purpose.isDestructive && continuesWord(next)
-        {
-            throw DeviceError.refused(
-                "unknown_\(what)", "\(unknown) If you mean “\(one.name.visible)”, type it out.")
+        if let one = found.first, isEnough(text, of: one.name, to: purpose, exactly: exactly) {
+            return one.id
         }
-        return one.id
+        let names = (purpose.needsWholeName ? candidates : found).map(\.name)
+        throw DeviceError.refused("unknown_\(what)", unknown + hint(for: text, among: names))
+    }
+
+    /// A sentence with the names of which `text` is a part, after a space. Empty if there are none.
+    package static func hint(for text: String, among names: [String]) -> String {
+        let lowered = text.lowercased()
+        let containing = Set(names.filter { $0.lowercased().contains(lowered) }).sorted()
+        guard !text.isEmpty, !containing.isEmpty else { return "" }
+        var quoted = containing.prefix(namedCandidatesMax).map { "“\($0.visible)”" }
+        if containing.count > namedCandidatesMax {
+            quoted.append("one of \(containing.count - namedCandidatesMax) more")
+        }
+        return " If you mean \(quoted.joined(separator: " or ")), type it out."
+    }
+
+    private static func isEnough(
+        _ text: String, of name: String, to purpose: Purpose, exactly: Bool
+    ) -> Bool {
+        guard let next = character(after: text, in: name) else { return true }
+        if exactly || purpose.needsWholeName { return false }
+        return purpose != .destroy || !continuesWord(next)
     }
 
     private static func character(after text: String, in name: String) -> Character? {
@@ -103,7 +121,7 @@ package enum NameChoice {
     }
 
     private static func ambiguous(
-        _ text: String, _ what: String, _ found: [Candidate],
+        _ text: String, _ what: String, _ found: [Candidate], _ purpose: Purpose,
         _ place: (Identifier) throws -> ListPlace?
     ) throws -> DeviceError {
         // Items made on one device have ids that begin alike. If the first digits do not tell them
@@ -116,9 +134,10 @@ package enum NameChoice {
         if found.count > namedCandidatesMax {
             lines.append("  … and \(found.count - namedCandidatesMax) more")
         }
+        let remedy = purpose.needsWholeName ? "the whole name" : "more of the name"
         return .refused(
             "ambiguous",
-            "“\(text)” could be any of \(found.count) \(what)s. Type more of the name, or the id:\n"
+            "“\(text)” could be any of \(found.count) \(what)s. Type \(remedy), or the id:\n"
                 + lines.joined(separator: "\n"))
     }
 }

@@ -16,7 +16,7 @@ extension ReplicaWriter {
         throws -> Text
     {
         let products = try products(of: list)
-        let old = try product(named: name, among: products)
+        let old = try product(named: name, among: products, to: .destroy)
         guard !products.isAlias(Text(name)) else {
             throw DeviceError.refused("alias", "“\(name)” is another name of “\(old.string)”.")
         }
@@ -28,13 +28,15 @@ extension ReplicaWriter {
     package mutating func forgetProduct(named name: String, of list: DocumentID) throws -> Text {
         let products = try products(of: list)
         let isAlias = products.isAlias(Text(name)) && isSpelledOut(name, among: products)
-        let old = try isAlias ? Text(name) : product(named: name, among: products)
+        let old = try isAlias ? Text(name) : product(named: name, among: products, to: .remove)
         try run(.forgetProduct(old), on: list)
         return old
     }
 
     /// The name that the product has.
-    private func product(named name: String, among products: Products) throws -> Text {
+    private func product(
+        named name: String, among products: Products, to purpose: NameChoice.Purpose
+    ) throws -> Text {
         if let known = products.named(Text(name)), isSpelledOut(name, among: products) {
             return Text(known.details.name)
         }
@@ -42,7 +44,7 @@ extension ReplicaWriter {
             NameChoice.Candidate(id: $0.product.id, name: $0.product.details.name)
         }
         let id = try NameChoice.choose(
-            name, "product", from: all, to: .destroy, exactly: takesExactNames)
+            name, "product", from: all, to: purpose, exactly: takesExactNames)
         return Text(all.first { $0.id == id }?.name ?? name)
     }
 
@@ -75,7 +77,7 @@ extension ReplicaWriter {
             NameChoice.Candidate(id: $0.id, name: $0.title)
         }
         let id = try NameChoice.choose(
-            name, "shop", from: all, to: .destroy, exactly: takesExactNames)
+            name, "shop", from: all, to: new == nil ? .remove : .destroy, exactly: takesExactNames)
         if let new {
             try run(.renameShop(id, to: Self.checked(new, of: "shop")), on: list)
         } else if id == .zero {
