@@ -14,7 +14,7 @@ struct AddCommand: AsyncParsableCommand {
         discussion: """
             Amounts and dates may be typed with the names: larder add Groceries "2 kg apples" "eggs 12" "cake tomorrow". \
             A list of tasks reads dates, times and @people, and the other kinds read amounts. \
-            On a list of the kind shopping or recipe, an argument with several lines may be a pasted recipe. \
+            Except on lists for tasks or packing, an argument with several lines may be a pasted recipe. \
             Amounts add up with what is on the list. A name \
             without one is listed once, beside any amount of it, and what was checked off is open again.
             """)
@@ -51,7 +51,6 @@ struct AddCommand: AsyncParsableCommand {
         let (list, result) = try await copy.edit(list) { writer, list in
             var items = NewItems(try command.source(writer))
             items.details = try command.details(in: list, writer)
-            items.keepsDateWords = command.plan.due != nil
             return try Language.typing(in: command.language.chosen ?? command.languageOfPastedText)
             {
                 try writer.add(items, to: list)

@@ -40,8 +40,8 @@ struct ItemOptions: ParsableArguments {
 
     /// Acts on the entries that an option has selected, in place of named items.
     func run(
-        _ word: String, _ command: @escaping @Sendable ([ShownRow]) -> ListCommand,
-        orRefuse refusal: String? = nil,
+        _ word: String, to purpose: NameChoice.Purpose,
+        _ command: @escaping @Sendable ([ShownRow]) -> ListCommand,
         narrowing narrow: @escaping @Sendable ([Wish], UserID) throws -> [Wish] = { all, _ in all },
         where isMeant: @escaping @Sendable (ItemDraft, ListKind) -> Bool
     ) async throws {
@@ -49,14 +49,13 @@ struct ItemOptions: ParsableArguments {
             throw DeviceError(.usage, "usage", "This option goes in place of items.")
         }
         let copy = try await options.open(pulling: .named([list]))
-        let (list, (rows, result)) = try await copy.edit(list, to: .destroy) { writer, list in
+        let (list, (rows, result)) = try await copy.edit(list, to: purpose) { writer, list in
             let all = try writer.rows(of: list)
             let found = all.flatMap { row in row.wishes.filter { isMeant($0.draft, row.listKind) } }
             let meant = Set(try narrow(found, writer.user).map(\.id))
             let rows = all.compactMap { row in
                 ItemRow(seen: row.wishes.filter { meant.contains($0.id) })
             }
-            if rows.isEmpty, let refusal { throw DeviceError.refused("unknown_item", refusal) }
             return (rows, try writer.run(command(rows.map(ShownRow.init)), on: list))
         }
         var lines = ["\(word) \(counted(rows.count, "item"))"]
@@ -87,17 +86,18 @@ struct CheckCommand: AsyncParsableCommand {
 
 struct UncheckCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "uncheck", abstract: "Open checked items again.")
+        commandName: "uncheck", abstract: "Open checked items again.",
+        discussion: "If all of an item was taken, all of it is wanted again.")
     @OptionGroup var items: ItemOptions
     @Flag(help: "All of them, to start again. Nothing counts as taken any more.") var all = false
 
     func run() async throws {
         if all {
-            return try await items.run("unchecked", ListCommand.startAgain) {
+            return try await items.run("unchecked", to: .destroy, ListCommand.startAgain) {
                 $0.checked || $0.acquired != 0 || $0.isResting(on: .today, kind: $1)
             }
         }
-        try await items.run("unchecked", done: true) { .untick($0, .keepsCount) }
+        try await items.run("unchecked", done: true) { .untick($0) }
     }
 }
 
@@ -113,11 +113,11 @@ struct RemoveCommand: AsyncParsableCommand {
     func run() async throws {
         if let recipe {
             return try await items.run(
-                "removed", ListCommand.takeOffRecipe, orRefuse: "Nothing is open for “\(recipe)”.",
+                "removed", to: .remove, ListCommand.takeOffRecipe,
                 narrowing: { try Self.wishes(among: $0, ofRecipe: recipe, for: $1) }
             ) { item, _ in !item.checked }
         }
-        try await items.run("removed", to: .destroy) { .remove($0) }
+        try await items.run("removed", to: .remove) { .remove($0) }
     }
 
     /// A recipe that was renamed has wishes with its old name too.
@@ -125,6 +125,10 @@ struct RemoveCommand: AsyncParsableCommand {
         -> [Wish]
     {
         let named = all.filter { $0.draft.recipe.map { Text($0).caseless } == Text(name).caseless }
+        guard !named.isEmpty else {
+            let hint = NameChoice.hint(for: name, among: all.compactMap(\.draft.recipe))
+            throw DeviceError.refused("unknown_item", "Nothing is open for “\(name)”." + hint)
+        }
         let meant = try ofOneRecipe(named, for: user)
         let ids = Set(meant.compactMap(\.draft.recipeID))
         return meant + all.filter { $0.draft.recipeID.map(ids.contains) == true }
@@ -140,68 +144,6 @@ struct RemoveCommand: AsyncParsableCommand {
                 "Others have added several recipes of that name. Name the items to remove.")
         }
         return own
-    }
-}
-
-struct TakeCommand: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "take",
-        abstract: "Take some of an item's wanted quantity.",
-        discussion:
-            "Two people who each take one of three leave one. To put some back, write: larder take LIST ITEM -- -1"
-    )
-    @OptionGroup var options: ListOptions
-    @Argument(help: "The list.") var list: String
-    @Argument(help: "The item.") var item: String
-    @Argument(help: "How many.") var count: Int64 = 1
-    @Option(
-        help:
-            "Which amount of an item such as “2 kg + 6 apples”: kg, or pcs. Without it, the first.")
-    var unit: String?
-
-    func run() async throws {
-        let copy = try await options.open(pulling: .named([list]))
-        let count = count
-        let (list, before) = try await copy.edit(list) { [item, unit] writer, list in
-            let row = try Self.part(of: writer.rows(named: [item], in: list)[0], in: unit)
-            let taken = row.counted?.count(taking: count) ?? count
-            try writer.run(.take([ShownRow(row)], count: taken, .onlyCounts), on: list)
-            return row
-        }
-        let document = try await copy.store.document(list)
-        let wishes = before.wishes.compactMap { old in
-            // Of amounts that do not add up, tell the one that was taken from.
-            document?.item(old.id).map(Wish.init).flatMap {
-                before.amounts.count < 2 || $0.draft.acquired != old.draft.acquired ? $0 : nil
-            }
-        }
-        // With --unit g, the grams of “500 g” and “1 kg” are taken from both.
-        let whole = document?.list.rows.first { $0.ids.contains(before.id) }
-        let isOneAmount = whole?.counted != nil && whole?.counted?.unit == before.counted?.unit
-        let row = isOneAmount && unit != nil ? whole : ItemRow(seen: wishes)
-        let taken = before.counted?.count(taking: count) ?? count
-        let left = row?.summed[0].draft.remaining
-        let words =
-            "\(count < 0 ? "put back" : "took") \(taken.magnitude) of \(before.name.string)"
-            + (left.map { ", \($0) left" } ?? "")
-            + (row?.counted?.unit.map { " (counted in \($0))" } ?? "")
-        let hint = "It is \(before.words.string). To take from another amount, give --unit."
-        let lines = before.amounts.count > 1 ? [words, hint] : [words]
-        try await copy.finish(list, items: [before.id], lines)
-    }
-
-    private static func part(of row: ItemRow, in unit: String?) throws -> ItemRow {
-        guard let unit else { return row }
-        let wanted = ItemUnit(stored: Text(unit))
-        let wishes = row.wishes.filter { wish in
-            let own = ItemUnit(stored: Text(wish.draft.unit ?? ""))
-            return wish.draft.target != nil && own.counts(as: wanted)
-        }
-        guard let part = ItemRow(seen: wishes) else {
-            throw DeviceError.refused(
-                "unknown_unit", "\(row.words.string) has no amount in \(unit).")
-        }
-        return part
     }
 }
 
@@ -303,8 +245,9 @@ struct MoveCommand: AsyncParsableCommand {
     func run() async throws {
         let copy = try await options.open(pulling: .named([list]))
         let (item, after) = (item, after)
-        let (list, (id, names)) = try await copy.edit(list) { writer, list in
-            let rows = try writer.rows(named: [item] + (after.map { [$0] } ?? []), in: list)
+        let (list, (id, names)) = try await copy.edit(list, to: .remove) { writer, list in
+            let named = [item] + (after.map { [$0] } ?? [])
+            let rows = try writer.rows(named: named, in: list, to: .remove)
             let placement: ItemPlacement = rows.count > 1 ? .after(rows[1].id) : .top
             try writer.run(.reorder([ShownRow(rows[0])], to: placement), on: list)
             return (rows[0].id, rows.map(\.name.string))

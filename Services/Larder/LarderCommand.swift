@@ -12,7 +12,8 @@ package struct LarderCommand: AsyncParsableCommand {
         commandName: "larder",
         abstract: "Shared lists that work offline.",
         discussion: """
-            Lists and items may be named by a unique beginning of their name. Every edit is saved on this \
+            Lists and items may be named by a unique beginning of their name, except to remove or move \
+            something. Every edit is saved on this \
             device first and reaches the server when it can. Exit status: 0 done, 1 refused, 2 wrong use, 75 try again \
             later.
             """,
@@ -39,7 +40,8 @@ package struct LarderCommand: AsyncParsableCommand {
                 subcommands: [
                     AddCommand.self, CheckCommand.self, UncheckCommand.self, SkipCommand.self,
                     PostponeCommand.self, TakeCommand.self,
-                    EditCommand.self, RemoveCommand.self, MoveCommand.self, TransferCommand.self,
+                    EditCommand.self, RemoveCommand.self, ClearCommand.self, MoveCommand.self,
+                    TransferCommand.self,
                 ]),
             CommandGroup(
                 name: "Sharing",

@@ -59,16 +59,12 @@ def test_last_weeks_twenty_things_are_back_on_a_new_phone_with_their_details(
     list_id = person.create_list("Shopping")
     shop = person.call("POST", f"/lists/{list_id}/shops", {"name": "Market"})["id"]
     for number in range(1, 21):
-        body = {
-            "text": f"{number} tin no. {number}",
-            "note": f"brand {number}",
-            "category": "Pantry",
-        }
+        body = {"text": f"{number} tin no. {number}", "category": "Pantry"}
         person.call("POST", f"/lists/{list_id}/items", {**body, "shops": [shop], "checked": True})
 
     def details() -> list[tuple]:
         rows = person.read(list_id)["rows"]
-        return sorted((row["text"], row["note"], row["category"], row["shops"]) for row in rows)
+        return sorted((row["text"], row["category"], row["shops"]) for row in rows)
 
     before = details()
     other.join(person.invite(list_id))

@@ -7,7 +7,7 @@ from playwright.sync_api import Locator, expect
 from proxies import FRONTS
 from waiting import equals
 
-RECIPE = "Ingredients:\n- 2 kg flour\n- <b>salt</b> & 100% #rye\n- 6 eggs"
+RECIPE = "- 2 kg flour\n- <b>salt</b> & 100% #rye\n- 6 eggs"
 NAMES = ["flour", "<b>salt</b> & 100% #rye", "eggs"]
 
 # Does what a browser does for a share target: it sends a form as the manifest describes it.

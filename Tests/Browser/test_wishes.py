@@ -90,6 +90,7 @@ def test_what_is_at_home_is_left_out_of_pasted_lines(device, person):
     preview = page.get_by_role("dialog")
     box.fill("2 ")
     box.evaluate(PASTE, "leeks\nsalt\n1 tbsp oil\n1 tsp oil")
+    preview.get_by_role("checkbox", name="This is a recipe").uncheck()
     expect(preview.get_by_role("checkbox", checked=True)).to_have_count(4)
     page.keyboard.press("Escape")
     expect(preview).to_be_hidden()
@@ -97,6 +98,7 @@ def test_what_is_at_home_is_left_out_of_pasted_lines(device, person):
     expect(box).to_be_focused()
 
     box.evaluate(PASTE, "leeks\nsalt\n1 tbsp oil\n1 tsp oil")
+    preview.get_by_role("checkbox", name="This is a recipe").uncheck()
     preview.get_by_role("checkbox", name="salt").uncheck()
     expect(preview.get_by_role("heading")).to_contain_text(words("Add 3 items?"))
     preview.get_by_role("checkbox", name="salt").press("Enter")
@@ -110,7 +112,7 @@ def test_thousands_of_pasted_lines_are_shown_in_pages_on_a_phone(device, person)
     device.page.set_viewport_size({"width": 390, "height": 844})
     device.add_box().evaluate(PASTE, "\n".join(f"part A{number}" for number in range(3000)))
     preview = device.page.get_by_role("dialog")
-    expect(preview.get_by_role("checkbox")).to_have_count(100)
+    expect(preview.get_by_role("checkbox", name="part A")).to_have_count(100)
     preview.get_by_role("combobox").select_option("2900")
     preview.get_by_role("checkbox", name="part A2999").uncheck()
     expect(preview.get_by_role("heading")).to_contain_text(re.compile("2,?999"))
@@ -138,7 +140,7 @@ def test_a_recipe_adds_up_and_its_rows_are_edited_as_one(device, person):
     add(device, "read chapter 7", "read chapter 8")
     left = ["eggs, 4", "milk, 2–3 cups", "salt, ½ tsp", "read chapter 7", "read chapter 8"]
     expect_rows(device, *left)
-    equals(lambda: len(person.items(list_id)), len(left) + 2, "only eggs and milk have two wishes")
+    equals(lambda: len(person.items(list_id)), len(left) + 3, "three rows have two wishes")
 
 
 def test_a_repeating_item_rests_until_it_is_due(device, person):

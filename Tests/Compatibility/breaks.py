@@ -4,7 +4,12 @@ import re
 from collections.abc import Iterable
 
 # Words from an upgrade step in the changelog, and patterns for the whole findings that it explains.
-BREAKS: dict[str, list[str]] = {}
+BREAKS: dict[str, list[str]] = {
+    "A list without a kind no longer remembers the note of a bought item": [
+        r"http (GET /v1/lists/\$deli/products|POST /v1/lists/\$deli/items|POST /v1/links/join)"
+        r': answer\.body\S*\.note was "black", is null'
+    ],
+}
 
 
 def unannounced(findings: Iterable[str]) -> list[str]:

@@ -111,6 +111,36 @@ struct ItemTextTests {
         }
     }
 
+    @Test("Acquiring the last ticks a row, and unticking it asks for all again")
+    func lastPiece() async throws {
+        try await run { list in
+            try await list.add(#"{"text":"6 lemons"}"#)
+            let row = try await list.rows()[0]
+            try await list.change(row, #""acquire":9"#)
+            #expect(try await list.shown() == ["✓ 6 lemons"])
+            for change in [#""checked":false"#, #""acquire":5"#] {
+                try await list.change(row, change)
+            }
+            let remaining = try await list.rows()[0]["remaining"] as? [String: Any]
+            #expect(remaining?["number"] as? String == "1")
+        }
+    }
+
+    @Test("With a date of its own a text keeps its date words, and a link is a recipe's source")
+    func asInTheApp() async throws {
+        try await run { list in
+            let paper = try await list.add(#"{"text":"USA today","due":"2030-01-07"}"#)
+            let rows = paper["rows"] as? [[String: Any]]
+            #expect(rows?.map { $0["text"] as? String } == ["USA today"])
+
+            _ = try await list.gateway.send(
+                "PATCH", list.path, #"{"kind":"recipe"}"#, token: list.token)
+            let recipe = try await list.add(#"{"text":"https://soup.example/leek"}"#, status: 200)
+            #expect(recipe["note"] as? String == "https://soup.example/leek")
+            #expect(try await list.shown() == ["USA today"])
+        }
+    }
+
     @Test("A text without items, or beyond the limit, adds nothing")
     func refused() async throws {
         try await run { list in

@@ -15,7 +15,7 @@ struct ProductRoutesTests {
         }
     }
 
-    @Test("What was bought comes back with its details, and the history has no word of it")
+    @Test("What was bought comes back with all but its note, and the history has no word of it")
     func remembered() async throws {
         try await Self.run { send async throws in
             let shop = try await send("POST", "/shops", #"{"name":"Market"}"#).text("id")
@@ -30,7 +30,7 @@ struct ProductRoutesTests {
             _ = try await send("DELETE", item, nil)
             let again = try await send("POST", "/items", #"{"text":"coffee","checked":false}"#)
             #expect(again.array("rows").map { $0["text"] as? String } == ["500 g coffee"])
-            #expect(again.text("note") == "beans" && again.text("category") == "Cellar")
+            #expect(again.json["note"] is NSNull && again.text("category") == "Cellar")
             #expect(again.json["shops"] as? [String] == [shop])
             _ = try await send("PATCH", "/items/\(again.text("id"))", #"{"checked":true}"#)
             _ = try await send("POST", "/items", #"{"text":"coffee"}"#)

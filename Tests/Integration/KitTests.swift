@@ -114,7 +114,7 @@ extension Integration.OnSharedStack {
                 try await store.clearChecked(in: party)
                 try await store.rename(store.products(of: party)[0], to: "meal")
                 try await store.add("meal", to: party)
-                #expect(try await shown(party) == [["3 kg", "meal", "rye"]])
+                #expect(try await shown(party) == [["3 kg", "meal", nil]])
                 let products = try await store.products(of: party)
                 #expect(products.map(\.aliases) == [["flour"]])
                 try await store.forget(products[0])

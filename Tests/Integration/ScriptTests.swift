@@ -99,7 +99,7 @@ extension Integration {
                 try await stack.patiently(
                     "add", "Party", "2 kg rice", "500 g rice", "1 cup rice", as: "ana")
                 let taken = try await stack.patiently("take", "Party", "ri", as: "ana").output
-                #expect(taken.hasPrefix("took 1 of rice, 1 left (counted in kg)\n"))
+                #expect(taken.hasPrefix("took 1000 of rice, 1500 left (counted in g)\n"))
                 let set = try await stack.patiently(
                     "edit", "Party", "rice", "--target", "3", as: "ana")
                 #expect(set.output.hasPrefix("changed rice to 3 g rice\n"))

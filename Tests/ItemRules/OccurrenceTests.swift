@@ -25,7 +25,7 @@ struct OccurrenceTests {
         #expect(phone.chore == "2 08:00")
         phone.tick(on: 2)
         #expect(phone.chore == "✓ 8 19:00")
-        phone.act(.untick(anew: true))
+        phone.act(.untick)
         #expect(phone.chore == "2 08:00")
     }
 
@@ -76,7 +76,7 @@ struct OccurrenceTests {
         }
         #expect([phone.chore, shopper.chore] == ["✓ 14", "✓ 7"])
         phone.today = monday.adding(days: 7)
-        phone.act(.untick(anew: true))
+        phone.act(.untick)
         #expect(phone.chore == "14")
     }
 
@@ -95,7 +95,7 @@ struct OccurrenceTests {
         var phone = chore("physio every Monday 2 times")
         for day in [0, 7] { phone.tick(on: day) }
         #expect(phone.rows[0].state == .checked)
-        phone.act(.untick(anew: true))
+        phone.act(.untick)
         #expect(phone.chore == "7")
     }
 

@@ -28,8 +28,13 @@ struct Phone {
 
     @discardableResult
     mutating func add(_ text: String, category: String? = nil) -> [Adding.Outcome] {
-        var drafts = ItemDraft.all(typed: Text(text), today: today)
-        for index in drafts.indices { drafts[index].category = category ?? "" }
+        var drafts = LineReader(.unspecified, today: today).items(Text(text), isRecipe: false)
+            .drafts
+        for index in drafts.indices {
+            drafts[index].category = category ?? ""
+            // Each line counts as typed by itself.
+            drafts[index].isPasted = false
+        }
         return run(.add(NewItems(.drafts(drafts))))?.added.map(\.outcome) ?? []
     }
 

@@ -8,7 +8,7 @@ struct ProductTests {
     private static let photo = Identifier(high: 7, low: 7)
     private static let shop = ShopSet([EntryID(high: 3, low: 3)])
 
-    /// Has bought 500 g of coffee with all its details, and put it away.
+    /// Has bought 500 g of coffee with all its details, put it away, and given the product a note.
     private static func afterCoffee() -> Phone {
         var anna = Phone(1)
         anna.add("500 g coffee", category: "Drinks")
@@ -18,6 +18,7 @@ struct ProductTests {
                 .set(.photo, .string(photo.hex)),
             ]))
         anna.buyAll()
+        anna.remember { $0.change("coffee") { $0.details.note = "beans" } }
         return anna
     }
 
@@ -77,7 +78,7 @@ struct ProductTests {
         anna.buyAll()
         let drafts = Aisles.sorting([ItemDraft(name: "coffee")], beside: [], knowing: anna.products)
         anna.add("coffee")
-        #expect(drafts == [ItemDraft(name: "coffee")] && anna.rows[0].details == drafts[0])
+        #expect(drafts[0].category == nil && anna.rows[0].details == ItemDraft(name: "coffee"))
     }
 
     @Test(

@@ -9,7 +9,7 @@ import Testing
 extension RecipeTests {
     private static let lateActions: [RowAction] = [
         .change(details: [.text(.note, "organic")]), .change(name: "brown eggs"), .step(up: true),
-        .step(up: true), .pick(1), .pick(2), .tick, .untick(anew: false),
+        .step(up: true), .take(1), .take(2), .tick, .untick,
         .change(amount: .typed(Amount(2, nil))), .step(up: false),
     ]
 
@@ -57,7 +57,7 @@ extension RecipeTests {
         shop(for: recipe("Serves 4\n2 eggs"), servings: 4, on: &gateway)
         gateway.add("6 eggs")
         meet(&gateway, &shopper)
-        shopper.act(.pick(1))
+        shopper.act(.take(1))
         takeOff(Identifier(high: 9, low: 1), on: &gateway)
         shopper.hear(gateway)
         other.hear(shopper)

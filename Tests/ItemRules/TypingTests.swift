@@ -128,7 +128,7 @@ struct TypingTests {
     func pasted() {
         let text: Text =
             "Ingredients\r\n## Dough\n• 200 g flour\r1. 2 eggs\n\nFor the sauce:\n---\n- [x] salt\n▢1 cup milk"
-        let drafts = ItemDraft.all(typed: text, today: monday)
+        let drafts = LineReader(.unspecified, today: monday).items(text, isRecipe: false).drafts
         #expect(drafts.map(\.name) == ["flour", "eggs", "salt", "milk"])
         #expect(
             drafts.map(\.target) == [200, 2, nil, 1]

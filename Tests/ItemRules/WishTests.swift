@@ -1,5 +1,6 @@
 import ItemRules
 import ListCRDT
+import ListCommands
 import PlainText
 import Testing
 
@@ -11,7 +12,7 @@ struct WishTests {
     @Test(
         "What two people add is one row, whether they were online or not", arguments: [false, true])
     mutating func eggs(online: Bool) {
-        anna.add("12 eggs", category: "Dairy")
+        anna.run(.add(NewItems(text: "12 eggs")))
         if online { ben.hear(anna) }
         ben.add("egg x2", category: "Fridge")
         meet(&anna, &ben)
@@ -76,7 +77,7 @@ struct WishTests {
         #expect(anna.shown == ["2 l milk"])
     }
 
-    @Test("One device that has a thing under two categories means two items")
+    @Test("A thing under two chosen categories is two items")
     func categories() {
         let drafts = ["Ana", "Ben", "Ana"].map { ItemDraft(name: "socks", category: $0) }
         let adding = Adding(drafts, to: [], by: anna.hand)
@@ -108,7 +109,7 @@ struct WishTests {
             row.amounts.count == 1 && row.summed.count == 1
                 && row.edits(.take(.min), by: anna.hand).count == 1)
         for action: RowAction in [
-            .pick(.max), .step(up: false), row.reading("3 g"),
+            .take(.max), .step(up: false), row.reading("3 g"),
             .change(amount: .stored(target: .max, unit: "g")),
         ] {
             #expect(row.edits(action, by: anna.hand).count <= 2 * wishes.count)
@@ -130,7 +131,7 @@ struct WishTests {
         #expect(ben.add("bins") == [.reopened] && ben.rows[0].details.due == ben.today)
         ben.tick()
         #expect(ben.rows[0].details.due?.text == "2026-03-09", "it is still on Mondays")
-        anna.act(.untick(anew: true))
+        anna.act(.untick)
         #expect(anna.shown == ["2 bags bins"] && anna.rows[0].details.due == monday)
     }
 

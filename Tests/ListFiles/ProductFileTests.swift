@@ -8,8 +8,8 @@ import Testing
 struct ProductFileTests {
     @Test("Days are read back from every format", arguments: FileFormat.allCases)
     func weekdays(format: FileFormat) {
-        let drafts = ItemDraft.all(
-            typed: "bins every Monday, Wednesday and Friday\npost every weekday", today: today)
+        let lines: [Text] = ["bins every Monday, Wednesday and Friday", "post every weekday"]
+        let drafts = lines.map { ItemDraft(typed: $0, today: today) }
         for style in [FileWriter.Style.app, .commandLine] {
             let text = FileWriter(style, today: today)
                 .write([FileList(name: "Chores", wishes: drafts.map { Wish($0) })], as: format)

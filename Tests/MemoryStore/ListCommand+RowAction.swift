@@ -9,10 +9,9 @@ extension ListCommand {
             switch action {
             case .tick: .tick(shown)
             case .skip: .skip(shown)
-            case .untick(let anew): .untick(shown, anew ? .resetsCompleteCount : .keepsCount)
+            case .untick: .untick(shown)
             case .startAgain: .startAgain(shown)
-            case .take(let count): .take(shown, count: count, .onlyCounts)
-            case .pick(let count): .take(shown, count: count, .ticksWithLast)
+            case .take(let count): .take(shown, count: count)
             case .step(let up): .step(shown, up: up)
             case .change(let name, let amount, let details):
                 .edit(shown, RowEdit(name: name, amount: amount, details: details))

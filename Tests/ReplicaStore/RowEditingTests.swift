@@ -11,8 +11,8 @@ struct RowEditingTests {
         .Outcome]
     {
         try await device.store.edit { writer in
-            try writer.add(ItemDraft.all(typed: text, today: .today), to: list, on: .today).map(
-                \.outcome)
+            let read = LineReader(.unspecified, today: .today).items(text, isRecipe: false)
+            return try writer.add(read.drafts, to: list, on: .today).map(\.outcome)
         }
     }
 
@@ -27,6 +27,44 @@ struct RowEditingTests {
         #expect(
             items.map(\.name) == ["milk", "tea"] && !items[0].checked
                 && items[0].quantity?.remaining == 3)
+    }
+
+    @Test("A new item gets the category of its product on another list, unless that has sections")
+    func categoryOfOtherList() async throws {
+        let device = try await Device(ModelServer())
+        let home = try await device.newList("Home")
+        let party = try await device.newList("Party")
+        _ = try await add("milk\ntea", to: home, device)
+        try await device.store.edit { writer in
+            let cellar = RowEdit(details: [.text(.category, "Cellar")])
+            try writer.run(.edit(writer.rows(of: home).map(ShownRow.init), cellar), on: home)
+            _ = try writer.add(NewItems(text: "2 l Milk"), to: party)
+            try writer.changeHead(of: home, [.text(.kind, "packing")])
+            _ = try writer.add(NewItems(text: "tea"), to: party)
+        }
+        #expect(
+            try await device.view(party).items.map { $0.category == "Cellar" } == [true, false])
+    }
+
+    @Test("Removing takes a whole name in any spelling, and a part of one lists the candidates")
+    func removing() async throws {
+        let device = try await Device(ModelServer())
+        let list = try await device.newList("Shop")
+        _ = try await add("peanut butter\nsalted butter\n6 eggs", to: list, device)
+        func find(_ name: String) async throws -> String {
+            try await device.store.edit {
+                try $0.rows(named: [name], in: list, to: .remove)[0].name.string
+            }
+        }
+        #expect(try await find("Peanut Butter") == "peanut butter")
+        #expect(try await find("egg") == "eggs")
+        let hints = [
+            ("peanut", "“peanut butter”"), ("butter", "“peanut butter” or “salted butter”"),
+        ]
+        for (part, names) in hints {
+            let error = await #expect(throws: DeviceError.self) { try await find(part) }
+            #expect(error?.description.hasSuffix("If you mean \(names), type it out.") == true)
+        }
     }
 
     @Test("A bare name means all rows of the thing, and with an amount it means one")

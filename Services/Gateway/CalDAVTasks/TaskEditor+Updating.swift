@@ -117,7 +117,7 @@ extension TaskEditor {
             change.tick = .ticked
             try narrow(&shown, toTickOf: edit)
         } else if chore == .takenBack || edit.unticks {
-            change.tick = .unticked(.resetsCompleteCount)
+            change.tick = .unticked
             // The client has not fetched the chore since its own tick.
             let isLastTick = edit.task.row.details.series?.last?.occurrence.due == edit.base.due
             if isLastTick { shown.occurrence = nil }

@@ -52,9 +52,9 @@ extension LarderStore {
         try await run(.edit([row.shown], RowEdit(postponingTo: date, at: clock)), on: row)
     }
 
-    /// Opens a row that was checked off.
+    /// Opens a row that was checked off. If all of it was taken, all is wanted again.
     public func uncheck(_ row: Row) async throws(LarderError) {
-        try await run(.untick([ShownRow(row.seen.row)], .keepsCount), on: row)
+        try await run(.untick([ShownRow(row.seen.row)]), on: row)
     }
 
     /// Opens all rows of a list, and nothing of them counts as taken any more.

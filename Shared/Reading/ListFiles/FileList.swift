@@ -49,7 +49,9 @@ package struct FileList: Sendable {
     mutating func changeKind(to kind: ListKind, fileName: Text) {
         let old = settings.kind
         settings.kind = kind
-        guard old != .unspecified || isExport, old != kind, kind != .unspecified else { return }
+        guard old != .unspecified || isExport, old != kind else { return }
+        // A list without a kind shows every category as it is, but has to know what is for a recipe.
+        guard kind != .unspecified || old == .recipe else { return }
         let name = name.map { Text($0) } ?? fileName.cut(atLast: ".")?.head ?? fileName
         let conversion = KindConversion(from: old, named: name, to: kind, named: name)
         let copies = KindConversion.completingAisles(of: drafts.map(conversion.copy)) {

@@ -9,9 +9,8 @@ import TestSupport
 
 /// What one person does to two lists, with the rows that they see after each step.
 ///
-/// A story stays clear of the named options, where clients differ on purpose: it never takes the last of
-/// a row, never unticks a row of which all was taken, gives no new amount to a row of which something was
-/// taken, and chooses no category while both lists have products.
+/// A story stays clear of what the clients' input cannot say alike: it gives no new amount to a row of
+/// which something was taken, and chooses no category while both lists have products.
 struct PersonStory: Codable {
     struct Step: Codable {
         enum Action: String, Codable, CaseIterable {
@@ -110,8 +109,7 @@ struct StoryWriter {
 
     private mutating func createLists() throws -> [ListKind] {
         let others: [ListKind] = [.tasks, .packing, .recipe]
-        let first = pick(
-            choosesCategories ? [.shopping, .shopping, .unspecified] : [ListKind.shopping])
+        let first = pick([ListKind.shopping, .shopping, .unspecified])
         let kinds = [first, pick(choosesCategories ? others : others + [.shopping])]
         for (list, kind) in kinds.enumerated() {
             try run(
@@ -137,7 +135,7 @@ struct StoryWriter {
         case .add:
             step.text = pick(Self.lines + (choosesCategories ? Self.linesWithHeadings : []))
             return .add(NewItems(text: Text(step.text)))
-        case .addIngredients where kind(step.list) == .shopping && kind(other) == .recipe:
+        case .addIngredients where kind(step.list).has(.takesRecipes) && kind(other) == .recipe:
             guard rows(other).contains(where: { $0.name != "water" }) else { return nil }
             return .add(NewItems(.ingredients(of: Self.ids[other], servings: 2)))
         case .clear where !kind(step.list).has(.keepsTicked):
@@ -163,8 +161,8 @@ struct StoryWriter {
         step.row = RowText.of(row)
         switch step.action {
         case .tick where row.state == .open: return .tick(shown)
-        case .untick where row.state != .open && counted?.remaining != 0: return .untick(shown)
-        case .take where row.state == .open && counted?.unit == nil && counted?.remaining ?? 0 > 1:
+        case .untick where row.state != .open: return .untick(shown)
+        case .take where row.state == .open && counted?.unit == nil && counted?.remaining ?? 0 > 0:
             return .take(shown, count: 1)
         case .remove: return .remove(shown)
         case .move, .copy:

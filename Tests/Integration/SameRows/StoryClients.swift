@@ -34,9 +34,7 @@ struct CommandLineClient: StoryClient {
         replica = try await ReplicaStore.current(in: DataFolder(path: folder.path))
     }
 
-    private func larder(_ arguments: String...) async throws { try await larder(arguments) }
-
-    private func larder(_ arguments: [String]) async throws {
+    private func larder(_ arguments: String...) async throws {
         let options = [arguments[0], "--offline", "--data", folder.path]
         try await runCommandLine(options + arguments.dropFirst())
     }
@@ -56,8 +54,7 @@ struct CommandLineClient: StoryClient {
         switch step.action {
         case .add: try await larder("add", list, "--", step.text)
         case .addIngredients: try await larder("add", list, "--recipe", other, "--servings", "2")
-        case .clear:
-            try await larder(["rm", list] + rows.filter { $0.state == .checked }.map(\.id.hex))
+        case .clear: try await larder("clear", list)
         case .startAgain: try await larder("uncheck", list, "--all")
         case .changeKind: try await larder("edit", list, "--kind", step.text)
         case .tick: try await larder("check", list, id)

@@ -86,7 +86,7 @@ extension Device {
         switch action {
         case .plus, .minus: return .step(shown, up: action == .plus)
         case .take: return .take(shown, count: 1)
-        case .putBack: return .take(shown, count: -1, .onlyCounts)
+        case .putBack: return .take(shown, count: -1)
         case .tick: return .tick(shown)
         case .untick: return .untick(shown)
         case .remove: return .remove(shown)

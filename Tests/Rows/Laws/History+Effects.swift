@@ -81,7 +81,7 @@ extension History {
         case .untick:
             (wanted.state, wanted.due, law) = (.open, now.due, .tickSettlesWhatWasSeen)
             let wasComplete = row.taken >= row.amount.count && row.taken > 0 && row.state == .done
-            if wasComplete, !step.isByAPI { wanted.taken = 0 }
+            if wasComplete { wanted.taken = 0 }
             if was.repeats, was.state == .done {
                 wanted.state = now.state == .resting ? .resting : .open
             }

@@ -164,7 +164,7 @@ package struct History: Sendable {
             }
             // What recipes ask for does not stand in for the usual amount.
             let isOnlyForRecipes = listed.allSatisfy { $0.isForRecipe || $0.line.state == .resting }
-            if step.kinds[0] == .shopping, isOnlyForRecipes, !amount.isPlain { listed = [] }
+            if step.kinds[0].replacesTicked, isOnlyForRecipes, !amount.isPlain { listed = [] }
             let source = gone.first {
                 $0.line.amount == amount && ($0.line.state != .done || listed.isEmpty)
             }

@@ -169,7 +169,7 @@ final class ItemHistory {
             let rows = [ShownRow([wish.id])]
             let command: ListCommand =
                 switch deed {
-                case .take: .take(rows, count: 1, .onlyCounts)
+                case .take: .take(rows, count: 1)
                 case .remove: .remove(rows)
                 default: .transfer(rows, to: world.lists[1 - list], isCopy: false)
                 }

@@ -184,7 +184,7 @@ final class RestoreHistory {
         case .take(_, let item) where !items.isEmpty, .apiTake(_, let item) where !items.isEmpty:
             let taken = items[item % items.count]
             return taken.quantity == nil
-                ? nil : .take([ShownRow([taken.id])], count: 1, .onlyCounts)
+                ? nil : .take([ShownRow([taken.id])], count: 1)
         case .remove(_, let item) where !items.isEmpty,
             .apiRemove(_, let item) where !items.isEmpty:
             removed.insert(items[item % items.count].name)

@@ -27,7 +27,6 @@ extension ReplicaWriter {
         var items = given
         items.now = .now
         items.clockChange = .next
-        items.takesSource = true
         items.mayDescribeList = !ReplicaStore.isGuest(device.username)
         switch items.source {
         case .texts(let texts):

@@ -55,6 +55,27 @@ package struct SQLiteListStore: ListStore {
         }
     }
 
+    /// That of the product which was bought most often.
+    package mutating func categoryOnOtherLists(of thing: Text) -> Text? {
+        let id = Products.id(of: thing)
+        let sql = """
+            SELECT id FROM document WHERE \(Database.shownLists) AND EXISTS (
+                SELECT 1 FROM entry WHERE document = document.id AND collection = ? AND entry.id = ?
+            ) ORDER BY name COLLATE NOCASE, id
+            """
+        let arguments: StatementArguments = [DocumentCollection.products.rawValue, id.blob]
+        let lists = attempt { try $0.db.rows(sql, arguments) { try $0.identifier("id") } }
+        var sorted: [Product] = []
+        for list in lists ?? [] where ListSettings(head: entry(.head, in: list)).kind.has(.products)
+        {
+            guard let product = Product(id, entry(EntryKey(.products, id), in: list)) else {
+                continue
+            }
+            if product.mergedInto == nil, product.details.category != nil { sorted.append(product) }
+        }
+        return sorted.max { $0.uses < $1.uses }?.details.category.map { Text($0) }
+    }
+
     package mutating func lastPosition(in list: DocumentID) -> [UInt8] {
         position(above: [], "DESC", list) ?? []
     }

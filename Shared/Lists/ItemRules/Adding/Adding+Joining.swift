@@ -53,7 +53,7 @@ extension Adding {
         duplicate.repetition = nil
         duplicate.origin = nil
         duplicate.within = existing.identity
-        if takesCategoryOfRow(draft) { duplicate.category = table.rows[index].details.category }
+        if draft.isCategoryGuessed { duplicate.category = table.rows[index].details.category }
         guard replaceOwnWish(in: index, by: duplicate, within: existing.identity) == nil else {
             return
         }
@@ -66,7 +66,7 @@ extension Adding {
     /// - Parameter openRows: those of the draft's thing, at least one.
     mutating func join(_ openRows: [Int], with draft: ItemDraft, of product: Product?) -> Result {
         var wish = draft
-        if takesCategoryOfRow(draft) {
+        if draft.isCategoryGuessed {
             wish.category = table.rows[openRows[0]].details.category ?? draft.category
         }
         guard draft.said.amount != nil else { return joinWithoutAmount(openRows, with: wish) }
@@ -134,10 +134,6 @@ extension Adding {
         if hasOwnRow { return (.joined, place) }
         newEntries[newEntries.count - 1].draft.within = .zero
         return (.there, place)
-    }
-
-    private func takesCategoryOfRow(_ draft: ItemDraft) -> Bool {
-        kind.has(.guesses) || draft.isCategoryGuessed
     }
 
     // MARK: Replacing one's own wish

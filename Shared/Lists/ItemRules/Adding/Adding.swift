@@ -48,11 +48,7 @@ package struct Adding: Sendable {
         table = RowTable(wishes, today: author.today, kind: kind)
         self.author = author
         self.products = kind.has(.products) ? products : Products([])
-        for given in drafts {
-            var draft = given.shown(on: kind)
-            if kind != .shopping { draft.isCategoryGuessed = false }
-            results.append(add(draft))
-        }
+        for draft in drafts { results.append(add(draft.shown(on: kind))) }
     }
 
     /// Prepares the rows of a list for these wishes from another list, as an add would.
@@ -75,13 +71,10 @@ package struct Adding: Sendable {
         let clearedRows = clearTickedRows(matching: draft)
         putBackSurplus(inRowsMatching: draft)
         let openRows = rows(matching: draft, in: .open)
-        if kind == .shopping {
-            let bought = clearedRows.flatMap { $0.wishes }
-            products.learn(from: bought, today: author.today, kind: kind)
-        }
+        products.learn(from: clearedRows.flatMap { $0.wishes }, today: author.today, kind: kind)
         let product = products.named(draft.said.name)
 
-        if kind == .shopping, let result = addBesideRecipes(draft, to: openRows, of: product) {
+        if kind.has(.products), let result = addBesideRecipes(draft, to: openRows, of: product) {
             return result
         }
         let asked = includingEarlierLines(draft, for: openRows)
@@ -120,7 +113,7 @@ package struct Adding: Sendable {
             return (.there, .entry(row.id))
         }
         guard draft.said.amount == nil, draft.note.isBlank else { return nil }
-        edits += row.edits(.untick(anew: true), by: author)
+        edits += row.edits(.untick, by: author)
         return (.reopened, .entry(row.id))
     }
 
@@ -146,14 +139,12 @@ package struct Adding: Sendable {
     private mutating func addAsNewRow(
         _ draft: ItemDraft, inPlaceOf clearedRows: [ItemRow], of product: Product?
     ) -> Result {
-        guard let recall = Recall(draft, from: clearedRows, by: author) else {
-            return (.added, insert(product?.recalled(for: draft) ?? draft))
-        }
-        let productDecides =
-            !kind.has(.guesses) || clearedRows.contains { product?.overrules($0) == true }
-        let wish =
-            productDecides ? product?.recalled(for: draft) : product?.completing(recall.draft)
-        return (.reopened, insert(wish ?? recall.draft, inPlaceOf: recall.place))
+        let wish = product?.recalled(for: draft) ?? draft
+        guard let first = clearedRows.first else { return (.added, insert(wish)) }
+        // Without an amount all devices choose the same place, since their wishes are twins.
+        let own = clearedRows.first { $0.wishes.contains(where: author.owns) }
+        let replaced = draft.said.amount == nil ? first : own ?? first
+        return (.reopened, insert(wish, inPlaceOf: replaced.id))
     }
 
     // MARK: Rows

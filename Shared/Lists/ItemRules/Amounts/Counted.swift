@@ -13,6 +13,11 @@ package struct Counted: Sendable {
 
     package var remaining: Int64 { max(0, target.plus(acquired.times(-1))) }
 
+    /// With so many more acquired, but no fewer than 0 and no more than the target.
+    package func taking(_ count: Int64) -> Counted {
+        Counted(target, unit, acquired: max(0, min(target, acquired.plus(count))))
+    }
+
     private static let thousands: [(large: Text, small: Text)] = [
         ("kg", "g"), ("l", "ml"), ("كغ", "غ"), ("لتر", "مل"),
     ]

@@ -32,6 +32,11 @@ package struct ItemUnit: Sendable {
         size == other.size && dimension == other.dimension
     }
 
+    /// So many of this unit, in a finer one of the same dimension.
+    package func converting(_ count: Int64, to finer: ItemUnit) -> Int64 {
+        count.times(size / finer.size)
+    }
+
     /// Whether cooks measure in it, and no shop sells by it.
     package var isKitchenMeasure: Bool {
         dimension == "tsp" || dimension == "drop" || kind == .measure && !Self.sold.has(dimension)

@@ -31,7 +31,7 @@ package enum Aisles {
             known, among: listed, kind: kind, languages: languages, elsewhere: elsewhere)
         for index in unsorted {
             sorted[index].category = sorted[index].category.words?.string
-            sorted[index].isCategoryGuessed = !kind.has(.guesses)
+            sorted[index].isCategoryGuessed = true
         }
         return sorted
     }

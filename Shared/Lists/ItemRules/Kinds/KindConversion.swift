@@ -114,7 +114,8 @@ extension ItemView {
 extension ItemDraft {
     package var needsAisle: Bool { isCategoryGuessed && category.isNil }
 
-    /// For an item whose source does not mark guesses: a list without a kind, a task app, and any file but JSON.
+    /// For an item whose source does not mark guesses: a task app, any file but JSON, and what was stored
+    /// on a list without a kind up to 0.6.0.
     package mutating func markUsualAisleAsGuess() {
         guard let category = chosenCategory, Aisles.isUsual(category, for: self) else { return }
         isCategoryGuessed = true

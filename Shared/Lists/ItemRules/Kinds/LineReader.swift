@@ -30,8 +30,10 @@ package struct LineReader: Sendable {
     }
 
     package func item(_ line: Text) -> ItemDraft {
-        if kind.has(.guesses) { return ItemDraft(typed: line, today: today) }
-        return kind.has(.tasks) ? TaskLine.read(line, self) : ItemDraft(line: line).named(for: kind)
+        if kind.has(.tasks) { return TaskLine.read(line, self) }
+        let draft =
+            kind.has(.guesses) ? ItemDraft(typed: line, today: today) : ItemDraft(line: line)
+        return draft.named(for: kind)
     }
 
     /// With a date from elsewhere, words such as “tomorrow” are part of the name.
@@ -50,7 +52,6 @@ package struct LineReader: Sendable {
 
     /// - Parameter isRecipe: nil if the person has not said.
     package func items(_ text: Text, isRecipe: Bool? = nil) -> PastedItems {
-        if kind.has(.guesses) { return PastedItems(ItemDraft.all(typed: text, today: today)) }
         let lines = text.lines.filter { !$0.trimmed.isEmpty }
         let isPasted = lines.count > 1
         if isRecipe != false, kind.has(.servings) || kind.has(.takesRecipes) {
@@ -159,7 +160,7 @@ extension ItemDraft {
     /// Cans of something that is sold fresh are another product: “3 cans peaches (canned)”.
     package func named(for kind: ListKind) -> ItemDraft {
         let (name, unit) = (said.name, storedUnit.one)
-        guard kind == .shopping,
+        guard kind.has(.products),
             var word = Self.preserves.first(where: { $0.unit == unit })?.word,
             let good = Catalogue.first({ $0.find(name) }),
             Self.freshAisles.has(Catalogue.aisles[good.aisle].0)

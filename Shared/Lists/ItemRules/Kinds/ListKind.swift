@@ -2,7 +2,7 @@ package import PlainText
 
 /// What a list is for. All differences between the kinds are in `traits`.
 package enum ListKind: Int, CaseIterable, Sendable {
-    /// Behaves as in 0.4.0. So does a kind that this release does not know.
+    /// Until somebody chooses, it is much like a shopping list. So is a kind that this release does not know.
     case unspecified
     case shopping, tasks, packing, recipe
 
@@ -24,7 +24,7 @@ package enum ListKind: Int, CaseIterable, Sendable {
         case servings
         /// Pasted text may be a recipe, whose ingredients are to be bought.
         case takesRecipes
-        /// Its purpose is guessed from its items, and guesses are remembered as if somebody had said them.
+        /// Its purpose is unknown. Lines are read for simple dates too, and its items tell whether it gets aisles.
         case guesses
         /// Each add is a row of its own.
         case separateLines
@@ -32,7 +32,7 @@ package enum ListKind: Int, CaseIterable, Sendable {
 
     package var traits: [Trait] {
         switch self {
-        case .unspecified: [.amounts, .dates, .products, .pictures, .guesses]
+        case .unspecified: [.amounts, .dates, .products, .pictures, .takesRecipes, .guesses]
         case .shopping: [.amounts, .dates, .products, .pictures, .takesRecipes]
         case .tasks: [.dates, .tasks, .sections, .separateLines]
         case .packing: [.amounts, .sections, .keepsTicked]

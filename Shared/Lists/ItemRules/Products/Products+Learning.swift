@@ -3,8 +3,6 @@ package import PlainText
 
 /// What a list learns from its items, and what they take from a changed product.
 extension Products {
-    /// A longer one is no lasting note, and would fill the list.
-    package static let noteBytesMax = 1_000
     private static let overruledMax = 16
 
     /// Learns from the wishes that an add or a move replaces.
@@ -22,7 +20,7 @@ extension Products {
         from wishes: [Wish], today: CivilDate, kind: ListKind = .unspecified
     ) {
         let rows = ItemRow.all(wishes.filter { $0.draft.checked }, today: today, kind: kind)
-        // Backwards, so that the first row of a thing has the last word, as in `Recall`. What was typed comes
+        // Backwards, so that the first row of a thing has the last word. What was typed comes
         // before what was pasted, which then finds the product known.
         for row in (rows.filter { $0.details.isPasted } + rows.filter { !$0.details.isPasted })
             .reversed()
@@ -78,9 +76,7 @@ extension Products {
     }
 
     /// Gives a product other details. The wishes for it follow, unless they have their own.
-    package mutating func edit(
-        _ name: Text, to new: ItemDraft, listed wishes: [Wish], kind: ListKind = .unspecified
-    )
+    package mutating func edit(_ name: Text, to new: ItemDraft, listed wishes: [Wish])
         -> [EntryEdit]
     {
         guard let old = named(name)?.details else { return [] }
@@ -99,7 +95,7 @@ extension Products {
             where [.note, .category, .shops, .photo].contains(field) {
                 let (before, now) = (was[index].text.words, made[index].text.words)
                 if before != now, text.words != now,
-                    field == .category && (kind.has(.guesses) || wish.draft.chosenCategory == nil)
+                    field == .category && wish.draft.chosenCategory == nil
                         || text.words == before
                 {
                     changes.append(.text(field, now?.string))
@@ -116,9 +112,6 @@ extension Product {
     fileprivate mutating func take(_ row: ItemRow) {
         let seen = row.details
         if seen.chosenCategory != nil { details.category = seen.category }
-        if row.listKind.has(.guesses), 1...Products.noteBytesMax ~= seen.note?.utf8.count ?? 0 {
-            details.note = seen.note
-        }
         (details.shops, details.photo) = (seen.shops ?? details.shops, seen.photo ?? details.photo)
         let first = row.wishes[0]
         let said = row.wishes.filter { Recall.isBought($0.draft) }

@@ -198,7 +198,7 @@ package struct Products: Sendable {
     }
 
     /// The same on all devices, so that two which learn a thing at once make one entry.
-    static func id(of thing: Text) -> EntryID {
+    package static func id(of thing: Text) -> EntryID {
         let halves = [1, 2].map { (seed: UInt64) in
             thing.bytes.reduce(seed) { ($0 ^ $0 >> 29 ^ UInt64($1) &+ seed << 8).scattered }
         }

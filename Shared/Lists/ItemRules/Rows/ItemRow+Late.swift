@@ -39,7 +39,7 @@ extension ItemRow {
                 let ticked = ItemRow(seen: before.filter { $0.id == wish.id }),
                 let taken = row.settling(ticked.amounts)
             else { return [] }
-            return row.edits(.untick(anew: false), by: author) + taken
+            return row.untickingWithCount(by: author) + taken
         }
     }
 

@@ -13,20 +13,18 @@ package struct ItemRow: Sendable {
     package private(set) var name: Text
     /// The first wish, with the note, category, shops, person and dates that only others have.
     package internal(set) var details: ItemDraft
-    /// Who gave it its category.
-    private var sorter: ReplicaID
     package let listKind: ListKind
 
     package var id: EntryID { wishes[0].id }
     package var ids: [EntryID] { wishes.map { $0.id } }
 
-    /// The rows of a list, each in the place of its first wish. On a shopping list, further rows of a
+    /// The rows of a list, each in the place of its first wish. On a list with products, further rows of a
     /// thing follow its first.
     package static func all(_ wishes: [Wish], today: CivilDate, kind: ListKind = .unspecified)
         -> [ItemRow]
     {
         let table = RowTable(wishes, today: today, kind: kind)
-        return kind == .shopping ? table.rowsByThing : table.rows
+        return kind.has(.products) ? table.rowsByThing : table.rows
     }
 
     /// What a bare name can mean: rows of one thing are taken together, unless they contradict
@@ -52,7 +50,6 @@ package struct ItemRow: Sendable {
     init(_ wish: Wish, named name: Text, _ state: State, on kind: ListKind) {
         (self.state, wishes, self.name) = (state, [wish], name)
         details = wish.draft.shown(on: kind)
-        sorter = wish.replica
         listKind = kind
     }
 
@@ -62,7 +59,6 @@ package struct ItemRow: Sendable {
             let (own, other) = (Sameness.bare(name), Sameness.bare(spelling))
             name = other.count > own.count ? other : own
         }
-        if details.category.isBlank { sorter = wish.replica }
         if details.isCategoryGuessed, let chosen = wish.draft.chosenCategory {
             (details.category, details.isCategoryGuessed) = (chosen.string, false)
         }
@@ -87,11 +83,6 @@ package struct ItemRow: Sendable {
 
     /// Whether a wish for the same thing needs a row of its own.
     func isSortedApart(from wish: Wish) -> Bool {
-        if listKind.has(.guesses) {
-            // Two devices may guess different categories. One device that has a thing under two means two items.
-            return wish.replica == sorter
-                && !Self.agree(details.category.words, wish.draft.category.words)
-        }
         if listKind.has(.separateLines) { return wish.task == .zero || wish.task != wishes[0].task }
         if listKind.has(.sections) {
             return details.category.words != wish.draft.shown(on: listKind).category.words

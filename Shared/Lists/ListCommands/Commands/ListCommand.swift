@@ -14,11 +14,12 @@ package enum ListCommand: Sendable {
     case tick([ShownRow])
     /// Passes over the open occurrence of rows that repeat, and leaves others.
     case skip([ShownRow])
-    case untick([ShownRow], Unticking = .resetsCompleteCount)
+    /// A row of which all was taken is wanted in whole again.
+    case untick([ShownRow])
     /// Unticks the rows, and nothing of them counts as taken any more.
     case startAgain([ShownRow])
-    /// A negative count puts back.
-    case take([ShownRow], count: Int64, Taking = .ticksWithLast)
+    /// The count stays between 0 and the amount, and taking the last ticks the row. A negative count puts back.
+    case take([ShownRow], count: Int64)
     /// A press of plus or minus.
     case step([ShownRow], up: Bool)
     case edit([ShownRow], RowEdit)
@@ -59,20 +60,6 @@ package enum ListCommand: Sendable {
 
     /// Changes or removes an entry to which no rule applies, such as a shop or a list on a shelf.
     case write(Intent, to: EntryKey)
-
-    package enum Unticking: Sendable {
-        /// A row of which all was taken is wanted in whole again. The app and CalDAV do this.
-        case resetsCompleteCount
-        /// The command line, LarderKit and the API keep `checked` and `acquired` apart.
-        case keepsCount
-    }
-
-    package enum Taking: Sendable {
-        /// The count stays between 0 and the amount, and taking the last ticks the row, as in the app.
-        case ticksWithLast
-        /// The command line and the API count whatever they are given.
-        case onlyCounts
-    }
 }
 
 package enum ItemPlacement: Sendable {

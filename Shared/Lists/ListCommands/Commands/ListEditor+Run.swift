@@ -13,9 +13,9 @@ extension ListEditor {
         case .addTemplate(let template): return try addTemplate(template, to: list)
         case .tick(let rows): return tick(rows, in: list)
         case .skip(let rows): return skip(rows, in: list)
-        case .untick(let rows, let unticking): untick(rows, unticking, in: list)
+        case .untick(let rows): untick(rows, in: list)
         case .startAgain(let rows): perform(.startAgain, on: rows, in: list)
-        case .take(let rows, let count, let taking): return take(count, of: rows, taking, in: list)
+        case .take(let rows, let count): return take(count, of: rows, in: list)
         case .step(let rows, let up): perform(.step(up: up), on: rows, in: list)
         case .edit(let rows, let entered): edit(rows, entered, in: list)
         case .resolveConflict(let row, let disputed, let choice):

@@ -39,12 +39,9 @@ package struct NewItems: Sendable {
     package var clockChange: ClockChange?
     /// Each becomes an item as it is: it gets no aisle, joins no row, and replaces nothing.
     package var isLiteral = false
-    /// Whether a list that is a recipe may take a pasted recipe's servings and method. Guests may not.
+    /// Whether a list that is a recipe may take a pasted recipe's servings and method, and a link as its
+    /// source. Guests may not.
     package var mayDescribeList = true
-    /// Whether a link becomes the source of a recipe, and no ingredient. The API answers with an item, so it leaves this off.
-    package var takesSource = false
-    /// With a date among the `details`, words such as “tomorrow” stay in the name. The API drops them.
-    package var keepsDateWords = true
 
     package init(_ source: Source) { self.source = source }
 

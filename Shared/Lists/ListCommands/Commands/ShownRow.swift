@@ -47,17 +47,14 @@ package struct RowEdit: Sendable {
     package var details: [FieldChange]
     /// Whether the date and time among the `details` hold only for the open occurrence, if the row repeats.
     package var postpones = false
-    /// So many more count as taken, as with `Taking.onlyCounts`.
+    /// So many more count as taken, as with `ListCommand.take`.
     package var taken: Int64?
     /// For a form that has the tick beside the other fields.
     package var tick: Tick?
     /// Set if the form has a date that `details` leave out, because it is unchanged.
     package var confirmsDate = false
 
-    package enum Tick: Sendable {
-        case ticked
-        case unticked(ListCommand.Unticking)
-    }
+    package enum Tick: Sendable { case ticked, unticked }
 
     package init(name: Text? = nil, amount: NewAmount? = nil, details: [FieldChange] = []) {
         self.name = name

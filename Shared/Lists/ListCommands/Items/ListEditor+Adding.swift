@@ -18,7 +18,8 @@ extension ListEditor {
             describe(list, as: settings)
         }
 
-        let takesSource = items.takesSource && items.mayDescribeList && kind(of: list) == .recipe
+        let isWrittenByPerson = items.source.isNew && !items.isLiteral
+        let takesSource = isWrittenByPerson && items.mayDescribeList && kind(of: list) == .recipe
         var drafts: [ItemDraft] = []
         for line in read.flatMap({ $0.drafts }) {
             if takesSource, Recipe.isLink(Text(line.name)) {
@@ -27,9 +28,7 @@ extension ListEditor {
             }
             var draft = try items.details.applied(
                 to: line, isTyped: items.source.isTyped, today: author.today)
-            if items.source.isNew, !items.isLiteral, kind(of: list).has(.pictures),
-                draft.language.isNil
-            {
+            if isWrittenByPerson, kind(of: list).has(.pictures), draft.language.isNil {
                 draft.language = Language.ofTyped(draft.said.name)?.itemTag
             }
             if let former = items.formerList { draft = carried(draft, from: former, to: list) }
@@ -45,7 +44,7 @@ extension ListEditor {
         -> ItemDraft
     {
         var draft = item
-        if former.kind == .shopping { draft.markUsualAisleAsGuess() }
+        if former.kind.has(.products) { draft.markUsualAisleAsGuess() }
         let conversion = KindConversion(
             from: former.kind, named: former.name, to: kind(of: list), named: name(of: list))
         return conversion.copy(draft)

@@ -30,7 +30,7 @@ extension ListEditor {
     func guessAisle(of row: ItemRow, renamedTo name: Text, in list: DocumentID) {
         let renamed = ItemDraft(name: name.string)
         let isOtherThing = renamed.thing != row.details.thing
-        guard kind(of: list) == .shopping, row.details.isCategoryGuessed, isOtherThing else {
+        guard kind(of: list).has(.products), row.details.isCategoryGuessed, isOtherThing else {
             return
         }
         let guess = withAisles([renamed], in: list)[0].category ?? ""

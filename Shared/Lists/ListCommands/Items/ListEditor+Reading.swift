@@ -5,7 +5,7 @@ internal import PlainText
 /// Turns the source of an add into drafts for a list of its kind.
 extension ListEditor {
     func read(_ items: NewItems, for list: DocumentID) throws(CommandError) -> [PastedItems] {
-        let hasOwnDate = items.details.due != nil && items.keepsDateWords
+        let hasOwnDate = items.details.due != nil
         switch items.source {
         case .texts(let texts):
             let reader = reader(of: items, for: list)

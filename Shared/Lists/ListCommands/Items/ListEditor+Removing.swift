@@ -114,6 +114,6 @@ extension ListEditor {
             Text(had.unit ?? "") == Text(has.unit ?? "")
         else { return }
         let missing = min(had.acquired, has.target) - has.acquired
-        if missing > 0 { perform(.take(missing), on: [ShownRow(rest)], in: list) }
+        if missing > 0 { apply(rest.counting(missing), to: list) }
     }
 }

@@ -29,10 +29,8 @@ extension ListEditor {
         return ListCommandResult(nextDates: shown.map { nextDate(of: $0, in: list) })
     }
 
-    func untick(_ shown: [ShownRow], _ unticking: ListCommand.Unticking, in list: DocumentID) {
-        perform(
-            .untick(anew: unticking == .resetsCompleteCount), on: current(shown, in: list), in: list
-        )
+    func untick(_ shown: [ShownRow], in list: DocumentID) {
+        perform(.untick, on: current(shown, in: list), in: list)
     }
 
     /// Those whose occurrence nobody has completed since.
@@ -40,17 +38,10 @@ extension ListEditor {
         shown.filter { each in row(each.items, in: list).map { !hasPassed(each, $0) } == true }
     }
 
-    func take(
-        _ count: Int64, of shown: [ShownRow], _ taking: ListCommand.Taking, in list: DocumentID
-    )
-        -> ListCommandResult
-    {
-        guard taking == .ticksWithLast else {
-            perform(.take(count), on: shown, in: list)
-            return ListCommandResult()
-        }
+    @discardableResult
+    func take(_ count: Int64, of shown: [ShownRow], in list: DocumentID) -> ListCommandResult {
         let earlier = tickedBeside(shown, in: list)
-        perform(.pick(count), on: shown, in: list)
+        perform(.take(count), on: current(shown, in: list), in: list)
         replace(earlier, by: shown, in: list)
         let isDone = wishes(shown.flatMap { $0.items }, in: list).contains {
             $0.draft.checked || isCompleted($0.draft, in: list)

@@ -82,7 +82,6 @@ extension JSON {
         var items = NewItems(source)
         items.now = TimeOfDay(self["now"].string ?? "")
         items.mayDescribeList = !self["isGuest"].isTrue
-        items.takesSource = true
         return items
     }
 

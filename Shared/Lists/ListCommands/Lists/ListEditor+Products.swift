@@ -8,7 +8,7 @@ extension ListEditor {
     func editProduct(_ name: Text, to draft: ItemDraft, isHidden: Bool, in list: DocumentID) {
         changeProducts(in: list) { products in
             let listed = wishes(forProduct: name, among: products, in: list)
-            apply(products.edit(name, to: draft, listed: listed, kind: kind(of: list)), to: list)
+            apply(products.edit(name, to: draft, listed: listed), to: list)
             products.change(name) { $0.isHidden = isHidden }
             guard Text(draft.name) != name else { return }
             apply(products.rename(name, to: Text(draft.name), listed: listed, by: author), to: list)

@@ -35,8 +35,8 @@ package protocol ListStore {
     mutating func lastPosition(in list: DocumentID) -> [UInt8]
     mutating func position(after position: [UInt8], in list: DocumentID) -> [UInt8]?
 
-    /// The category that the person's other lists have for a thing, or empty if it is to have none. Only
-    /// the app's store has an index for this. The others answer nil.
+    /// The category that the person's other lists have for a thing, or empty if it is to have none.
+    /// A store that has not read those lists answers nil.
     mutating func categoryOnOtherLists(of thing: Text) -> Text?
 
     /// Makes one operation. Nil if the document does not take it.
