@@ -1,6 +1,8 @@
 """Products, photos and a chore on several weekdays, as stored from 0.4.0 on."""
 
 import hashlib
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import photos
@@ -9,7 +11,7 @@ from api import Person, ask
 from command_line import CommandLine
 from comparison import differences
 from device import Device
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, expect
 from programs import PATIENCE_SECONDS
 from web_app import show_list
 
@@ -44,7 +46,7 @@ def fill(anna: Person, larder: CommandLine, berts: Device) -> dict[str, Any]:
     pantry, cupboard = (anna.create_list(name) for name in ("Pantry", "Cupboard"))
     for each in pantry, cupboard:
         shop = anna.call("POST", f"/lists/{each}/shops", {"name": "Roastery"})["id"]
-        details = {"note": "whole beans", "category": "Breakfast", "shops": [shop]}
+        details = {"category": "Breakfast", "shops": [shop]}
         _buy(anna, each, "500 g coffee", photos.taken(size=(40, 30)), **details)
     for text in "cofee", "2 l juice", "2 l juice", "anchovies":
         _buy(anna, pantry, text)
@@ -56,7 +58,10 @@ def fill(anna: Person, larder: CommandLine, berts: Device) -> dict[str, Any]:
     larder("products", pantry, "--rename", "cofee", "--to", "coffee")
     larder.sync()
     berts.person.join(anna.invite(pantry))
-    _hide(show_list(berts, pantry, "Pantry"), "anchovies")
+    with _product_editor(show_list(berts, pantry, "Pantry"), "anchovies") as sheet:
+        sheet.get_by_role("checkbox").click()
+    with _product_editor(berts, "coffee") as sheet:
+        sheet.get_by_label("Note").fill("whole beans")
     stored = _read(anna, pantry)
     assert ["cofee"] in [each["aliases"] for each in stored["products"]], stored
     app_shows(berts, {"id": pantry})
@@ -68,13 +73,14 @@ def fill(anna: Person, larder: CommandLine, berts: Device) -> dict[str, Any]:
     }
 
 
-def _hide(device: Device, name: str) -> None:
-    """Only the app can."""
+@contextmanager
+def _product_editor(device: Device, name: str) -> Iterator[Locator]:
+    """Only the app can hide a product, or give it a note."""
     device.choose("Products")
     products = device.page.get_by_role("dialog", name="Products")
     products.get_by_text(name, exact=True).click()
     sheet = device.page.get_by_role("dialog", name=f"Edit {name}")
-    sheet.get_by_role("checkbox").click()
+    yield sheet
     sheet.get_by_role("button", name="Save", exact=True).click()
     expect(sheet).to_have_count(0)
     products.get_by_role("button", name="Close").click()

@@ -73,6 +73,7 @@ UNSENT: list[Edit] = [
     ("move", "Trip", "hat", "Market"),
     ("set_kind", "Camp", "shopping"),
     ("add", "Notes", "cake"),
+    ("set_note", "Notes", "cake", "lemon"),
     ("add", "Notes", "3 lemons"),
     ("tick", "Notes", "rice"),
 ]
@@ -192,7 +193,7 @@ def _prepare(pia: Person, quinn: Person) -> Week:
     pia.add(ids["Week"], "batteries", category="Hardware")
     api.add("Trip", "Mia:\nsun cream\nhat\n3 shirts")
     api.add("Camp", "Box:\nbread\nmatches")
-    pia.add(ids["Notes"], "cake", note="lemon")
+    pia.add(ids["Notes"], "cake")
     pia.add(ids["Notes"], "candles", due="2099-06-20")
     api.add("Notes", "2 kg rice")
     app = story_week_tasks.fill(pia, ids["Desk"])

@@ -12,8 +12,8 @@ from deployment import Deployment, role
 KINDS = ("route", "field", "metric", "stream")
 # These appear only if a copy happened to lag. `surface_built` has the counters as constants.
 BY_CHANCE = re.compile(
-    r"metric larder_(read_repairs|hints|ring_documents_mended)_total"
-    r"|stream larder:events (repair|hint|mended|released|placement)"
+    r"metric larder_(read_repairs|ring_documents_mended)_total"
+    r"|stream larder:events (repair|mended|released|placement)"
 )
 # Only gateways and bridges may read it.
 PRIVATE_STREAM = "larder:sessions-ended"

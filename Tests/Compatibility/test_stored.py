@@ -28,6 +28,9 @@ from story import log_in
 from waiting import equals
 from web_app import device_in, without_api
 
+# Releases up to 0.6.0 have stored it in the queue `upkeep`.
+RETIRED_SCHEDULE = "sessions"
+
 
 def releases_with(has):
     return pytest.mark.parametrize(
@@ -51,7 +54,14 @@ def schedules(fixture):
         for found in fixture.read("redis")
         if (queue := re.fullmatch(r"bull:(\w+):repeat", found["key"]))
         for name in found["value"]
+        if name != RETIRED_SCHEDULE
     ]
+
+
+def count_next_jobs(servers, queue, schedule):
+    with redis_dump.connect(servers.operator_variables()["LARDER_REDIS_URL"]) as redis:
+        jobs = redis.zrange(f"bull:{queue}:delayed", 0, -1)
+    return sum(job.startswith(f"repeat:{schedule}:") for job in jobs)
 
 
 def delayed_jobs(fixture):
@@ -92,14 +102,17 @@ def test_delayed_jobs_run_when_they_are_due(fixture, servers):
 
 @releases_with(schedules)
 def test_each_schedule_has_one_next_job(fixture, servers):
-    with redis_dump.connect(servers.operator_variables()["LARDER_REDIS_URL"]) as redis:
+    for queue, name in schedules(fixture):
+        count = partial(count_next_jobs, servers, queue, name)
+        equals(count, 1, f"{name} of {queue}", PATIENCE_SECONDS)
 
-        def count(queue, name):
-            jobs = redis.zrange(f"bull:{queue}:delayed", 0, -1)
-            return sum(job.startswith(f"repeat:{name}:") for job in jobs)
 
-        for queue, name in schedules(fixture):
-            equals(partial(count, queue, name), 1, f"{name} of {queue}", PATIENCE_SECONDS)
+@releases_with(lambda fixture: fixture.release == "4c8ab949")
+def test_the_retired_schedule_ends_with_its_next_job(fixture, servers):
+    """In this fixture, that job is due 16 seconds after the start."""
+    assert f"repeat:{RETIRED_SCHEDULE}:" in json.dumps(fixture.read("redis"))
+    count = partial(count_next_jobs, servers, "upkeep", RETIRED_SCHEDULE)
+    equals(count, 0, "no further job waits", PATIENCE_SECONDS)
 
 
 @releases_that_stored("ring")
