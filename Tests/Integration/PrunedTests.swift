@@ -57,7 +57,7 @@ extension Integration {
                 for device in ["bob", "ana", "new"] {
                     #expect(
                         try await stack.items(of: "Party", as: device) == [
-                            "✓ cake #Bread & pastries", "○ lights #Household",
+                            "✓ cake #Bread & pastries", "○ lights",
                             "○ tea #Coffee & tea", "○ juice #Drinks",
                         ], "\(device)")
                     let status = try await stack.larder("status", as: device).output

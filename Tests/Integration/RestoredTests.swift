@@ -147,12 +147,12 @@ extension Integration {
                 let before = try await stack.items(of: "Party", as: "ana")
                 #expect(
                     before == [
-                        "✓ cake #Bread & pastries", "○ lights #Household", "○ tea #Coffee & tea",
+                        "✓ cake #Bread & pastries", "○ lights", "○ tea #Coffee & tea",
                     ])
 
                 try await stack.burnDown(backup)
                 try await stack.larder("add", "Trip", "stove", "--offline", as: "ana")
-                try await stack.expectReturned(4, by: "bob")
+                try await stack.expectReturned(5, by: "bob")
                 try await stack.expectReturned(2, by: "ana")
                 try await stack.settle("bob", "ana")
                 try await stack.larder(
