@@ -90,7 +90,6 @@ def test_what_is_at_home_is_left_out_of_pasted_lines(device, person):
     preview = page.get_by_role("dialog")
     box.fill("2 ")
     box.evaluate(PASTE, "leeks\nsalt\n1 tbsp oil\n1 tsp oil")
-    preview.get_by_role("checkbox", name="This is a recipe").uncheck()
     expect(preview.get_by_role("checkbox", checked=True)).to_have_count(4)
     page.keyboard.press("Escape")
     expect(preview).to_be_hidden()
@@ -98,7 +97,6 @@ def test_what_is_at_home_is_left_out_of_pasted_lines(device, person):
     expect(box).to_be_focused()
 
     box.evaluate(PASTE, "leeks\nsalt\n1 tbsp oil\n1 tsp oil")
-    preview.get_by_role("checkbox", name="This is a recipe").uncheck()
     preview.get_by_role("checkbox", name="salt").uncheck()
     expect(preview.get_by_role("heading")).to_contain_text(words("Add 3 items?"))
     preview.get_by_role("checkbox", name="salt").press("Enter")

@@ -31,6 +31,9 @@ package struct LineReader: Sendable {
 
     package func item(_ line: Text) -> ItemDraft {
         if kind.has(.tasks) { return TaskLine.read(line, self) }
+        if kind.has(.servings), AmountSpelling.withOneUnitImplied(line.squeezed) != nil {
+            return Recipe.ingredient(line)
+        }
         let draft =
             kind.has(.guesses) ? ItemDraft(typed: line, today: today) : ItemDraft(line: line)
         return draft.named(for: kind)
@@ -85,7 +88,12 @@ package struct LineReader: Sendable {
     private func recipe(in text: Text, isSure: Bool) -> RecipeText? {
         guard isSure || RecipeText.isShortEnoughToGuess(text) else { return nil }
         let read = RecipeText(text)
-        return isSure || read.looksLikeRecipe ? read : nil
+        if isSure { return read }
+        guard read.looksLikeRecipe else { return nil }
+        guard kind.has(.guesses), !read.hasBothHeadings else { return read }
+        // The list may be for errands, which a wrong guess would leave out or rob of their dates.
+        let hasDate = text.lines.contains { Plan.ending(MarkedLine($0).text, today: today) != nil }
+        return read.isClearlyRecipe && !hasDate ? read : nil
     }
 }
 

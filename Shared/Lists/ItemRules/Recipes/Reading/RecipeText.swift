@@ -36,6 +36,11 @@ package struct RecipeText {
     package var hasHeadings: Bool { outline.hasIngredientsHeading || outline.hasMethodHeading }
     package var hasBothHeadings: Bool { outline.hasIngredientsHeading && outline.hasMethodHeading }
 
+    /// Whether it has headings, servings, or steps that cook. A spoonful among errands is not enough.
+    var isClearlyRecipe: Bool {
+        hasHeadings || recipe.servings != nil || isWholeRecipe && cooksGroceries
+    }
+
     /// Whether it has no name, though there is text above its ingredients that may be one.
     package var mayHideName: Bool {
         let above = entries.prefix { $0.role != .ingredient && $0.role != .ingredientsHeading }
