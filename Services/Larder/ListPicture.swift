@@ -54,11 +54,12 @@ enum ListPicture {
     /// A row of several wishes says below who wanted what.
     private static func lines(_ row: ItemRow, in list: ListView, versions: Int) -> [TerminalText] {
         var draft = row.summed[0].draft
+        draft.acquired = draft.taken
         if row.amounts.count > 1 {
             let progress = row.summed.compactMap { wish -> Text? in
                 let part = wish.draft
-                guard part.acquired > 0 else { return nil }
-                return [Text(number: part.acquired), Text(part.unit ?? "")].phrase
+                guard part.taken > 0 else { return nil }
+                return [Text(number: part.taken), Text(part.unit ?? "")].phrase
             }
             let taken: Text = progress.isEmpty ? "" : "(" + progress.joined(" + ") + " taken)"
             draft.say([row.words, taken].phrase, nil)

@@ -63,9 +63,10 @@ struct TakeCommand: AsyncParsableCommand {
 
     private static func words(taking asked: Int64, of row: ItemRow) -> String {
         let verb = asked < 0 ? "put back" : "took"
-        guard let before = row.counted else {
+        guard var before = row.counted else {
             return "\(verb) \(asked.magnitude) of \(row.name.string)"
         }
+        if row.hasFinishedOccurrence(on: .today) { before.acquired = before.target }
         let after = before.taking(asked)
         let difference = before.remaining - after.remaining
         return "\(verb) \(difference.magnitude) of \(row.name.string), \(after.remaining) left"

@@ -16,6 +16,11 @@ extension Integration.OnSharedStack {
                 #expect(result.status == status, "\(words): \(result)")
                 return String((status == 0 ? result.output : result.errors).prefix { $0 != "\n" })
             }
+
+            /// Returns all that it prints. The words may contain `--`.
+            func output(_ command: String, _ words: String...) async throws -> String {
+                try await stack.patiently([command, "--offline"] + words, as: user).output
+            }
         }
 
         private func withShop(_ body: @escaping @Sendable (Terminal) async throws -> Void)
@@ -43,6 +48,27 @@ extension Integration.OnSharedStack {
                         == "took 1 of lemons, 0 left")
                 #expect(try await larder.run("clear", "Shop") == "removed 1 item")
                 #expect(try await larder.run("lists").hasPrefix("Shop  1 of 1 open"))
+            }
+        }
+
+        @Test("Taking says what has changed, also beyond the amount and of what repeats")
+        func reports() async throws {
+            try await withShop { larder in
+                try await larder.run("add", "Shop", "6 limes")
+                try await larder.run("take", "Shop", "limes", "4")
+                try await larder.run("rename", "Shop", "limes", "3 limes")
+                let shown = try await larder.output("show", "Shop")
+                #expect(shown.contains("limes (3 of 3)"), "\(shown)")
+                let lime = try await larder.output("take", "Shop", "limes", "--", "-1")
+                #expect(lime.hasPrefix("put back 1 of limes, 1 left\n"), "\(lime)")
+
+                try await larder.run("add", "Shop", "2 milk", "--every", "week", "--due", "today")
+                try await larder.run("take", "Shop", "milk", "2")
+                let again = try await larder.output("take", "Shop", "milk", "2")
+                #expect(again.hasPrefix("took 0 of milk, 0 left\n"), "\(again)")
+                #expect(!again.contains("checked"), "\(again)")
+                let milk = try await larder.output("take", "Shop", "milk", "--", "-1")
+                #expect(milk.hasPrefix("put back 1 of milk, 1 left\n"), "\(milk)")
             }
         }
 

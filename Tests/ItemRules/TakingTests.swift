@@ -55,6 +55,20 @@ struct TakingTests {
         #expect(Self.state(anna) == ["2 pills, 0 taken"] && anna.rows[0].details.due == anna.today)
     }
 
+    @Test("Nothing is taken of an occurrence that is done, and no second tick is reported")
+    func finishedOccurrence() {
+        var anna = Phone(1)
+        anna.add("2 pills every day")
+        let shown = [ShownRow(anna.rows[0])]
+        #expect(anna.run(.take(shown, count: 2))?.hasTicked == true)
+        #expect(anna.run(.take(shown, count: 2))?.hasTicked == false)
+        var edit = RowEdit()
+        edit.taken = 2
+        edit.tick = .ticked
+        anna.run(.edit(shown, edit))
+        #expect(Self.state(anna) == ["✓ 2 pills, 0 taken"])
+    }
+
     @Test("One command clears thousands of ticked rows, and a row of hundreds of wishes")
     func clearing() {
         var anna = Phone(1)

@@ -75,7 +75,7 @@ struct Player {
     }
 
     private static func words(_ row: ItemRow) -> String {
-        let (amount, taken) = (row.counted, row.counted?.acquired ?? 0)
+        let (amount, taken) = (row.counted, row.counted?.taken ?? 0)
         let isChosen = row.listKind != .unspecified && !row.details.isCategoryGuessed
         let chosen = isChosen ? row.details.category : nil
         let uneven = amount == nil ? row.amounts.map(\.words).joined(" + ").nonEmpty?.string : nil

@@ -21,7 +21,7 @@ struct RowValues {
     init(_ row: ItemRow, isDone: Bool, fields: Fields, in zone: SystemTimeZone?) {
         var line = row.words
         if !isDone, let counted = row.counted, counted.acquired > 0 {
-            line += Self.takenMark + Amount(counted.acquired, counted.unit).words + ")"
+            line += Self.takenMark + Amount(counted.taken, counted.unit).words + ")"
         }
         self.isDone = isDone
         details = row.details

@@ -36,6 +36,7 @@ export interface Account {
 
 export interface Quantity {
     target: number;
+    /** At most the target, though concurrent takes can store more. */
     acquired: number;
     /** max(0, target − acquired) */
     remaining: number;

@@ -13,9 +13,12 @@ package struct Counted: Sendable {
 
     package var remaining: Int64 { max(0, target.plus(acquired.times(-1))) }
 
-    /// With so many more acquired, but no fewer than 0 and no more than the target.
+    /// What people are shown as taken. Concurrent takes, or a lowered amount, can leave a count above the target.
+    package var taken: Int64 { min(target, acquired) }
+
+    /// With so many more taken, but no fewer than 0 and no more than the target.
     package func taking(_ count: Int64) -> Counted {
-        Counted(target, unit, acquired: max(0, min(target, acquired.plus(count))))
+        Counted(target, unit, acquired: max(0, min(target, taken.plus(count))))
     }
 
     private static let thousands: [(large: Text, small: Text)] = [

@@ -38,6 +38,9 @@ extension ItemDraft {
     /// What is still wanted of its target, at least 0.
     package var remaining: Int64? { target.map { Counted($0, unit, acquired: acquired).remaining } }
 
+    /// As `Counted.taken`.
+    package var taken: Int64 { min(target ?? acquired, acquired) }
+
     /// The reverse of `said`.
     package mutating func say(_ words: Text, _ amount: Amount?) {
         let whole = amount?.whole

@@ -1,4 +1,4 @@
-internal import ListCRDT
+package import ListCRDT
 internal import PlainText
 
 /// Counting how much of a row is in the trolley.
@@ -12,6 +12,14 @@ extension ItemRow {
         guard sums.count > 1, let meant else { return self }
         let members = wishes.indices.filter(meant.members.contains)
         return ItemRow(seen: members.map { wishes[$0] }, kind: listKind) ?? self
+    }
+
+    /// Whether it repeats and looks ticked. All of that occurrence counts as taken, though the tick has set the count to 0.
+    package func hasFinishedOccurrence(on today: CivilDate) -> Bool {
+        details.repetition != nil
+            && wishes.allSatisfy {
+                $0.draft.checked || $0.draft.isResting(on: today, kind: listKind)
+            }
     }
 
     /// Changes only the count of the first amount, which stays between 0 and that amount. Without a whole
@@ -28,6 +36,12 @@ extension ItemRow {
         let part = part(measuredIn: nil)
         let counts = counting(count)
         guard let whole = part.counted else { return counts }
+        if part.hasFinishedOccurrence(on: author.today) {
+            guard count < 0 else { return [] }
+            let kept = max(0, whole.target.plus(count))
+            return part.untickingWithCount(by: author)
+                + part.taking(kept.plus(whole.acquired.times(-1)))
+        }
         let wasComplete = whole.remaining == 0
         let isComplete = whole.taking(count).remaining == 0
         if count > 0, isComplete {

@@ -66,12 +66,12 @@ extension Wish {
                 .text(.turns, turns.advanced(by: -1).text(on: earlier.open.scheduled))
             ]
         }
-        guard draft.checked else { return [] }
+        let newCount = anew ? draft.countingAnew : []
+        guard draft.checked else { return newCount }
         // A release up to 0.5.0 may have ticked the last occurrence by moving the date.
         let lastOccurrence =
             draft.repetition?.exact?.hasEnd == true ? draft.series.map(draft.changes) : nil
-        return [.set(.checked, .bool(false))] + (lastOccurrence ?? [])
-            + (anew ? draft.countingAnew : [])
+        return [.set(.checked, .bool(false))] + (lastOccurrence ?? []) + newCount
     }
 
     func startingAgain(on today: CivilDate, kind: ListKind) -> [FieldChange] {

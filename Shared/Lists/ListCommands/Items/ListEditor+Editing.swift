@@ -101,7 +101,9 @@ extension ListEditor {
             if count != 0 { take(count, of: [seen], in: list) }
         case .ticked:
             // Taking the last would tick too, and so could complete a second occurrence.
-            apply(row(seen.items, in: list)?.counting(count) ?? [], to: list)
+            if let row = row(seen.items, in: list), !row.hasFinishedOccurrence(on: author.today) {
+                apply(row.counting(count), to: list)
+            }
             seen.amounts = amounts(shown.amounts, after: edit.amount)
             _ = tick([seen], in: list)
         case .unticked:

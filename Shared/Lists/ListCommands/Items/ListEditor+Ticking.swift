@@ -41,12 +41,15 @@ extension ListEditor {
     @discardableResult
     func take(_ count: Int64, of shown: [ShownRow], in list: DocumentID) -> ListCommandResult {
         let earlier = tickedBeside(shown, in: list)
+        let before = wishes(shown.flatMap { $0.items }, in: list)
         perform(.take(count), on: current(shown, in: list), in: list)
         replace(earlier, by: shown, in: list)
-        let isDone = wishes(shown.flatMap { $0.items }, in: list).contains {
-            $0.draft.checked || isCompleted($0.draft, in: list)
+        let hasChangedState = before.contains { old in
+            wishes([old.id], in: list).contains {
+                $0.draft.checked != old.draft.checked || $0.draft.series != old.draft.series
+            }
         }
-        return ListCommandResult(hasTicked: count > 0 && isDone)
+        return ListCommandResult(hasTicked: count > 0 && hasChangedState)
     }
 
     /// Whether somebody has ticked the occurrence that the person saw.

@@ -25,7 +25,7 @@ export function itemOf(row: Wish & Partial<Row>, thing: string, wishes: readonly
     const assigneeName = responsible.flatMap((user) => entries.member(user) ?? []).join(", ") || null;
     return {
         id, name, thing, note: row.note ?? null, category: row.category ?? null, checked: resting || row.checked === true, resting,
-        quantity: target ? { target, acquired, remaining: Math.max(0, target - acquired) } : null,
+        quantity: target ? { target, acquired: Math.min(acquired, target), remaining: Math.max(0, target - acquired) } : null,
         unit: row.unit ?? null, amounts: target ? [] : row.amounts ?? [],
         assignee, assigneeName, due: row.due ?? null, repeat: row.repeat ?? null, shops: row.shops ?? null,
         photo: row.photo ?? null, time: row.time ?? null, turns,
