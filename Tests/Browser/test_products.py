@@ -266,7 +266,7 @@ def test_the_command_line_manages_products_and_shops(person, groceries, tmp_path
     larder.run("products", "Groceries", "--rename", "cofee", "--to", "coffee")
     larder.run("products", "Groceries", "--forget", "tea")
     larder.run("products", "Groceries", "--forget", "cofee")
-    assert larder.run("products", "Groceries") == "2×  500 g coffee · Coffee & tea · Roastery\n"
+    assert larder.run("products", "Groceries") == "2×  500 g coffee · Roastery\n"
     assert uses(person, groceries) == {"coffee": 2}
     assert products(person, groceries)["coffee"]["aliases"] == []
     larder.run("add", "Groceries", "coffee")
