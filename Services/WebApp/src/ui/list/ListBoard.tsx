@@ -148,7 +148,8 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
             {!readOnly && (
                 <AddBox model={model} content={content} screen="list" shops={pictures && traits.products}
                     inputRef={addInput} onAdded={show} onLeave={leaveAddBox}
-                    section={section} onSection={setSection} shop={traits.products && !traits.guesses && shopFilter.tab === "shop" && content.shops.length > 1 ? content.shop.id : null} />
+                    section={section} onSection={setSection}
+                    shop={traits.products && !traits.guesses && shopFilter.tab === "shop" && content.shops.length > 1 ? content.shop.id : null} />
             )}
             {isEmpty && <Empty icon="list" title={t("list.empty.title")} text={textFor(content, readOnly ? "list.empty.textViewer" : "list.empty.text")}
                 action={!readOnly && textFor(content, "list.empty.examples").split("\n").map((example) => (
