@@ -216,7 +216,7 @@ let programModules: [Module] = [
     module("Services/RingRouter", uses: "Bus HeapModule"),
     module("Services/StorageReplica", uses: "Bus ShardStore"),
     module("Services/SyncBatcher", uses: "AsyncHTTPClient NIOHTTP1 WebPush ZeroMQ"),
-    module("Services/Bridge", uses: "Accounts Bus SocketServer ZeroMQ"),
+    module("Services/Bridge", uses: "Accounts Bus SocketServer SyncProtocol ZeroMQ"),
     module("Services/Larder/Files/CZlib", .system(apt: "zlib1g-dev")),
     module("Services/Larder", uses: "CZlib LarderKit ListFiles ShardStore WebPush"),
 ]

@@ -9,7 +9,7 @@ final class ItemReader: Sendable {
         /// The list's context.
         let version: Context
         let keys: [EntryKey]
-        /// Whether these are all items, because the shards cannot tell what has changed.
+        /// Whether these are all listed items, because the shards cannot tell what has changed.
         let isWhole: Bool
     }
 
@@ -27,7 +27,11 @@ final class ItemReader: Sendable {
         let isExact = result.delta?.loose.isEmpty != false && since.isSubset(of: result.context)
         guard isExact || since.isEmpty else { return await news(of: list, since: Context()) }
         let entries = (result.delta?.entries).map(Array.init) ?? []
-        var keys = entries.map(\.key).filter { $0.collection == .items }
+        // A new copy has nothing to delete, and a guest must not learn of items that have left.
+        var keys = entries.filter { key, change in
+            key.collection == .items
+                && (!since.isEmpty || Entry(versions: change.versions).isListed)
+        }.map(\.key)
         let head = entries.first { $0.key == .head }.flatMap { EntryNews($0.value) }
         // A guessed category depends on the kind of list, without an edit of its item.
         if !since.isEmpty, head?.registers.contains(where: { $0.field == .kind }) == true {

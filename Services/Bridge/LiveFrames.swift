@@ -12,6 +12,8 @@ struct LiveRequest: Decodable {
         var context: String?
         /// Whether it wants the list's items in JSON.
         var items: Bool?
+        /// The `SyncFormat.protocolNumber` of a device that keeps a replica.
+        var `protocol`: Int?
     }
 
     var token: String?
@@ -149,10 +151,9 @@ enum LiveFrames {
     }
 
     private static func what(_ delta: Delta) -> [What] {
-        delta.entries.flatMap { key, change -> [What] in
-            guard !key.collection.isBookkeeping else { return [] }
+        delta.toldEntries.flatMap { key, change -> [What] in
             let item = key == .head ? "list" : key.id.hex
-            guard let news = EntryNews(change) else {
+            guard let news = change.told else {
                 return [What(item: item, field: "removed", value: .bool(true))]
             }
             let registers = news.registers.map {

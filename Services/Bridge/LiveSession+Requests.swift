@@ -4,6 +4,7 @@ import Foundation
 package import ListCRDT
 import Observability
 package import Ring
+import SyncProtocol
 import Synchronization
 
 /// What the device asks for: to show its token, to follow lists, and to say which it has open.
@@ -178,6 +179,16 @@ extension LiveSession {
                     code: "forbidden", message: "This token is for other lists.", list: document.hex
                 ))
         }
+        let context = request.context.flatMap { Data(base64Encoded: $0) }.flatMap {
+            try? Context(decoding: [UInt8]($0))
+        }
+        // A replica would merge changes by outdated rules. Scripts for Socket.IO send a context too.
+        let keepsReplica = form == .plain && context != nil && request.items != true
+        if keepsReplica, request.protocol ?? 1 < SyncFormat.protocolNumber {
+            let advice =
+                "This program is too old for the server. Update it to the server's version."
+            return .failed(.init(code: "update_required", message: advice, list: document.hex))
+        }
         // The session follows the document before reading it, so that no change is missed in
         // between. Changes that arrive meanwhile are held back until the follow is granted.
         let isRoom = state.withLock { state in
@@ -193,9 +204,6 @@ extension LiveSession {
                     list: request.list))
         }
         hub.follow(document, self)
-        let context = request.context.flatMap { Data(base64Encoded: $0) }.flatMap {
-            try? Context(decoding: [UInt8]($0))
-        }
         let copy = request.items == true ? context ?? Context() : nil
         let finding = await hub.access.find(
             document, for: claims, since: copy == nil ? context : nil)

@@ -52,6 +52,7 @@ package final class LiveSession: Sendable {
     }
 
     let number: UInt64
+    let form: LiveForm
     let hub: LiveHub
     let verifier: AccessTokenVerifier
     let onWelcome: @Sendable () -> Void
@@ -66,6 +67,7 @@ package final class LiveSession: Sendable {
     ) {
         state = Mutex(State(checkedAt: hub.now(), pending: LivePending(form)))
         number = hub.presence.newSession()
+        self.form = form
         self.hub = hub
         self.verifier = verifier
         self.onWelcome = onWelcome

@@ -89,8 +89,8 @@ struct HistoryCommand: AsyncParsableCommand {
 
     private static func words(_ change: HistoryAnswer.Change, in list: ListView?) -> String {
         let field = change.field ?? ""
-        guard field != Field.position.word else { return "moved" }
-        guard field != "removed" else { return field }
+        guard field != Field.position.word else { return "placed in the order" }
+        if let words = comingOrGoing(change) { return words }
         if let action = change.action, let to = change.to?.words {
             let isCompleted = ["done", "skipped"].contains(action)
             return isCompleted
@@ -112,6 +112,18 @@ struct HistoryCommand: AsyncParsableCommand {
         }
         return
             "\(field) \(change.from.map { "\(text($0)) → " } ?? "")\(change.to.map(text) ?? "none")"
+    }
+
+    private static func comingOrGoing(_ change: HistoryAnswer.Change) -> String? {
+        let recipe = change.recipe.map { "the recipe \($0)" } ?? "its recipe"
+        let isRemoval = change.field == "removed"
+        switch change.action {
+        case "bought", "restored": return change.action
+        case "completed": return "checked and removed"
+        case "moved": return "moved to \(change.list?.name ?? "another list")"
+        case "takenOff": return isRemoval ? "taken off with \(recipe)" : "no longer for \(recipe)"
+        default: return isRemoval ? "removed" : nil
+        }
     }
 
     private static func roleName(_ value: JSONScalar) -> String {

@@ -7,6 +7,8 @@ enum IntentWords {
     static func say(_ intent: Intent) -> String {
         switch intent {
         case .remove, .removeAsOf: "remove"
+        case .change where intent.removes || intent.movesAway: "remove"
+        case .change where intent.withdraws: "take its recipe off"
         case .change(let changes): changes.compactMap(say).joined(separator: ", ")
         }
     }
@@ -14,6 +16,7 @@ enum IntentWords {
     private static func say(_ change: FieldChange) -> String? {
         switch change {
         case .set(.position, _): "place"
+        case .restoration: "restore"
         case .set(let field, _) where field.isBookkeeping: nil
         case .set(.checked, let value): value.truth == true ? "check" : "uncheck"
         case .set(.assignee, let value): value == .null ? "assign to nobody" : "assign"
@@ -23,7 +26,7 @@ enum IntentWords {
         case .set(let field, let value): "\(field.word) “\(say(value))”"
         case .setTarget(_, let target), .moveTarget(let target): "want \(target)"
         case .adopt(let versions): versions.last?[.name].map { "name “\(say($0))”" }
-        case .add(.amendments, _): nil
+        case .add(.amendments, _), .settle, .countsNoEdit: nil
         case .add(_, let amount): "take \(amount)"
         }
     }

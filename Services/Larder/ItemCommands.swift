@@ -49,22 +49,38 @@ struct ItemOptions: ParsableArguments {
             throw DeviceError(.usage, "usage", "This option goes in place of items.")
         }
         let copy = try await options.open(pulling: .named([list]))
-        let (list, (rows, result)) = try await copy.edit(list, to: purpose) { writer, list in
+        let (list, (rows, notes)) = try await copy.edit(list, to: purpose) { writer, list in
             let all = try writer.rows(of: list)
             let found = all.flatMap { row in row.wishes.filter { isMeant($0.draft, row.listKind) } }
             let meant = Set(try narrow(found, writer.user).map(\.id))
             let rows = all.compactMap { row in
                 ItemRow(seen: row.wishes.filter { meant.contains($0.id) })
             }
-            return (rows, try writer.run(command(rows.map(ShownRow.init)), on: list))
+            let result = try writer.run(command(rows.map(ShownRow.init)), on: list)
+            let ofRecipes = Set(found.filter(\.isOpenForRecipe).map(\.id))
+            let staying = try writer.rows(of: list).flatMap(\.wishes).filter {
+                ofRecipes.contains($0.id)
+            }
+            return (rows, Self.notes(on: staying, after: result))
         }
-        var lines = ["\(word) \(counted(rows.count, "item"))"]
+        let lines = ["\(word) \(counted(rows.count, "item"))"] + notes
+        try await copy.finish(list, items: rows.map(\.id), lines)
+    }
+
+    /// Says what is left of a recipe that was taken off.
+    private static func notes(on staying: [Wish], after result: ListCommandResult) -> [String] {
+        var notes: [String] = []
         if result.keptRaises > 0 {
-            lines.append(
+            notes.append(
                 "What was added to the amount of \(counted(result.keptRaises, "item")) stays on the list."
             )
         }
-        try await copy.finish(list, items: rows.map(\.id), lines)
+        let kept = staying.filter { $0.isWithdrawn && $0.isKept && $0.draft.said.amount == nil }
+        if !kept.isEmpty {
+            notes.append(
+                "Kept for a note, name or photo: \(kept.map(\.draft.name).joined(separator: ", "))")
+        }
+        return notes
     }
 }
 
@@ -156,7 +172,7 @@ struct EditCommand: AsyncParsableCommand {
     @Argument(help: "The list.") var list: String
     @Argument(help: "The item.") var item: String?
     @OptionGroup var kind: KindOptions
-    @Option(help: "How many are wanted. Counts from here anew. Of 2.5 l, both 3 and 3000 make 3 l.")
+    @Option(help: "How many are wanted. What is taken stays. Of 2.5 l, both 3 and 3000 make 3 l.")
     var target: Int64?
     @Option(help: "What one of them is. Empty: none.") var unit: String?
     @Option(help: "A note. Empty: none.") var note: String?
@@ -210,9 +226,13 @@ struct EditCommand: AsyncParsableCommand {
         let isUnclear =
             target != nil && Set(before.wishes.map(\.draft.unit)).count > 1
             || (target != nil || unit != nil) && before.counted?.spoken.scale ?? 1 > 1
-        let rows = isUnclear ? try await copy.store.document(list)?.list.rows ?? [] : []
+        let hasNewAmount = target != nil || unit != nil
+        let rows = hasNewAmount ? try await copy.store.document(list)?.list.rows ?? [] : []
         let now = rows.first { row in row.wishes.contains { $0.id == before.id } }
-        var words = "changed \(before.name.string)" + (now.map { " to \($0.words.string)" } ?? "")
+        var words = "changed \(before.name.string)"
+        if let now, isUnclear { words += " to \(now.words.string)" }
+        if before.state == .checked, now?.state == .open { words += ", which is open again" }
+        if before.state == .open, now?.state == .checked { words += ", which is checked off" }
         let hadEnd = before.details.repetition?.exact?.hasEnd == true
         if hadEnd, plan.repetition?.recurrence.hasEnd == false {
             words += ", which now repeats without an end"

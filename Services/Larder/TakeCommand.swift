@@ -66,7 +66,9 @@ struct TakeCommand: AsyncParsableCommand {
         guard var before = row.counted else {
             return "\(verb) \(asked.magnitude) of \(row.name.string)"
         }
-        if row.hasFinishedOccurrence(on: .today) { before.acquired = before.target }
+        let isAllTaken =
+            asked < 0 ? row.isDone(on: .today) : row.hasFinishedOccurrence(on: .today)
+        if isAllTaken { before.acquired = before.target }
         let after = before.taking(asked)
         let difference = before.remaining - after.remaining
         return "\(verb) \(difference.magnitude) of \(row.name.string), \(after.remaining) left"

@@ -68,7 +68,9 @@ extension RouterCore {
             if operation.isJoin { advance(read: ask.operation, .deadline, now, &effects) }
             return
         }
-        operation.weight = max(operation.weight, result.weight)
+        if ask.purpose != .missing || !operation.asksListedWeight {
+            operation.weight = max(operation.weight, result.weight)
+        }
         // A shard that is behind can be joined with others, but it has no vote.
         if result.status == .behind { operation.behind = result.context }
         guard result.status == .found || result.status == .behind && operation.isJoin else {

@@ -45,9 +45,14 @@ extension RouterCore {
 
         var isJoin: Bool { if case .join = asker { true } else { false } }
 
+        /// Reads: if so, the weights that shards report for other questions do not count.
+        var asksListedWeight: Bool {
+            part.payload.count == 2 && part.payload == ReadPayload(kind, .listedWeight).encoded
+        }
+
         /// Reads: what the shards are asked whose context would do for the quorum.
         var questionToVoters: [UInt8] {
-            history == nil ? ReadPayload(kind, .context).encoded : part.payload
+            history == nil && !asksListedWeight ? ReadPayload(kind, .context).encoded : part.payload
         }
 
         /// Reads: what the asker is told of the quorum's outcome.

@@ -38,7 +38,10 @@ struct ShardChores: Sendable {
                 try await ShardSurvey(pool: pool, memory: memory)
                     .takeReturns(since: wallClockMilliseconds())
                 message.content = .takesReturns
-            case .pruned, .trash, .takesReturns: return nil
+            case .findUnlisted(let time, let list):
+                message.content = .unlisted(
+                    try await UnlistedFinder(pool: pool).lists(leftBefore: time, after: list))
+            case .pruned, .trash, .takesReturns, .unlisted: return nil
             }
             return message.encoded
         } catch {

@@ -3,10 +3,12 @@
 import json
 import time
 from dataclasses import dataclass
+from functools import cached_property
 from http.client import HTTPConnection
 from typing import Any
 from urllib.parse import urlsplit
 
+from api import PROTOCOL_HEADER
 from programs import PATIENCE_SECONDS
 from waiting import PAUSE_SECONDS
 
@@ -60,6 +62,13 @@ class Client:
         response = self.ask(token, method, path, body)
         assert response.status < 300, f"{method} {path}: {response.status} {response.body!r}"
         return response.json()
+
+    @cached_property
+    def sync_headers(self) -> dict[str, str]:
+        """For binary syncs. The servers may be of a release that has another media type."""
+        route = self.call(None, "GET", "/openapi.json")["paths"]["/v1/sync"]["post"]
+        (media_type,) = set(route["requestBody"]["content"]) - {"application/json"}
+        return {"Content-Type": media_type, **PROTOCOL_HEADER}
 
     def close(self) -> None:
         """The next request connects again."""

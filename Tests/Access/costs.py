@@ -13,14 +13,13 @@ from pathlib import Path
 
 import releases
 import wire
-from api import PROTOCOL_HEADER, Person
+from api import Person
 from client import Client
 from deployment import Deployment, deployed
 from links import Link
 from listener import PLAIN, Listener
 from model import marker
 from programs import PATIENCE_SECONDS, TODAY
-from sync_wire import MEDIA_TYPE
 
 ROUNDS = 24
 REQUESTS_IN_ROUND = 40
@@ -44,7 +43,7 @@ class Pusher:
 
     def _sync(self, context: wire.Context, delta: bytes | None) -> bytes:
         request = wire.sync_request(self.owner.user, self.list_id, context, delta, self.counter)
-        headers = {"Content-Type": MEDIA_TYPE, **PROTOCOL_HEADER}
+        headers = self.client.sync_headers
         response = self.client.ask(self.owner.token, "POST", "/sync", request, headers)
         assert response.status == 200, response
         return response.body
@@ -96,7 +95,7 @@ class Side:
         """With which the app then gets its copy."""
         guest = self._new_visitors().call(None, "POST", "/guests", {"token": self.link.token})
         request = wire.sync_request(guest["user"]["id"], self.link.list_id, {})
-        headers = {"Content-Type": MEDIA_TYPE, **PROTOCOL_HEADER}
+        headers = self.client.sync_headers
 
         def sync() -> None:
             response = self.client.ask(guest["accessToken"], "POST", "/sync", request, headers)

@@ -10,6 +10,7 @@ from typing import Any
 
 import websocket
 import wire
+from api import PROTOCOL
 from model import markers_in
 from programs import PATIENCE_SECONDS
 
@@ -44,12 +45,12 @@ class Listener:
         """Returns once the bridge has answered, or has closed the connection."""
         assert self.wait(lambda: self._is_ready or not self.is_open), "the token gets no answer"
         encoded = b64encode(wire.encode(context)).decode()
-        request = [{"list": list_id, "context": encoded, "items": wants_items}]
+        follow = {"list": list_id, "context": encoded, "items": wants_items, "protocol": PROTOCOL}
         answers = self._answers
         if self.protocol == PLAIN:
-            self._send(json.dumps({"follow": request}))
+            self._send(json.dumps({"follow": [follow]}))
         else:
-            self._send("42" + json.dumps(["follow", request]))
+            self._send("42" + json.dumps(["follow", [follow]]))
         assert self.wait(lambda: self._answers > answers or not self.is_open), "no answer to follow"
 
     def wait(self, condition: Callable[[], object], seconds: float = PATIENCE_SECONDS) -> bool:

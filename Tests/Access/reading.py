@@ -5,10 +5,8 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 
 import wire
-from api import PROTOCOL_HEADER
 from client import Response
 from model import Reader, markers_in
-from sync_wire import MEDIA_TYPE
 from world import World
 
 TASKS = b"""<c:calendar-query xmlns="DAV:" xmlns:c="urn:ietf:params:xml:ns:caldav">
@@ -43,7 +41,7 @@ def _photos(world: World, reader: Reader) -> Iterator[Reading]:
 def _sync(world: World, reader: Reader) -> Iterator[Reading]:
     def sync(context: wire.Context) -> list[Response]:
         request = wire.sync_request(reader.account.id, world.list_id, context)
-        headers = {"Content-Type": MEDIA_TYPE, **PROTOCOL_HEADER}
+        headers = world.client.sync_headers
         return [world.client.ask(reader.token, "POST", "/sync", request, headers)]
 
     random = world.reading_random

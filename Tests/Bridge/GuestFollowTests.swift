@@ -22,7 +22,7 @@ struct GuestFollowTests {
             return LiveChange(
                 document: list, author: QuietBridge.ana, username: "ana",
                 atMilliseconds: dot.counter, trace: 1,
-                delta: document.edit(key, changes, dot: dot, stamp: stamp))
+                delta: document.editCounting(key, changes, dot: dot, stamp: stamp))
         }
     }
 
@@ -53,8 +53,7 @@ struct GuestFollowTests {
             device.say(#"{"token":"\#(token)"}"#)
             _ = await device.next()
             for context in [Context(), stored.context.subtracting(delayed.dots)] {
-                let text = Data(context.encoded()).base64EncodedString()
-                device.say(#"{"follow":[{"list":"\#(Self.list.hex)","context":"\#(text)"}]}"#)
+                device.follow(Self.list, since: context)
                 let names = try Self.names(in: await device.next())
                 #expect(names == (context.isEmpty ? ["Party", "crisps"] : []))
             }
@@ -65,6 +64,70 @@ struct GuestFollowTests {
             let names = try Self.names(in: await device.next())
             #expect(names == ["tea"])
         }
+    }
+
+    @Test("No frame has an item that left before the link, also if its entry is written again")
+    func left() async throws {
+        let item = EntryKey(.items, EntryID(high: 1, low: 2))
+        var history = History()
+        _ = history.set(item, [.set(.name, .string("secret"))])
+        _ = history.set(item, [.set(.list, .string(DocumentID(high: 7, low: 7).hex))])
+        let link = ListLink(
+            id: Self.link, role: .viewer, maker: QuietBridge.ana, createdMilliseconds: 3,
+            expiresMilliseconds: nil)
+        _ = history.set(EntryKey(.members, Self.link), link.changes)
+        let stored = history.document
+        let bridge = try QuietBridge { id, _ in
+            id == Self.list
+                ? ReadResult(.found, context: stored.context, delta: stored.asDelta)
+                : ReadResult(.found)
+        }
+        async let _ = bridge.hub.runChecks()
+        let token = try await bridge.token(of: Self.guest)
+        try await bridge.connect(await bridge.session()) { device in
+            device.say(#"{"token":"\#(token)"}"#)
+            _ = await device.next()
+            device.say(#"{"follow":[{"list":"\#(Self.list.hex)","items":true}]}"#)
+            _ = await device.next()
+            let copy = await device.next()
+            #expect(copy.hasPrefix(#"{"items""#) && !copy.contains(item.id.hex), "\(copy)")
+
+            bridge.hub.pass(history.set(item, [.set(.carried, .int(1)), .countsNoEdit]).frames)
+            let tea = EntryKey(.items, EntryID(high: 1, low: 3))
+            bridge.hub.pass(history.set(tea, [.set(.name, .string("tea"))]).frames)
+            var names: [String] = []
+            while names.isEmpty { names = try Self.names(in: await device.next()) }
+            #expect(names == ["tea"])
+        }
+    }
+
+    @Test("An older item that leaves with its recipe goes at once, and its entry comes later")
+    func withdrawn() async throws {
+        let item = EntryKey(.items, EntryID(high: 1, low: 2))
+        var history = History()
+        _ = history.set(item, [.set(.name, .string("herb"))])
+        let link = ListLink(
+            id: Self.link, role: .viewer, maker: QuietBridge.ana, createdMilliseconds: 2,
+            expiresMilliseconds: nil)
+        _ = history.set(EntryKey(.members, Self.link), link.changes)
+        var copy = history.document
+        let user = UserID(high: 9 << 32, low: 1)
+        let view = try #require(GuestView(of: user, guest: Self.guest, in: copy))
+        let change = history.set(item, [.set(.withdrawn, .bool(true)), .countsNoEdit])
+        guard case .part(let part) = view.passing(change) else {
+            Issue.record("The guest gets all of it, or nothing")
+            return
+        }
+        #expect(part.delta.entries.allSatisfy { $0.value.versions.isEmpty })
+        copy.merge(try Delta(decoding: part.delta.encoded()))
+        #expect(copy.entry(item) == nil)
+
+        let stored = history.document
+        let missing = await GuestView.readMissing(
+            since: copy.context, for: user, guest: Self.guest
+        ) { _ in ReadResult(.found, context: stored.context, delta: stored.asDelta) }
+        copy.merge(try #require(missing.delta))
+        #expect(copy == stored)
     }
 
     @Test("No change is sent after the link has expired")

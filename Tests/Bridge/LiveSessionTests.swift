@@ -48,11 +48,21 @@ struct LiveSessionTests {
     func heavy(weight: Int, isBrought: Bool) async throws {
         let bridge = try QuietBridge { _, _ in Self.answer(weight: weight) }
         try await bridge.connectAna(await bridge.session()) { device in
-            let nothing = Data(Context().encoded()).base64EncodedString()
-            device.say(#"{"follow":[{"list":"\#(Self.list.hex)","context":"\#(nothing)"}]}"#)
+            device.follow(Self.list, since: Context())
             let told = await device.next()
             #expect(told.hasPrefix(#"{"following""#) && told.contains(#""context""#))
             #expect(told.contains(#""delta""#) == isBrought)
+        }
+    }
+
+    @Test("A replica of an older protocol is told to update", arguments: ["", #","protocol":2"#])
+    func outdated(spoken: String) async throws {
+        let bridge = try QuietBridge { _, _ in Self.answer() }
+        try await bridge.connectAna(await bridge.session()) { device in
+            let nothing = Data(Context().encoded()).base64EncodedString()
+            device.say(
+                #"{"follow":[{"list":"\#(Self.list.hex)","context":"\#(nothing)"\#(spoken)}]}"#)
+            #expect(await device.next().hasPrefix(#"{"error":{"code":"update_required""#))
         }
     }
 

@@ -1,12 +1,14 @@
 import Accounts
 import Bridge
 import Bus
+import Foundation
 import ListCRDT
 import Logging
 import NIOCore
 import NIOWebSocket
 import Redis
 import Ring
+import SyncProtocol
 import Synchronization
 import ZeroMQ
 
@@ -96,6 +98,14 @@ final class ManualTime: Sendable {
 struct LiveDevice {
     let source: NIOAsyncChannelInboundStream<WebSocketFrame>.TestSource
     var frames: NIOAsyncChannelOutboundWriter<WebSocketFrame>.TestSink.AsyncIterator
+
+    /// Follows a list as a device that keeps a replica does.
+    func follow(_ list: DocumentID, since context: Context) {
+        let (text, number) = (
+            Data(context.encoded()).base64EncodedString(), SyncFormat.protocolNumber
+        )
+        say(#"{"follow":[{"list":"\#(list.hex)","context":"\#(text)","protocol":\#(number)}]}"#)
+    }
 
     func say(_ text: String) {
         source.yield(WebSocketFrame(fin: true, opcode: .text, data: ByteBuffer(string: text)))

@@ -223,8 +223,7 @@ struct RereadingTests {
             return shards.read()
         }
         try await bridge.connectAna(await bridge.session()) { device in
-            let nothing = Data(Context().encoded()).base64EncodedString()
-            device.say(#"{"follow":[{"list":"\#(Self.lists[0].hex)","context":"\#(nothing)"}]}"#)
+            device.follow(Self.lists[0], since: Context())
             #expect(await device.next().contains(#""forbidden""#))
         }
     }

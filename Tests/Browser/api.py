@@ -14,8 +14,9 @@ from waiting import PAUSE_SECONDS
 
 PASSWORD = "correct horse battery"
 SYNC_FORMAT = Path(__file__).resolve().parents[2] / "Shared/Devices/SyncProtocol/SyncFormat.swift"
+PROTOCOL = int(re.findall(r"protocolNumber = (\d+)", SYNC_FORMAT.read_text(encoding="utf-8"))[0])
 # The header without which the server refuses a sync.
-PROTOCOL_HEADER = {"Larder-Protocol": re.findall(r"protocolNumber = (\d+)", SYNC_FORMAT.read_text(encoding="utf-8"))[0]}
+PROTOCOL_HEADER = {"Larder-Protocol": str(PROTOCOL)}
 
 
 class Refused(Exception):

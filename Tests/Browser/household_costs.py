@@ -6,16 +6,27 @@ import statistics
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 from pathlib import Path
 
 import photos
-from api import Person
+import pytest
+import redis
+from api import Person, Refused
 from device import Device
-from test_products import offered, products
+from links import Link
+from playwright.sync_api import Browser
+from shifted_clock import set_clock, stack_at
+from stack import Stack
 from waiting import eventually
 
 EMPTY_CONTEXT = "EQA="
-BASKETS_EACH, ROUNDS, UPLOADS = 2, 30, 50
+BASKETS_EACH, UPLOADS = 2, 50
+ROUNDS = int(os.environ.get("LARDER_ROUNDS", "30"))
+# Each jump of the clock costs seconds, so it advances by 91 days at once. Each measured list has
+# the removals of its last 13 weeks then, as it would with a daily upkeep.
+QUARTER_WEEKS, QUARTERS = 13, 20
 
 # From the start of the page until it has rows.
 OPENED = """new MutationObserver((_, observer) => {
@@ -32,6 +43,41 @@ ADD = """(box) => new Promise((done) => {
     }).observe(document, { childList: true, subtree: true });
     box.form.requestSubmit();
 })"""
+# From the tap until the app says that all is saved.
+TICK = """(box) => new Promise((done) => {
+    const [began, post] = [performance.now(), BroadcastChannel.prototype.postMessage];
+    BroadcastChannel.prototype.postMessage = function (message) {
+        post.call(this, message);
+        if (message.status?.phase !== "synced") return;
+        BroadcastChannel.prototype.postMessage = post;
+        done(performance.now() - began);
+    };
+    box.click();
+})"""
+
+
+@dataclass
+class Home:
+    people: list[Person]
+    list_id: str
+
+    @classmethod
+    def found(cls, url: str) -> "Home":
+        people = [Person.register(url, name) for name in ("anna", "bert")]
+        list_id = people[0].create_list("Shopping")
+        people[1].join(people[0].invite(list_id))
+        return cls(people, list_id)
+
+    def log_in(self) -> bool:
+        """A jump of the clock ends tokens, and the leases of shards."""
+        try:
+            for person in self.people:
+                login = {"username": person.username, "password": person.password}
+                person.token = person.call("POST", "/sessions", login)["accessToken"]
+            self.people[0].read(self.list_id)
+        except Refused:
+            return False
+        return True
 
 
 def timed(action: Callable[[], object]) -> float:
@@ -40,75 +86,135 @@ def timed(action: Callable[[], object]) -> float:
     return (time.perf_counter() - start) * 1000
 
 
-def shop(people: list[Person], list_id: str, baskets: list[str], week: int) -> None:
-    """Both add their baskets. One ticks all and puts it away."""
-    for turn, person in enumerate(people):
-        first = (2 * week + turn) * BASKETS_EACH
-        text = ",".join(baskets[first : first + BASKETS_EACH]).replace(",", "\n")
-        person.call("POST", f"/lists/{list_id}/items", {"text": text})
-    shopper = people[week % 2]
-    for item in shopper.items(list_id):
-        shopper.edit(list_id, item["id"], checked=True)
-        shopper.remove(list_id, item["id"])
+def shop(home: Home, baskets: list[str], quarter: int) -> None:
+    """Each week both add their baskets. One ticks all and puts it away."""
+    for week in range(quarter * QUARTER_WEEKS, (quarter + 1) * QUARTER_WEEKS):
+        for turn, person in enumerate(home.people):
+            first = (2 * week + turn) * BASKETS_EACH
+            text = ",".join(baskets[first : first + BASKETS_EACH]).replace(",", "\n")
+            person.call("POST", f"/lists/{home.list_id}/items", {"text": text})
+        shopper = home.people[week % 2]
+        for item in shopper.items(home.list_id):
+            shopper.edit(home.list_id, item["id"], checked=True)
+            shopper.remove(home.list_id, item["id"])
 
 
-def size(person: Person, list_id: str) -> int:
-    documents = [{"id": list_id, "kind": "list", "context": EMPTY_CONTEXT}]
-    answer = person.call("POST", "/sync", {"replica": "0" * 16, "documents": documents})
-    return len(base64.b64decode(answer["documents"][0]["delta"]))
+def size(home: Home) -> int:
+    documents = [{"id": home.list_id, "kind": "list", "context": EMPTY_CONTEXT}]
+    answer = home.people[0].call("POST", "/sync", {"replica": "0" * 16, "documents": documents})
+    return len(base64.b64decode(answer["documents"][0].get("delta") or ""))
 
 
-def costs(device: Device, list_id: str) -> dict[str, float]:
-    person, page = device.person, device.page
-    page.reload()
-    opening = eventually(lambda: page.evaluate("window.openedAt"), "the list opens")
+def advance(stack: Stack, moment: datetime, homes: list[Home]) -> None:
+    """Waits until the upkeep has compacted their lists."""
+    sizes = [size(home) for home in homes]
+    set_clock(stack.settings["SHIFTED_CLOCK"], moment)
+    time.sleep(4)  # until the services have read Redis' clock again
+    for home in homes:
+        eventually(home.log_in, "the servers answer again", 60, lambda: time.sleep(1))
+
+    def retry() -> None:
+        """The job becomes due with the jump, and may meet shards without an owner."""
+        time.sleep(1)
+        with redis.Redis.from_url(
+            stack.redis_url("gateway"), protocol=2, decode_responses=True
+        ) as jobs:
+            delayed = jobs.zrange("bull:upkeep:delayed", 0, -1)
+        for job in delayed:
+            if job.startswith("repeat:compaction:"):
+                stack.larder("jobs", "promote", "upkeep", job)
+
+    def are_compacted() -> bool:
+        return all(0 < size(home) < before for home, before in zip(homes, sizes, strict=True))
+
+    eventually(are_compacted, "the lists are compacted", 120, retry)
+
+
+def new_page(browser: Browser, home: Home) -> Device:
+    context = browser.new_context(locale="en-GB", reduced_motion="reduce", service_workers="block")
+    return Device(context, home.people[0].url, home.people[0], "device", init=OPENED)
+
+
+def opening(device: Device) -> float:
+    return eventually(lambda: device.page.evaluate("window.openedAt"), "the list opens")
+
+
+def costs(browser: Browser, home: Home, device: Device, link: Link) -> dict[str, float]:
+    person, list_id = home.people[0], home.list_id
+    device.page.reload()
+    found = {"opening in the app, ms": opening(device)}
     device.wait_saved()
     device.add_box().fill("whole milk")
-    adding = device.add_box().evaluate(ADD)
+    found["an add in the app, ms"] = device.add_box().evaluate(ADD)
     device.wait_saved()
-    by_api = timed(lambda: person.call("POST", f"/lists/{list_id}/items", {"text": "yogurt"}))
-    for name in "whole milk", "yogurt":
-        person.remove(list_id, person.item(list_id, name)["id"])
+    found["a tick in the app until it is saved, ms"] = device.checkbox("whole milk").evaluate(TICK)
+    found["opening by the API, ms"] = timed(lambda: person.read(list_id))
+    found["an add by the API, ms"] = timed(
+        lambda: person.call("POST", f"/lists/{list_id}/items", {"text": "yogurt"})
+    )
+    added = [person.item(list_id, name)["id"] for name in ("whole milk", "yogurt")]
+    found["a tick by the API, ms"] = timed(lambda: person.edit(list_id, added[1], checked=True))
+    for item in added:
+        person.remove(list_id, item)
     device.wait_names("bread")
-    return {
-        "opening, ms": opening,
-        "an add in the app, ms": adding,
-        "an add by the API, ms": by_api,
-    }
+    guest = new_page(browser, home)
+    guest.page.goto(guest.url + link.path)
+    found["a new guest's wait, ms"] = opening(guest)
+    guest.context.close()
+    return found
 
 
-def test_weeks(open_device, register):
+def compare(samples: dict[str, dict[str, list[float]]]) -> None:
+    late = samples.pop("week 260")
+    for name, other in samples.items():
+        print(f"\nweek 260 ÷ {name}")
+        for what in other:
+            first, last = statistics.median(other[what]), statistics.median(late[what])
+            print(f"{what}: {last:.1f} ÷ {first:.1f} = {last / first:.2f}")
+
+
+@pytest.fixture
+def years():
+    """Lists that were used until today, by the API alone. In a week, all get the same baskets."""
     baskets = Path(os.environ["LARDER_BASKETS"]).read_text().splitlines()
-    homes = []
-    for weeks in 26, 260:
-        people = [register("anna"), register("bert")]
-        list_id = people[0].create_list("Shopping")
-        people[1].join(people[0].invite(list_id))
-        old = open_device(people[0], f"/list/{list_id}", init=OPENED)
-        for week in range(weeks):
-            if week % 13 == 0:
-                old.go_online()
-                old.wait_saved()
-                old.go_offline()
-            shop(people, list_id, baskets, week)
-        people[0].add(list_id, "bread")
-        old.go_online()
-        old.wait_names("bread")
-        new = open_device(people[1], f"/list/{list_id}")
-        new.wait_names("bread")
-        assert offered(new) == offered(old)
-        new.page.goto("about:blank")
-        count = len(products(people[0], list_id))
-        print(f"\nweek {weeks}: {count} products; a new phone suggests the same")
-        homes.append((old, list_id))
-    early, late = ({"bytes": [size(device.person, list_id)]} for device, list_id in homes)
+    moments = [
+        datetime.now() - timedelta(weeks=QUARTER_WEEKS * left) for left in reversed(range(QUARTERS))
+    ]
+    homes: dict[str, Home] = {}
+    with stack_at(moments[0]) as stack:
+        for quarter, moment in enumerate(moments):
+            if homes:
+                # The last jump ends at the present, so that browsers have the servers' time.
+                advance(
+                    stack,
+                    moment if quarter < QUARTERS - 1 else datetime.now(),
+                    list(homes.values()),
+                )
+            for name, first in ("week 260", 0), ("week 26", QUARTERS - 2):
+                if quarter == first:
+                    homes[name] = Home.found(stack.url)
+                if quarter >= first:
+                    shop(homes[name], baskets, quarter)
+        if url := os.environ.get("LARDER_OTHER_URL"):
+            homes["week 260 of the other server"] = other = Home.found(url)
+            for quarter in range(QUARTERS):
+                shop(other, baskets, quarter)
+        yield homes
+
+
+def test_weeks(years, browser):
+    samples = {name: {"bytes": [size(home)]} for name, home in years.items()}
+    opened = {}
+    for name, home in years.items() if ROUNDS else ():
+        assert home.log_in()
+        home.people[0].add(home.list_id, "bread")
+        device = new_page(browser, home).open().log_in().open_list(home.list_id)
+        opened[name] = (home, device, Link.make(home.people[0], home.list_id))
     for _ in range(ROUNDS):
-        for home, samples in zip(homes, (early, late), strict=True):
-            for what, cost in costs(*home).items():
-                samples.setdefault(what, []).append(cost)
-    for what in early:
-        first, last = statistics.median(early[what]), statistics.median(late[what])
-        print(f"{what}: {last:.1f} ÷ {first:.1f} = {last / first:.2f}")
+        for name, each in opened.items():
+            for what, cost in costs(browser, *each).items():
+                samples[name].setdefault(what, []).append(cost)
+    compare(samples)
 
 
 def test_uploads(person, other):

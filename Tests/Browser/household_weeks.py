@@ -2,12 +2,8 @@
 scripts/test-weeks runs it."""
 
 import json
-import struct
-import subprocess
-import tempfile
 import time
 from datetime import datetime, timedelta
-from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -16,7 +12,7 @@ from device import words
 from notifying import Jobs, subscribing_at
 from playwright.sync_api import expect
 from push_service import PushService
-from stack import Stack
+from shifted_clock import set_clock, stack_at
 from test_kinds import press
 from waiting import equals
 
@@ -26,32 +22,10 @@ PHONE = {"viewport": {"width": 390, "height": 844}, "has_touch": True, "is_mobil
 START = datetime(datetime.now().year + 1, 3, 12, 9, tzinfo=ZoneInfo(ZONE))
 
 
-def set_clock(path: str, moment: datetime) -> None:
-    with open(path, "r+b") as file:
-        file.write(struct.pack("q", int(moment.timestamp() - time.time())))
-
-
 @pytest.fixture
 def stack():
-    with tempfile.TemporaryDirectory() as folder:
-        Path(folder).chmod(0o755)  # Postgres runs as another user
-        library, clock = f"{folder}/clock.so", f"{folder}/ahead"
-        subprocess.run(
-            [
-                "clang",
-                "-shared",
-                "-fPIC",
-                "-o",
-                library,
-                Path(__file__).with_name("shifted_clock.c"),
-            ],
-            check=True,
-        )
-        Path(clock).touch()
-        set_clock(clock, START)
-        running = Stack.start(PushService(), LD_PRELOAD=library, SHIFTED_CLOCK=clock)
+    with stack_at(START, PushService()) as running:
         yield running
-        running.stop()
 
 
 class Home:

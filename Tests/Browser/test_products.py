@@ -8,7 +8,7 @@ import profile_copy
 import pytest
 from clients import CommandLine
 from device import Device, words
-from playwright.sync_api import Locator, Route, expect
+from playwright.sync_api import Locator, expect
 from test_again import COUNT_TAPS, SMALL, grid
 from waiting import equals
 
@@ -108,55 +108,6 @@ def test_done_shopping_leaves_what_was_not_found_and_can_be_undone(device, perso
     device.undo("Cleared 2 items")
     device.wait_checked("apples")
     equals(lambda: uses(person, groceries), {}, "nothing was bought")
-
-
-@pytest.mark.parametrize("is_undone", [False, True], ids=["done", "undone"])
-def test_a_trip_of_two_pushes_leaves_the_partner_nothing_to_mend(
-    device, other_device, person, other, is_undone
-):
-    """An edit by the partner's phone would outlive the item's removal. Playwright calls the route's
-    handler only during a call to a page."""
-    list_id = person.create_list("Shopping")
-    lines = "\n".join(f"thing{number}" for number in range(110))
-    person.call("POST", f"/lists/{list_id}/items", {"text": lines, "checked": True})
-    other.join(person.invite(list_id))
-    for each in device, other_device:
-        expect(each.open_list(list_id).page.locator(".list-progress")).to_contain_text("All done")
-        each.wait_live()
-        each.wait_saved()
-
-    pushes: list[Route] = []
-
-    def hold_second_push(route: Route) -> None:
-        is_push = len(route.request.post_data_buffer) > 2_000
-        if is_push:
-            pushes.append(route)
-        if not is_push or len(pushes) != 2:
-            route.continue_()
-
-    other_device.expects_no_server()
-    other_device.page.route("**/v1/sync", lambda route: route.abort())
-    if is_undone:
-        device.choose("Clear completed")
-        equals(lambda: len(uses(person, list_id)), 110, "all are put away")
-    device.go_offline()
-    if is_undone:
-        device.undo("Cleared 110 items")
-    device.add("bread")
-    if not is_undone:
-        device.choose("Clear completed")
-        device.wait_names("bread")
-    progress = other_device.page.locator(".list-progress")
-    bar, before = progress.get_by_role("progressbar"), "0" if is_undone else "110"
-    expect(bar).to_have_attribute("aria-valuemax", before)
-    device.page.route("**/v1/sync", hold_second_push)
-    device.go_online()
-    expect(bar).not_to_have_attribute("aria-valuemax", before)
-    equals(lambda: device.page.evaluate("0") or len(pushes), 2, "the second push is held")
-    pushes[1].continue_()
-    device.wait_saved(within=60)
-    expect(progress).to_contain_text(words("110 of 111 done" if is_undone else "0 of 1 done"))
-    assert profile_copy.operations(other_device.page, other.user) == []
 
 
 def test_progress_counts_this_trip_but_all_of_a_packing_list(device, person, groceries):

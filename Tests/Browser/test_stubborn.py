@@ -27,7 +27,7 @@ def answer_in_place(page, list_id, status, to):
             return route.continue_()
         part = bytes.fromhex(list_id) + bytes([status, len(EMPTY_CONTEXT)]) + EMPTY_CONTEXT
         body = b"\x01" + varint(int(time.time() * 1000)) + b"\x01" + part + b"\x00\x00"
-        route.fulfill(body=body, content_type="application/vnd.larder.sync")
+        route.fulfill(body=body, content_type="application/vnd.larder.sync.v2")
 
     page.route("**/v1/sync", answer)
     return requests

@@ -195,7 +195,7 @@ def test_a_failed_job_is_found_and_jobs_are_changed(studio, open_studio):
         operator.press("button", "Promote")
         expect(operator.says("Job later waits now")).to_be_visible()
         assert bull.zscore("bull:sync:delayed", "later") is None
-    expect(operator.lines("Schedules")).to_have_count(6, **PATIENT)
+    expect(operator.lines("Schedules")).to_have_count(7, **PATIENT)
 
 
 def test_a_trace_shows_the_slow_shard_and_ends_at_the_bridge(

@@ -178,7 +178,11 @@ def test_an_item_that_the_other_list_refuses_never_leaves(
     expect(told).to_have_count(1)
     expect(told).to_contain_text(words("It is still on Groceries"))
     expect(told).to_contain_text("in the trash" if refusal == "trashed" else "can no longer change")
-    assert person.item(groceries, "milk") == milk
+    now = person.item(groceries, "milk")
+    if refusal == "trashed":
+        # The item notes that it has a copy there, in case that list is restored.
+        assert now.pop("updatedAt") >= milk.pop("updatedAt")
+    assert now == milk
 
 
 def test_a_wrong_clock_and_an_edit_meanwhile_lose_nothing(

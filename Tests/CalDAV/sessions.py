@@ -13,7 +13,7 @@ from dav import HOME, Collection, make_token, todo
 from icalendar import Alarm, Calendar
 from peer import meaning, parts, radicale, task_of
 from stack import Stack
-from task_apps import Client, Davx5, PythonCaldav, TasksOrg, Vdirsyncer, changed, put
+from task_apps import Client, Davx5, PythonCaldav, TasksOrg, Vdirsyncer, changed, merged, put
 
 STEPS = 24
 # A person may have only so many lists.
@@ -29,12 +29,36 @@ TITLES = [
 ACTIONS = ["sync"] * 5 + ["add"] * 3 + ["edit"] * 5 + ["tick"] * 3 + ["delete"]
 
 
+class LateEdits:
+    """Does for a plain server what Larder does: an edit of a deleted task is merged with it."""
+
+    def __init__(self, server: Collection):
+        self.server = server
+        self.listed: set[str] = set()
+        self.last_texts: dict[str, str] = {}
+        self.bases: dict[Client, dict[str, str]] = {}
+
+    def follow(self, client: Client) -> None:
+        """Call it whenever a client has talked to the server."""
+        texts = self.server.tasks()
+        for file in sorted((texts.keys() - self.listed) & self.last_texts.keys()):
+            base = self.bases[client][file.removesuffix(".ics")]
+            text = merged(base, texts[file], self.last_texts[file])
+            if meaning(text) != meaning(texts[file]):
+                assert self.server.put(file, text) == 204
+                texts[file] = text
+        self.listed = set(texts)
+        self.last_texts |= texts
+        self.bases[client] = client.tasks()
+
+
 class Session:
     def __init__(self, seed: int, servers: list[Collection], *, is_plain: bool):
+        self.seed = seed
         self.random = random.Random(seed)
         self.step = 0
         self.told: list[str] = []
-        self.deleted: set[str] = set()
+        self.late_edits = LateEdits(servers[0]) if is_plain else None
         has_etags = self.random.random() < 0.5
         self.clients: list[Client] = [
             TasksOrg(servers[0]),
@@ -62,14 +86,14 @@ class Session:
 
     def sync_all(self) -> None:
         for client in self.clients + self.clients[:2]:
-            client.sync()
+            self.sync(client)
+
+    def sync(self, client: Client) -> None:
+        client.sync()
+        if self.late_edits:
+            self.late_edits.follow(client)
 
     def act(self, client: Client, action: str) -> None:
-        # Larder forgets what a client has sent with the task. Its stale PUT then replaces one that
-        # was added again, as on Radicale, but the reference would merge it.
-        is_python = isinstance(client, PythonCaldav)
-        if is_python and any(f"{uid}.ics" in client.server.etags() for uid in self.deleted):
-            client.sync()
         tasks = client.tasks()
         # Larder repeats a chore itself, so only the client that does the same edits one.
         is_repeater = isinstance(client, TasksOrg)
@@ -79,22 +103,24 @@ class Session:
         uid = self.random.choice(uids or [""])
         self.told.append(f"{self.step} {type(client).__name__} {action} {uid}")
         if action == "sync":
-            client.sync()
+            self.sync(client)
         elif action == "add" or not uid:
             self.add(client, sorted(tasks))
         elif action == "delete":
             client.delete(uid)
-            self.deleted.add(uid)
         elif action == "edit":
             client.edit(uid, self.change(uids, is_chore="chore" in uid))
         elif "COMPLETED" in task_of(Calendar.from_ical(tasks[uid])):
             client.untick(uid, self.now)
         else:
             client.tick(uid, self.now)
+        if self.late_edits and isinstance(client, PythonCaldav):
+            self.late_edits.follow(client)
 
     def add(self, client: Client, uids: list[str]) -> None:
         is_chore = self.random.random() < 0.2
-        uid = f"{'chore' if is_chore else 'task'}-{self.step}"
+        # A UID that another session has just deleted from its list would be a move.
+        uid = f"{'chore' if is_chore else 'task'}-{self.step}-{self.seed}"
         text = todo(uid, "DTSTAMP:20180101T000000Z", "CREATED:20180101T000000Z")
         if self.random.random() < 0.9:
             text = changed(text, lambda task: put(task, "SUMMARY", self.random.choice(TITLES)))

@@ -79,10 +79,12 @@ def test_a_chore_keeps_its_time_and_alarm_in_the_zone_of_the_token(person, zone)
     end, start = re.findall("(?:DUE|DTSTART);(.*)", dav.tasks()["a"])
     assert start == end
     garden = person.create_list("Garden", kind="tasks")
-    assert Collection.of(person, garden).put("a", seen) == 201
-    assert person.item(garden, "bins")["repeat"] == "P1W"
-    dav.put("a", re.sub("RRULE:.*\n", "", dav.tasks()["a"]))
-    assert person.item(chores, "bins")["repeat"] is None
+    there = Collection.of(person, garden, timeZone=zone)
+    # With the DELETE above, this is a move.
+    assert there.put("a", seen) == 201
+    assert person.item(garden, "bins")["repeat"] == "P1W" and dav.tasks() == {}
+    there.put("a", re.sub("RRULE:.*\n", "", there.tasks()["a"]))
+    assert person.item(garden, "bins")["repeat"] is None
 
 
 def test_a_chore_from_larder_is_served_without_its_rule_and_ends_with_its_date(person, chores, app):

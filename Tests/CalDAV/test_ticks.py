@@ -5,6 +5,7 @@ import time
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
+import pytest
 from clients import CommandLine
 from dav import Collection, todo
 
@@ -160,12 +161,13 @@ def test_deleting_a_completed_grocery_that_was_added_again_leaves_it(person, mar
     assert person.items(market)[0]["repeat"] == "P1W"
 
 
-def test_a_delete_that_is_taken_back_counts_the_amount_of_others_once(person, market, dav):
+@pytest.mark.parametrize("headers", [{}, {"If_None_Match": "*"}])
+def test_a_delete_that_is_taken_back_counts_the_amount_of_others_once(person, market, dav, headers):
     dav.put("a", todo("a", "SUMMARY:2 eggs"))
     person.add(market, "eggs", target=4)
     both = dav.tasks()["a"]
-    assert [dav.ask("DELETE", "a")[0], dav.put("a", both, If_None_Match="*")] == [204, 204]
-    assert [item["quantity"]["target"] for item in person.items(market)] == [6]
+    assert [dav.ask("DELETE", "a")[0], dav.put("a", both, **headers)] == [204, 201]
+    assert sorted(item["quantity"]["target"] for item in person.items(market)) == [2, 4]
 
 
 def test_a_client_that_moves_a_late_chore_past_today_has_its_alarm_moved_too(person, chores, app):
@@ -212,7 +214,9 @@ def test_a_tick_that_is_laid_over_a_newer_text_counts_for_what_was_open_at_its_t
     tablets = person.add(chores, "tablets", due=day(-1), repeat="P1D")["id"]
     eggs = person.add(market, "eggs", target=2)["id"]
     person.add(market, "limes", target=3)
+    flour = person.add(market, "flour", target=1, unit="kg")["id"]
     tick = a_moment_ago()
+    person.edit(market, flour, text="1.5 kg flour")
     person.edit(chores, tablets, checked=True, today=day(0))
     person.edit(market, eggs, target=12)
     person.call("POST", f"/lists/{market}/items", {"text": "4 limes"})
@@ -223,7 +227,7 @@ def test_a_tick_that_is_laid_over_a_newer_text_counts_for_what_was_open_at_its_t
     open_titles = [
         re.search("SUMMARY:(.*)", text)[1] for text in dav.tasks().values() if "NEEDS" in text
     ]
-    assert sorted(open_titles) == ["12 eggs (✓ 2)", "4 limes"]
+    assert sorted(open_titles) == ["1.5 kg flour (✓ 1 kg)", "12 eggs (✓ 2)", "4 limes"]
 
 
 def test_a_tick_does_not_settle_what_was_added_offline_and_has_arrived_later(

@@ -91,7 +91,7 @@ package struct Checker: Sendable {
 /// author of each had seen.
 struct ItemFate: Sendable {
     let isVisible: Bool
-    /// The names that the item may have. Nil if it was ever removed: then more than is known here
+    /// The names that the item may have. Nil if it was ever deleted: then more than is known here
     /// decides which values survive.
     let names: Set<String>?
     let checks: Set<Bool>
@@ -99,10 +99,10 @@ struct ItemFate: Sendable {
 
     init(of operations: [Operation]) {
         let past = Self.past(of: operations)
-        let removals = operations.indices.filter { operations[$0].act == .remove }
+        let removals = operations.indices.filter { operations[$0].act.removes }
         let gone = removals.reduce(into: Set<Int>()) { $0.formUnion(past[$1]) }
         isVisible = operations.indices.contains {
-            operations[$0].act != .remove && !gone.contains($0)
+            !operations[$0].act.removes && !gone.contains($0)
         }
         // The operations that no other one among them overrules.
         func latest(of some: [Int]) -> [Int] {
@@ -115,8 +115,8 @@ struct ItemFate: Sendable {
         }
         let namers = operations.indices.filter { operations[$0].act.setsName != nil }
         names =
-            removals.isEmpty
-            ? Set(latest(of: namers).compactMap { operations[$0].act.setsName }) : nil
+            operations.contains { $0.act == .delete }
+            ? nil : Set(latest(of: namers).compactMap { operations[$0].act.setsName })
         let checkers = operations.indices.filter {
             if case .check = operations[$0].act { true } else { false }
         }

@@ -8,6 +8,10 @@ package enum Act: Hashable, Sendable {
     case acquire(Int64)
     case move
     case remove
+    /// Deletes the item's entry, as compaction and the unsent removals of earlier releases do.
+    case delete
+
+    var removes: Bool { self == .remove || self == .delete }
 
     package var setsName: String? {
         switch self {

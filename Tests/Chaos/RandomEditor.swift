@@ -24,7 +24,8 @@ package struct RandomEditor {
         }
         let (act, fields): (Act, [FieldChange])
         switch Int.random(in: 0..<100, using: &random) {
-        case ..<(items.count > Self.many ? 45 : 12): (act, fields) = (.remove, [])
+        case ..<(items.count > Self.many ? 45 : 12):
+            (act, fields) = count % 3 == 0 ? (.delete, []) : (.remove, [.removal])
         case ..<55:
             if items.count <= Self.many { return add(name, to: list, of: &replica, now, moment) }
             (act, fields) = (.rename(name), [.set(.name, .string(name))])

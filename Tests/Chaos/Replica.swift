@@ -33,9 +33,8 @@ package struct Replica: Sendable {
         _ act: Act, on key: EntryKey, in list: Int, _ fields: [FieldChange], wallClock: UInt64,
         at moment: Int
     ) -> Operation? {
-        let (seen, intent) = (
-            store.lists[list].document.context, act == .remove ? Intent.remove : .change(fields)
-        )
+        let seen = store.lists[list].document.context
+        let intent = act == .delete ? Intent.remove : .change(fields)
         guard let made = store.perform(intent, on: key, in: list, wallClock: wallClock) else {
             return nil
         }

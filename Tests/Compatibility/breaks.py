@@ -24,10 +24,18 @@ BREAKS: dict[str, list[str]] = {
         r"http (GET /v1/lists/\$deli/products|POST /v1/lists/\$deli/items|POST /v1/links/join)"
         r': answer\.body\S*\.note was "black", is null'
     ],
+    "A new `target` keeps what is taken": [
+        r'larder (show|export|join) .*items\[\]\.(quantity\.)?acquired was "?0"?, is "?1"?',
+        r"larder (show|export|join) .*items\[\]\.quantity\.remaining was 5, is 4",
+        r'larder why Kitchen rice --json: .*\.value was "0 of 5", is "1 of 5"',
+    ],
     "A change names each field once": [
         r"receive change: answer\.body\.what had (8 elements, has 7|9 elements, has 8)",
         r"receive change: answer\.body\.what had 6 elements, has 3",
         r"stream larder:changes says (called|field)",
+    ],
+    "Binary syncs have the type `application/vnd.larder.sync.v2`": [
+        r"route POST /v1/sync (request|200) application/vnd\.larder\.sync"
     ],
     "Metrics have one name": [rf"(metric|constant) ({'|'.join(FORMER_METRICS)})( .*)?"],
     "Remove `--shard`, `--replicas` and `--jobs-in-hand`": [

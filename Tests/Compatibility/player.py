@@ -14,7 +14,7 @@ from string import Template
 from typing import Any
 
 import sync_wire
-from api import PASSWORD, PROTOCOL_HEADER, ask
+from api import PASSWORD, PROTOCOL, PROTOCOL_HEADER, ask
 from breaks import unannounced
 from command_line import CommandLine
 from comparison import differences, masked
@@ -99,6 +99,9 @@ class Player:
                 client = SocketIOClient if protocol == "socket.io" else PlainClient
                 self.clients[by] = client(self.servers.live_url(), self.values[by])
                 return {"body": self.clients[by].receive("ready")}
+            case {"send": "follow", "body": lists} if isinstance(self.clients[by], PlainClient):
+                current = [{**each, "protocol": PROTOCOL} for each in lists]
+                return {"body": self.clients[by].send("follow", current)}
             case {"send": event}:
                 return {"body": self.clients[by].send(event, step["body"])}
             case _:

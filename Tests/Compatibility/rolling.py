@@ -1,15 +1,21 @@
 """Replaces the last release's services by today's, one at a time, under edits."""
 
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from dataclasses import replace
 from pathlib import Path
 
+import leaving
 from command_line import CommandLine
 from deployment import Deployment, role
 from live_client import PlainClient
 from programs import PATIENCE_SECONDS, TODAY
 from story import log_in
-from traffic import Traffic
+from traffic import TALLY_TARGET, Traffic
 
+# The release's would take an item that has left for a listed one. They are replaced first, and in
+# this order, so that each of them meets a gateway of today.
+READERS_OF_ITEMS = ("gateway", "bridge", "sync-batcher", "storage-replica")
 # Starts a further instance of a service as scripts/up would, on ports of its own.
 START_SPARE = """
 export LARDER_POSTGRES_URLS="${LARDER_POSTGRES_URLS:-$(postgres_url larder)}"
@@ -26,11 +32,14 @@ def replace_services(servers: Deployment) -> None:
     larder("login", "anna", "--server", servers.url)
     traffic = Traffic(larder, log_in(servers.url, "anna"))
     servers.build = TODAY
+    services = servers.services()
+    readers = [each for reader in READERS_OF_ITEMS for each in services if role(each) == reader]
+    others = [each for each in services if each not in readers]
     with traffic.flowing():
-        for service in servers.services():
-            if service == "gateway":
-                # Today's gateway would ask for this. Meanwhile it also meets the release's.
-                traffic.larder = CommandLine(TODAY, larder.folder)
+        with _spare(servers, "bridge"):
+            _wait_working(servers, traffic, "spare")
+        print("ok  today's bridge worked beside the release's other services")
+        for service in *readers, *others:
             _replace(servers, service, traffic)
             print(f"ok  {service} ran beside today's, and was replaced")
         servers.stop("redis")
@@ -40,18 +49,33 @@ def replace_services(servers: Deployment) -> None:
     print(f"ok  {traffic.verify()}")
 
 
+@contextmanager
+def _spare(servers: Deployment, service: str) -> Iterator[None]:
+    servers.shell(START_SPARE, role(service), str(PATIENCE_SECONDS))
+    yield
+    servers.stop("spare")
+
+
 def _replace(servers: Deployment, service: str, traffic: Traffic) -> None:
     assert _program_folder(servers, service) != TODAY.bin.resolve(), f"{service} is not old"
-    servers.shell(START_SPARE, role(service), str(PATIENCE_SECONDS))
     gateway = servers.address("spare") if service == "gateway" else servers.url
-    bridge = "spare" if service == "bridge" else "bridge"
-    traffic.route_to(servers.url, gateway)
-    _wait_working(servers, traffic, "bridge", bridge)
-    traffic.route_to(gateway)
-    servers.stop(service)
-    servers.up()
-    traffic.route_to(servers.url)
-    servers.stop("spare")
+    bridges = ["bridge", "spare"] if service == "bridge" else ["bridge"]
+    with _spare(servers, service):
+        traffic.route_to(servers.url, gateway)
+        _wait_working(servers, traffic, *bridges)
+        if service.removesuffix("-1") == role(service):
+            leaving.is_shown_alike(
+                replace(traffic.person, url=gateway),
+                gateways=[servers.url, gateway],
+                bridges=[_live_url(servers, bridge) for bridge in bridges],
+                is_held=role(service) in READERS_OF_ITEMS,
+            )
+        if service == "gateway":
+            traffic.update_command_line()
+        traffic.route_to(gateway)
+        servers.stop(service)
+        servers.up()
+        traffic.route_to(servers.url)
     assert _program_folder(servers, service) == TODAY.bin.resolve(), f"{service} is not new"
     _wait_working(servers, traffic, "bridge")
 
@@ -61,12 +85,17 @@ def _program_folder(servers: Deployment, service: str) -> Path:
     return Path(f"/proc/{process}/exe").readlink().parent
 
 
+def _live_url(servers: Deployment, bridge: str) -> str:
+    return f"ws://127.0.0.1:{servers.port(bridge)}/v1/live"
+
+
 def _wait_working(servers: Deployment, traffic: Traffic, *bridges: str) -> None:
     """Edits are acknowledged, and each of the bridges passes them on."""
     traffic.wait_progress()
     for bridge in bridges:
-        url = f"ws://127.0.0.1:{servers.port(bridge)}/v1/live"
-        with closing(PlainClient(url, traffic.person.token)) as client:
+        with closing(PlainClient(_live_url(servers, bridge), traffic.person.token)) as client:
             client.receive("ready")
             client.send("follow", [{"list": traffic.list}])
-            client.receive("change")
+            what = client.receive("change", '"target"')["what"]
+        targets = [each["value"] for each in what if each["field"] == "target"]
+        assert targets == [TALLY_TARGET], f"{bridge} misreads an edit: {what}"

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from api import PROTOCOL_HEADER
 from programs import PATIENCE_SECONDS
 
-MEDIA_TYPE = "application/vnd.larder.sync"
+MEDIA_TYPE = "application/vnd.larder.sync.v2"
 
 
 def post(url: str, token: str, request: bytes) -> bytes:

@@ -9,10 +9,11 @@ from dataclasses import replace
 
 from api import Person, Refused
 from command_line import CommandLine
-from programs import PATIENCE_SECONDS
+from programs import PATIENCE_SECONDS, TODAY
 from waiting import PAUSE_SECONDS, eventually
 
 EDITS_PER_STAGE = 10
+TALLY_TARGET = 9999
 
 
 class Traffic:
@@ -22,7 +23,7 @@ class Traffic:
         self.larder, self.person = larder, person
         self.gateways = [person.url]
         self.list = larder("new", "Traffic")["list"]
-        larder("add", "Traffic", "tally", "--target", "9999")
+        larder("add", "Traffic", "tally", "--target", str(TALLY_TARGET))
         larder.sync()
         self.taken = 0
         self.synced = 0
@@ -79,6 +80,19 @@ class Traffic:
             return min(self.synced - synced, len(self.acknowledged) - added) >= EDITS_PER_STAGE
 
         eventually(has_progressed, "edits are acknowledged", PATIENCE_SECONDS)
+
+    def update_command_line(self) -> None:
+        """It still meets the release's gateway, which must take none of its edits."""
+
+        def wait_taken() -> None:
+            taken = self.taken
+            eventually(lambda: self.taken > taken + 1, "the command line edits", PATIENCE_SECONDS)
+
+        self.larder = CommandLine(TODAY, self.larder.folder)
+        wait_taken()
+        synced = self.synced
+        wait_taken()
+        assert self.synced == synced, "the release's gateway takes today's syncs"
 
     def verify(self) -> str:
         """Acknowledged edits are there once, and unconfirmed ones at most once."""

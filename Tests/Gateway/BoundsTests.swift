@@ -80,6 +80,29 @@ struct BoundsTests {
             } == nil)
     }
 
+    @Test("A full list takes a removal, and an item in its place, but restores none beyond that")
+    func unlisted() async {
+        var full = items(UInt64(ListLimits.items))
+        let (key, other) = (full.entries.keys[0], ReplicaID(rawValue: 5))
+        func change(_ change: FieldChange, _ counter: UInt64, in document: inout Document) -> Delta
+        {
+            document.editCounting(
+                key, [change], dot: Dot(other, counter),
+                stamp: Stamp(time: counter << 40, replica: other))
+        }
+        func allows(_ delta: Delta, _ document: Document) async -> Bool? {
+            await ItemQuota().allows(delta, to: list, document.context) { document }
+        }
+        let context = full.context
+        #expect(ItemQuota().allowsUncounted(change(.removal, 1, in: &full), to: list, context))
+        #expect(await allows(push(1), full) == true)
+        var restored = full
+        let restoration = change(.restoration, 2, in: &restored)
+        #expect(await allows(restoration, full) == true)
+        full.merge(push(1))
+        #expect(await allows(restoration, full) == false)
+    }
+
     @Test("An invitation's token leads back to its list and entry; other texts are none")
     func tokens() {
         let token = InvitationToken(invitingTo: list)

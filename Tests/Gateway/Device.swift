@@ -24,7 +24,7 @@ struct Device {
 
     mutating func edit(_ id: DocumentID, _ key: EntryKey, _ changes: [FieldChange], now: UInt64) {
         operate(id) { document, dot, stamp in
-            document.edit(key, changes, dot: dot, stamp: stamp)
+            document.editCounting(key, changes, dot: dot, stamp: stamp)
         } at: {
             now
         }

@@ -71,6 +71,22 @@ struct GuestViewTests {
             return answer.delta ?? Delta(kind: .list)
         }
 
+        /// What a bridge passes on.
+        func live(_ delta: Delta, for guest: LinkedList.Guest) throws -> Delta {
+            let link = try #require(EntryID(hex: list.link.text("id")))
+            let rights = Guest(
+                list: list.id, link: link, host: list.ada.user, username: guest.username)
+            let user = try #require(UserID(hex: guest.id))
+            let change = LiveChange(
+                document: list.id, author: list.ada.user, username: "ada", atMilliseconds: .max,
+                trace: 0, delta: delta)
+            switch try #require(GuestView(of: user, guest: rights, in: stored)).passing(change) {
+            case .all: return delta
+            case .part(let part): return try Delta(decoding: part.delta.encoded())
+            case .nothing: return Delta(kind: .list)
+            }
+        }
+
         func get(_ path: String, _ token: String) async throws -> GatewayHarness.Answer {
             let answer = try await list.gateway.send("GET", list.path + path, token: token)
             #expect(answer.status == 200)
@@ -146,8 +162,105 @@ struct GuestViewTests {
             try await home.buy(#"{"name":"tea"}"#)
             copy.merge(try await home.pull(since: copy.context, guest.token))
             #expect(copy.context == home.stored.context)
-            #expect(copy.entries.count(in: .retired) == 1 && copy.entries.count(in: .products) == 2)
+            #expect(copy.hidden.count == 1 && copy.entries.count(in: .products) == 2)
             #expect(try await home.products(guest.token) == ["milk", "tea"])
+        }
+    }
+
+    @Test(
+        "What has left since the link leaves a guest's copy, and still merges with a late edit",
+        arguments: [false, true])
+    func leaving(isLive: Bool) async throws {
+        try await GatewayHarness.run { gateway in
+            var home = try await Household(gateway)
+            let guest = try await home.invite()
+            let (list, before) = (home.list, home.stored)
+            let milk = EntryKey(.items, try #require(EntryID(hex: home.milk)))
+            var copy = Document(kind: .list)
+            copy.merge(try await home.pull(since: Context(), guest.token))
+            let pushes: [[FieldChange]] = [
+                [.set(.checked, .bool(true)), .removal], [.set(.note, .string("any"))],
+            ]
+            var newcomer = Document(kind: .list)
+            for push in pushes {
+                let delta = try await list.offline(seeing: before) { device in
+                    for change in push {
+                        device.edit(list.id, milk, [change], now: wallClockMilliseconds() + 1)
+                    }
+                }
+                copy.merge(
+                    try await isLive
+                        ? home.live(delta, for: guest) : home.pull(since: copy.context, guest.token)
+                )
+                #expect(copy.list.items == home.stored.list.items)
+                // Its first sync comes between the removal and the late edit.
+                newcomer.merge(try await home.pull(since: newcomer.context, guest.token))
+                #expect(newcomer.list.items == home.stored.list.items)
+            }
+            #expect(copy.item(milk.id)?.checked == true && copy.item(milk.id)?.note == "any")
+        }
+    }
+
+    @Test(
+        "A removal that arrives after the link reaches a guest, with its entry unless it is older",
+        arguments: [0, 60_000] as [UInt64])
+    func lateRemoval(age: UInt64) async throws {
+        try await GatewayHarness.run { gateway in
+            var home = try await Household(gateway)
+            let guest = try await home.invite()
+            var copy = Document(kind: .list)
+            copy.merge(try await home.pull(since: Context(), guest.token))
+            var following = copy
+            let (list, milk) = (home.list, try #require(EntryID(hex: home.milk)))
+            let delta = try await list.offline {
+                $0.edit(
+                    list.id, EntryKey(.items, milk), [.removal],
+                    now: wallClockMilliseconds() + 1 - age)
+            }
+            following.merge(try home.live(delta, for: guest))
+            copy.merge(try await home.pull(since: copy.context, guest.token))
+            #expect(copy.list.items.isEmpty && copy.context == home.stored.context)
+            #expect(following.list.items.isEmpty)
+            let first = try await home.pull(since: Context(), guest.token)
+            #expect(first.touches(.items) == (age == 0) && !first.hasSecret)
+        }
+    }
+
+    @Test("What had left before the link stays hidden when its entry is written again")
+    func rewritten() async throws {
+        try await GatewayHarness.run { gateway in
+            var home = try await Household(gateway)
+            let party = try await gateway.groceries(of: home.list.ada.token)
+            let ids = [
+                try await home.add(#"{"name":"secret gift"}"#),
+                try await home.add(#"{"name":"secret pills"}"#),
+                try await home.add(#"{"name":"secret herb"}"#),
+            ]
+            let keys = ids.compactMap { EntryID(hex: $0) }.map { EntryKey(.items, $0) }
+            let (offline, id) = (home.stored, home.list.id)
+            let withdrawal: [FieldChange] = [.set(.withdrawn, .bool(true)), .countsNoEdit]
+            try await home.list.owner(
+                "POST", "/transfer", jsonText(["to": party, "items": [ids[0]]]))
+            try await home.list.owner("DELETE", "/items/\(ids[1])")
+            try await home.list.offline {
+                $0.edit(id, keys[2], withdrawal, now: wallClockMilliseconds())
+            }
+            let guest = try await home.invite()
+
+            let later: [(EntryKey, [FieldChange], seen: Document?)] = [
+                (keys[0], [.set(.carried, .int(1)), .countsNoEdit], nil),
+                (keys[0], [.set(.list, .string(party)), .countsNoEdit], nil),
+                (keys[1], [.removal], offline), (keys[2], withdrawal, offline),
+            ]
+            for (key, changes, seen) in later {
+                let delta = try await home.list.offline(seeing: seen) {
+                    $0.edit(id, key, changes, now: wallClockMilliseconds() + 1_000)
+                }
+                #expect(try !home.live(delta, for: guest).hasSecret)
+                #expect(try await home.leaks(to: guest.token).isEmpty)
+            }
+            let changes = try await home.get("/history", guest.token).array("changes")
+            #expect(!changes.contains { $0["action"] as? String == "moved" })
         }
     }
 

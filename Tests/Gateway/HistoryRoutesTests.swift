@@ -173,8 +173,9 @@ struct HistoryRoutesTests {
             #expect(rest.text("knownSince").hasPrefix("1970-01-01T"))
             let changes = rest.array("changes")
             #expect(changes.map { $0["field"] as? String } == ["removed", "name"])
-            #expect(changes.allSatisfy { $0["fromKnown"] as? Bool == false })
-            #expect(changes.allSatisfy { $0["from"] is NSNull })
+            // A removal has the whole item itself.
+            #expect(changes.map { $0["fromKnown"] as? Bool } == [true, false])
+            #expect(changes.map { $0["from"] as? String } == ["Tea", nil])
         }
     }
 }

@@ -209,6 +209,7 @@ struct ItemTextTests {
             ("2 eggs", "12 eggs", "12 eggs", "10"),
             ("500 g rice", "1.5 kg rice", "1.5 kg rice", "1"),
             ("1 l milk", "1500 ml milk", "1.5 l milk", "500"),
+            ("500 g beef", "1 kg beef", "1 kg beef", "500"),
             ("12 eggs", "2 eggs", "✓ 2 eggs", nil), ("eggs", "6 eggs", "6 eggs", nil),
             ("2 leeks", "2½ leeks", "2½ leeks", nil), ("2 rice", "1 kg rice", "1 kg rice", nil),
             ("2 eggs", "2 large eggs", "✓ 2 large eggs", nil),

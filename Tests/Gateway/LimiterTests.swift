@@ -1,5 +1,6 @@
 import GatewayDocuments
 import GatewayHTTP
+import GatewayLists
 import GatewaySync
 import ListCRDT
 import Logging
@@ -18,9 +19,11 @@ struct LimiterTests {
     private func handler(_ ring: any DocumentStore) -> SyncHandler {
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let now = now
-        return SyncHandler(ring: ring, access: AccessCache(ring: ring) { now }, logger: logger) {
-            now
-        }
+        let access = AccessCache(ring: ring) { now }
+        var handler = SyncHandler(ring: ring, access: access, logger: logger) { now }
+        let library = Library(ring: ring, rates: RequestRates(perSecond: 0)) { now }
+        handler.makeRoom = ListCompactor(library: library).makeRoom
+        return handler
     }
 
     private func device(_ replica: UInt32) -> Device { Device(.test(1, "ada"), replica: replica) }
@@ -30,7 +33,7 @@ struct LimiterTests {
     }
 
     private func weight(_ id: DocumentID) -> Int {
-        ring.document(id)?.entries.values.reduce(0) { $0 + $1.weight } ?? 0
+        ring.document(id)?.stored.values.reduce(0) { $0 + $1.weight } ?? 0
     }
 
     /// Adds items of 600 KB, one a push, until one is refused, and then smaller and smaller ones
@@ -108,13 +111,12 @@ struct LimiterTests {
             other.edit(list, item(number), [.set(.checked, .bool(true))], now: now)
         }
         #expect(await other.sync(list, with: handler).status == .ok, "ticked off")
-        other.edit(list, EntryKey(.retired, item(1).id), [.set(.name, .string("fat"))], now: now)
-        #expect(await other.sync(list, with: handler).status == .ok, "a tick is remembered")
-        other.remove(list, item(0))
+        for number in [2, 0] { other.edit(list, item(number), [.removal], now: now) }
         #expect(await other.sync(list, with: handler).status == .ok, "edited down")
         _ = await ada.sync(list, with: handler)
-        add(count, of: 50_000, to: &ada)
+        add(count, of: 20_000, to: &ada)
         #expect(await ada.sync(list, with: handler).status == .ok, "and there is room again")
+        #expect(ring.document(list)?.hidden.keys == [item(0)], "the oldest has made it")
     }
 
     @Test("A full list takes no push that names more entries than can be looked at")
@@ -179,7 +181,7 @@ struct LimiterTests {
         other.edit(list, item(5), [.set(.name, .string("tea"))], now: now)
         #expect(await other.sync(list, with: later).status == .invalid)
         other = before
-        other.remove(list, item(0))
+        other.edit(list, item(0), [.removal], now: now)
         #expect(await other.sync(list, with: later).status == .ok)
     }
 

@@ -27,6 +27,8 @@ struct LinkedList {
 
     var path: String { "/v1/lists/\(id.hex)" }
 
+    var stored: Document { gateway.ring.document(id) ?? Document(kind: .list) }
+
     init(_ gateway: GatewayHarness, _ body: String = #"{"role":"editor"}"#) async throws {
         self.gateway = gateway
         let ada = try await gateway.register("ada")
@@ -59,6 +61,22 @@ struct LinkedList {
 
     func add(_ name: String, as token: String) async throws -> GatewayHarness.Answer {
         try await gateway.send("POST", "\(path)/items", #"{"name":"\#(name)"}"#, token: token)
+    }
+
+    /// A new device of Ada's makes edits, and sends them in one push, which is returned.
+    @discardableResult
+    func offline(seeing seen: Document? = nil, _ edit: (inout Device) -> Void) async throws -> Delta
+    {
+        var device = Device(
+            Caller(user: ada.user, username: "ada"), replica: .random(in: 100...(.max)))
+        device.documents[id] = seen ?? stored
+        edit(&device)
+        let request = device.request([id])
+        let answer = try await gateway.send(
+            "POST", "/v1/sync", token: ada.token, type: SyncFormat.mediaType,
+            bytes: request.encoded())
+        #expect(try SyncResponse(decoding: Array(answer.body)).documents.first?.status == .ok)
+        return try #require(request.documents[0].delta)
     }
 
     func names() async throws -> [String] {

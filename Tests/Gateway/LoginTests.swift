@@ -187,7 +187,7 @@ struct LoginTests {
             }
             func sync() async throws -> GatewayHarness.Answer {
                 try await harness.send(
-                    "POST", "/v1/sync", token: ada, type: "application/vnd.larder.sync", bytes: [1])
+                    "POST", "/v1/sync", token: ada, type: SyncFormat.mediaType, bytes: [1])
             }
             for _ in 0..<10 { #expect(try await look().status == 200) }
             for request in [look, sync] {

@@ -106,7 +106,9 @@ final class MemoryDocumentStore: DocumentStore {
             guard let kept = state.kept[id] else { return ReadResult(.found) }
             guard kept.document.kind == question.kind else { return ReadResult(.refused) }
             var result = Self.answer(kept, question.what)
-            result.weight = kept.document.entries.values.reduce(0) { $0 + $1.weight }
+            let counted =
+                question.what == .listedWeight ? kept.document.entries : kept.document.stored
+            result.weight = counted.values.reduce(0) { $0 + $1.weight }
             return result
         }
     }
@@ -114,7 +116,7 @@ final class MemoryDocumentStore: DocumentStore {
     private static func answer(_ kept: Kept, _ what: ReadPayload.What) -> ReadResult {
         let context = kept.document.context
         switch what {
-        case .context: return ReadResult(.found, context: context)
+        case .context, .listedWeight: return ReadResult(.found, context: context)
         case .missing(let since):
             let missing = context.subtracting(since)
             let operations = kept.log.filter { !$0.isReturned && missing.contains($0.dot) }
@@ -145,7 +147,7 @@ final class MemoryDocumentStore: DocumentStore {
     }
 
     private static func part(_ document: Document, _ keys: [EntryKey]) -> Delta {
-        let wanted = document.entries.filter {
+        let wanted = document.stored.filter {
             $0.key.collection == .head || $0.key.collection == .members || keys.contains($0.key)
         }
         return Delta(

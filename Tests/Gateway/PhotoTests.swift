@@ -67,7 +67,7 @@ struct PhotoTests {
     }
 
     /// Has the segments of a JPEG, and no picture.
-    private static func jpeg(
+    static func jpeg(
         _ fill: UInt8 = 1, bytes: Int = 99, high: UInt8 = 1, with more: [UInt8] = []
     )
         -> [UInt8]

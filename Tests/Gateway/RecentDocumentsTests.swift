@@ -1,4 +1,5 @@
 import GatewayDocuments
+import GatewayHTTP
 import ListCRDT
 import Testing
 
@@ -54,7 +55,7 @@ struct RecentDocumentsTests {
     func heaviest() {
         let recent = RecentDocuments()
         for (id, document) in [list(1), list(2), list(3)] {
-            recent.keep(document, weight: ListLimits.weight + ListLimits.weightSpare, id)
+            recent.keep(document, weight: GatewayLimits.removalWeightMax, id)
             #expect(recent.document(id) == document)
         }
     }

@@ -39,19 +39,41 @@ struct ReturnedHistoryTests {
         }
     }
 
+    @Test("A returned removal is told and can be taken back")
+    func removal() async throws {
+        try await GatewayHarness.run { gateway in
+            let list = try await RestoredList(gateway)
+            let bob = try await list.member("bob", "editor")
+            let tea = try await list.add("tea")
+            let backup = list.stored
+            let since = #"{"since":"\#(timeText(wallClockMilliseconds() - 60_000))"}"#
+            try await list.asAda("DELETE", "/items/\(tea)")
+            try await list.offer(list.restore(backup), as: bob)
+
+            let latest = try await list.asAda("GET", "/history").array("changes").first
+            let told = ["field", "from", "by", "returnedBy"].map { latest?[$0] as? String }
+            #expect(list.names == [] && told == ["removed", "tea", "(unknown)", "bob"])
+            try await list.asAda("POST", "/revert", since)
+            #expect(list.names == ["tea"])
+        }
+    }
+
     @Test(
-        "A returned removal is told and can be taken back, also if two may have made it",
+        "A returned deletion is told and can be taken back, also if two may have made it",
         arguments: [false, true])
     func removals(hasOtherRemoved: Bool) async throws {
         try await GatewayHarness.run { gateway in
             let list = try await RestoredList(gateway)
             let bob = try await list.member("bob", "editor")
             let rice = try #require(EntryID(hex: try await list.add("rice")))
-            let tea = try await list.add("tea")
+            let tea = try #require(EntryID(hex: try await list.add("tea")))
             let backup = list.stored
             let since = #""since":"\#(gateway.ring.nextTime)""#
-            if hasOtherRemoved { try await list.asAda("DELETE", "/items/\(tea)") }
             var copy = list.restore(backup)
+            if hasOtherRemoved {
+                let server = ReplicaID(rawValue: .max)
+                _ = copy.remove(EntryKey(.items, tea), dot: Dot(server, 1))
+            }
             _ = copy.remove(EntryKey(.items, rice), dot: Dot(ReplicaID(of: bob.user, random: 2), 1))
             try await list.offer(copy, as: bob)
             #expect(list.names == (hasOtherRemoved ? [] : ["tea"]))

@@ -67,10 +67,48 @@ struct RevertAcrossListsTests {
                 #expect(try home.names == [[], ["eggs"]])
             }
 
-            // Once it is gone from there, it comes back.
+            // Its removal is for the other list to take back, unless that is in the trash.
             try await home.send("DELETE", 1, "/items/\(home.items(1)[0].id.hex)")
             try await home.send("POST", 0, "/revert", ["since": since])
+            #expect(try home.names == [[], []])
+            try await home.send("DELETE", 1, "")
+            try await home.send("POST", 0, "/revert", ["since": since])
             #expect(try home.names == [["eggs"], []])
+        }
+    }
+
+    @Test("What was moved here comes back if it was removed, and stays if it has come back")
+    func arrived() async throws {
+        try await Household.run { home in
+            let jam = try await home.add("jam", to: 0)
+            try await home.send("POST", 0, "/transfer", ["to": home.lists[1], "items": [jam]])
+            let (since, moved) = (home.gateway.ring.nextTime, try home.items(1)[0].id.hex)
+            try await home.send("DELETE", 1, "/items/\(moved)")
+            try await home.send("POST", 1, "/revert", ["since": since])
+            #expect(try home.names == [[], ["jam"]])
+
+            try await home.send("POST", 1, "/transfer", ["to": home.lists[0], "items": [moved]])
+            for list in [0, 1] {
+                try await home.send("POST", list, "/revert", ["since": since])
+                #expect(try home.names == [["jam"], []])
+            }
+        }
+    }
+
+    @Test("A recipe that was taken off comes back with its shares, and an undo takes it off again")
+    func recipe() async throws {
+        try await Household.run { home in
+            let text = ["text": "Cake\nServes 8\n3 eggs\n2 lemons"]
+            let eggs = try await home.send("POST", 0, "/items", text)
+            try await home.send("PATCH", 0, "/items/\(eggs.text("id"))", ["target": 10])
+            let since = home.gateway.ring.nextTime
+            try await home.send("DELETE", 0, "/ingredients/\(eggs.text("recipeId"))")
+
+            let undo = try await home.send("POST", 0, "/revert", ["since": since]).text("undo")
+            #expect(try home.items(0).map(\.quantity?.target) == [10, 2])
+            #expect(try home.items(0).map(\.recipe) == ["Cake", "Cake"])
+            try await home.send("POST", 0, "/revert", ["undo": undo])
+            #expect(try home.items(0).map(\.quantity?.target) == [7])
         }
     }
 

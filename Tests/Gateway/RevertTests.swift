@@ -65,7 +65,9 @@ struct RevertTests {
             for index in 0..<count {
                 phone.edit(list.id, list.key(index), [.set(.name, .string("x"))], now: 2)
                 if index == count / 2 { try await list.push(&phone, as: guest.token) }
-                if index % 2 == 0 { phone.remove(list.id, list.key(index)) }
+                if index % 4 == 0 { phone.edit(list.id, list.key(index), [.removal], now: 2) }
+                // As an unsent removal of 0.6.0 does.
+                if index % 4 == 2 { phone.remove(list.id, list.key(index)) }
             }
             try await list.push(&phone, as: guest.token)
             // The member has seen the damage before going offline.

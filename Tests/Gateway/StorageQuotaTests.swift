@@ -58,6 +58,8 @@ struct StorageQuotaTests {
                 for item in items.prefix(30) {
                     #expect(try await gateway.send("DELETE", item, token: ada).status == 204)
                 }
+                let left = try await gateway.send("GET", "/v1/storage", token: ada).json
+                #expect(left["usedBytes"] as? Int ?? .max < Self.quota - 250_000)
                 #expect(
                     try await gateway.send("POST", adding, Self.heavy, token: ada).status == 201)
             }
@@ -162,7 +164,7 @@ struct StorageQuotaTests {
         }
     }
 
-    @Test("A full account's device is refused a new item, and can found a list and tick")
+    @Test("A full account's device is refused a new item, and can found a list, tick and remove")
     func device() async throws {
         try await GatewayHarness.run(accountBytes: Self.quota) { gateway in
             let (token, founder, list) = try await gateway.founder()
@@ -183,6 +185,12 @@ struct StorageQuotaTests {
             #expect(try await push(adding) == .invalid)
             device.edit(list, milk, [.set(.checked, .bool(true))], now: 4)
             #expect(try await push(device) == .ok)
+            device.forgetPushed()
+            device.edit(list, milk, [.removal], now: 5)
+            #expect(try await push(device) == .ok)
+            device.forgetPushed()
+            device.edit(list, milk, [.restoration], now: 6)
+            #expect(try await push(device) == .invalid, "that is like a new item")
         }
     }
 }

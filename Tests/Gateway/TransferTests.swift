@@ -43,6 +43,18 @@ private struct Lists {
             token: other ?? token, headers: key.isEmpty ? [:] : ["Idempotency-Key": key])
     }
 
+    /// Makes only the first write of a move.
+    func copyOnly(_ items: [String], to target: String? = nil, key: String) async throws {
+        try isWritable(home, false)
+        #expect(try await transfer(items, to: target, key: key).status == 503)
+        try isWritable(home, true)
+    }
+
+    func needsCarrying(_ list: String) throws -> Bool {
+        let document = try #require(DocumentID(hex: list).flatMap(gateway.ring.document))
+        return document.hidden.values.contains(where: \.needsCarrying)
+    }
+
     func share(_ list: String, with other: String, as role: String) async throws {
         let invitation = try await send("POST", "\(list)/invitations", #"{"role":"\#(role)"}"#)
         _ = try await gateway.send(
@@ -132,16 +144,74 @@ struct TransferTests {
         }
     }
 
-    @Test("An item that is changed between the two writes stays")
+    @Test("What is changed between the two writes moves along")
     func changed() async throws {
         try await Lists.run { lists in
-            try lists.isWritable(lists.home, false)
-            #expect(try await lists.transfer([lists.milk, lists.bread], key: "a").status == 503)
-            try lists.isWritable(lists.home, true)
+            try await lists.copyOnly([lists.milk, lists.bread], key: "a")
+            let milk = "\(lists.home)/items/\(lists.milk)"
+            try await lists.send("PATCH", milk, #"{"note":"oat","acquire":1}"#)
+            let answer = try await lists.transfer([lists.milk, lists.bread], key: "a")
+            #expect(answer.json["stayed"] as? [String] == [])
+            #expect(answer.array("items").map { $0["note"] as? String } == ["oat", nil])
+            #expect(try lists.names == [[], ["milk", "bread"]])
+            #expect(try lists.view(lists.party).items[0].quantity?.acquired == 1)
+            #expect(try !lists.needsCarrying(lists.home))
+        }
+    }
+
+    @Test(
+        "An item stays if the other list does not take its change, and another move merges the two")
+    func uncarried() async throws {
+        try await Lists.run { lists in
+            try await lists.copyOnly([lists.milk, lists.bread], key: "a")
             try await lists.send("PATCH", "\(lists.home)/items/\(lists.milk)", #"{"note":"oat"}"#)
+            try lists.isWritable(lists.party, false)
             let answer = try await lists.transfer([lists.milk, lists.bread], key: "a")
             #expect(answer.json["stayed"] as? [String] == [lists.milk])
-            #expect(try lists.names == [["milk"], ["milk", "bread"]])
+            #expect(try lists.view(lists.home).items.map(\.note) == ["oat"])
+            try lists.isWritable(lists.party, true)
+            #expect(try await lists.transfer([lists.milk], key: "b").status == 200)
+            #expect(try lists.names == [[], ["bread", "milk"]])
+            #expect(try lists.view(lists.party).items.map(\.note) == [nil, "oat"])
+        }
+    }
+
+    @Test(
+        "Of two moves to different lists the later stands, whichever ends first",
+        arguments: [false, true], [#"{}"#, #"{"acquire":1}"#])
+    func rivals(endsLaterFirst: Bool, editOfEarlierCopy: String) async throws {
+        try await Lists.run { lists in
+            let office = try await lists.gateway.groceries(of: lists.token)
+            let targets = [lists.party, office]
+            for target in targets {
+                try await lists.copyOnly([lists.milk], to: target, key: target)
+            }
+            let copy = try lists.view(lists.party).items[0].id.hex
+            let edited = try await lists.send(
+                "PATCH", "\(lists.party)/items/\(copy)", editOfEarlierCopy)
+            for target in endsLaterFirst ? targets.reversed() : targets {
+                let answer = try await lists.transfer([lists.milk], to: target, key: target)
+                #expect(answer.json["stayed"] as? [String] == [])
+            }
+            #expect(try lists.names == [["bread"], []])
+            let taken = (edited.json["quantity"] as? [String: Int64])?["acquired"]
+            #expect(try lists.view(office).items.map(\.quantity?.acquired) == [taken])
+            #expect(try !lists.needsCarrying(lists.home) && !lists.needsCarrying(lists.party))
+        }
+    }
+
+    @Test("Moves to three lists at once end on one")
+    func atOnce() async throws {
+        try await Lists.run { lists in
+            var targets = [lists.party]
+            for _ in 0..<2 { targets.append(try await lists.gateway.groceries(of: lists.token)) }
+            try await withThrowingDiscardingTaskGroup { group in
+                for target in targets {
+                    group.addTask { _ = try await lists.transfer([lists.milk], to: target) }
+                }
+            }
+            let names = try ([lists.home] + targets).flatMap { try lists.view($0).items }
+            #expect(names.map(\.name) == ["bread", "milk"])
         }
     }
 

@@ -37,7 +37,7 @@ struct TrashKeeperTests {
         gateway.clock.withLock { $0 += 10 * minute }
         #expect(await gateway.work(job) == .completed)
         #expect(await gateway.work(job) == .completed)
-        #expect(gateway.document.entries.isEmpty)
+        #expect(gateway.document.stored.isEmpty)
         var joined = gateway.document
         joined.merge(copy.asDelta)
         #expect(joined == gateway.document)
@@ -102,7 +102,7 @@ struct TrashKeeperTests {
         gateway.ring.takesReturns(true)
         if isLost { gateway.ring.lose(gateway.list) }
         try await gateway.trash.deleteForGood(gateway.list, by: gateway.ada)
-        #expect(gateway.document.entries.isEmpty)
+        #expect(gateway.document.stored.isEmpty)
         #expect(isLost || !gateway.isOnShelf)
 
         let copy = try #require(device.documents[gateway.list])
@@ -114,7 +114,7 @@ struct TrashKeeperTests {
                 await gateway.sync.answer(offer, of: gateway.ada).documents
                     == [.init(id: gateway.list, status: .forbidden)])
         }
-        #expect(gateway.document.entries.isEmpty)
+        #expect(gateway.document.stored.isEmpty)
     }
 
     @Test(
@@ -140,7 +140,7 @@ struct TrashKeeperTests {
             #expect(job.options.delayMilliseconds == 10 * minute)
             #expect(await gateway.work(job) == .completed)
         }
-        #expect(gateway.document.entries.isEmpty)
+        #expect(gateway.document.stored.isEmpty)
     }
 
     @Test("Nobody deletes a list by returning the mark of a deletion")
@@ -197,12 +197,16 @@ private final class World: Sendable {
         return await trash.work(taken)
     }
 
-    /// Ada puts a list with one item into the trash. Also returns the job that is to delete it.
+    /// Ada puts a list with one item and a removed one into the trash. Also returns the job that is to delete it.
     func trashedList(with item: EntryKey) async throws -> (Device, NewJob) {
         ring.takesReturns(false)
         var device = Device(ada, replica: 11)
         device.found(list, now: now)
         device.edit(list, item, [.set(.name, .string("Milk"))], now: now)
+        let removed = EntryKey(.items, EntryID(high: 5, low: 5))
+        for change in [.set(.name, .string("Tea")), FieldChange.removal] {
+            device.edit(list, removed, [change], now: now)
+        }
         device.edit(list, .head, [.set(.trashed, .bool(true))], now: now)
         for _ in 0..<2 { #expect(await device.sync(list, with: sync).status == .ok) }
         let place =

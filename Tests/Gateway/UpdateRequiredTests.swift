@@ -44,6 +44,43 @@ struct UpdateRequiredTests {
         }
     }
 
+    @Test("So it does if they send the media type of their release")
+    func formerMediaType() async throws {
+        try await GatewayHarness.run { gateway in
+            let (token, device, list) = try await gateway.founder()
+            let answer = try await gateway.send(
+                "POST", "/v1/sync", token: token, type: "application/vnd.larder.sync",
+                bytes: device.request([list]).encoded(), syncProtocol: nil)
+            #expect(answer.status == 426)
+        }
+    }
+
+    @Test("A device keeps its edits, and tries again, if the gateway refuses its media type")
+    func olderGateway() async throws {
+        let directory = try TemporaryDirectory("device")
+        defer { withExtendedLifetime(directory) {} }
+        let folder = try DataFolder(path: directory.url.path)
+        try await GatewayHarness.run { gateway in
+            let replica = try await SignIn.enter(
+                folder, server: "http://127.0.0.1:\(gateway.port)", username: "ada",
+                password: "correct horse", registering: true)
+            let store = LarderStore(replica: replica)
+            _ = try await replica.edit { try $0.newList(named: "Groceries", username: "ada") }
+            let pending = try await store.status().pending
+            try await withServer(refusing: APIError(.unsupportedMediaType, "")) { older in
+                _ = try await ReplicaStore.open(
+                    replica.user, named: "ada", server: older, in: folder)
+                let error = await #expect(throws: LarderError.self) {
+                    try await store.sync(patience: .zero)
+                }
+                #expect(error?.kind == .unavailable)
+                #expect(error?.description.contains("has to be updated") == true)
+            }
+            let status = try await store.status()
+            #expect(pending > 0 && status.pending == pending && status.refusals.isEmpty)
+        }
+    }
+
     @Test("A higher number passes, and what is no number is malformed")
     func otherNumbers() async throws {
         try await GatewayHarness.run { gateway in
@@ -74,7 +111,7 @@ struct UpdateRequiredTests {
             _ = try await replica.edit { try $0.newList(named: "Groceries", username: "ada") }
             let list = try await store.list(named: "Groceries")
             let pending = try await store.status().pending
-            try await withNewerServer { newer in
+            try await withServer(refusing: APIError(.updateRequired, Self.advice)) { newer in
                 _ = try await ReplicaStore.open(
                     replica.user, named: "ada", server: newer, in: folder)
                 let ofSync = await #expect(throws: LarderError.self) { try await store.sync() }
@@ -93,10 +130,12 @@ struct UpdateRequiredTests {
         }
     }
 
-    /// Runs `body` with the address of a server that tells every client to update.
-    private func withNewerServer(_ body: (String) async throws -> Void) async throws {
+    /// Runs `body` with the address of a server that refuses every sync.
+    private func withServer(refusing refusal: APIError, _ body: (String) async throws -> Void)
+        async throws
+    {
         let router = Router()
-        router.post("/v1/sync") { _, _ in APIError(.updateRequired, Self.advice).response }
+        router.post("/v1/sync") { _, _ in refusal.response }
         let port = OneShot<Int>()
         let server = Application(
             router: router, configuration: .init(address: .hostname("127.0.0.1", port: 0)),

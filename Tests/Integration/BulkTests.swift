@@ -183,12 +183,26 @@ extension Integration {
                 #expect(try await stack.runUpkeep("duties") == #"{"jobs":0}"#)
                 #expect(try await stack.runUpkeep("provider") == #"{"accounts":0}"#)
                 let schedules = try await stack.larder("jobs").output
-                for name in ["history", "trash", "duties", "provider"] {
+                for name in ["history", "trash", "duties", "provider", "compaction"] {
                     #expect(
                         schedules.contains(try Regex("\(name) +upkeep .* every")), "\(schedules)")
                 }
                 try await endsRetiredSchedule(stack)
+                try await compacts(kept, of: ana, stack)
             }
+        }
+
+        /// An item is removed now, and another by a device whose clock is 91 days behind.
+        private func compacts(_ list: String, of ana: Person, _ stack: Stack) async throws {
+            var device = RawDevice(list: try #require(DocumentID(hex: list)), of: ana.id)
+            for days: UInt64 in [91, 0] {
+                let key = EntryKey(.items, EntryID(high: 1, low: days))
+                let time = currentMilliseconds() - days * 86_400_000
+                device.edit(key, [.set(.name, .string("milk"))], now: time)
+                device.unlist(key, now: time)
+            }
+            #expect(try await push(device, by: ana, stack) == .ok)
+            #expect(try await stack.runUpkeep("compaction") == #"{"entries":1}"#)
         }
 
         /// Sets the schedule `sessions`, which 0.6.0 leaves in Redis, with a job that is due at once.

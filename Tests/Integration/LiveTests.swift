@@ -105,7 +105,9 @@ extension Integration {
                     }
                     for _ in 0..<2 { try await edit(&device, as: ana, changes, at: stack) }
                     let live = try await RawWebSocket.connected(to: stack, token: ana.token)
-                    await live.say(#"{"follow":[{"list":"\#(id)","context":"\#(nothing)"}]}"#)
+                    let replica =
+                        #""context":"\#(nothing)","protocol":\#(SyncFormat.protocolNumber)"#
+                    await live.say(#"{"follow":[{"list":"\#(id)",\#(replica)}]}"#)
                     guard case .text(let told) = await live.arrivals(1).first else {
                         Issue.record("nothing is said")
                         return

@@ -58,7 +58,7 @@ extension Integration.OnSharedStack {
                 try await larder.run("take", "Shop", "limes", "4")
                 try await larder.run("rename", "Shop", "limes", "3 limes")
                 let shown = try await larder.output("show", "Shop")
-                #expect(shown.contains("limes (3 of 3)"), "\(shown)")
+                #expect(shown.contains("✓ limes (3 of 3)"), "\(shown)")
                 let lime = try await larder.output("take", "Shop", "limes", "--", "-1")
                 #expect(lime.hasPrefix("put back 1 of limes, 1 left\n"), "\(lime)")
 
@@ -69,6 +69,24 @@ extension Integration.OnSharedStack {
                 #expect(!again.contains("checked"), "\(again)")
                 let milk = try await larder.output("take", "Shop", "milk", "--", "-1")
                 #expect(milk.hasPrefix("put back 1 of milk, 1 left\n"), "\(milk)")
+            }
+        }
+
+        @Test("Commands say that a raise has opened an item, and what stays of a recipe")
+        func whatStays() async throws {
+            try await withShop { larder in
+                try await larder.run("add", "Shop", "2 milk")
+                try await larder.run("check", "Shop", "milk")
+                #expect(
+                    try await larder.run("edit", "Shop", "milk", "--target", "3")
+                        == "changed milk, which is open again")
+                try await larder.run("add", "Shop", "3 eggs", "200 g flour", "--recipe", "Cake")
+                try await larder.run("edit", "Shop", "flour", "--note", "rye")
+                let removed = try await larder.output("rm", "Shop", "--recipe", "Cake")
+                #expect(removed.contains("Kept for a note, name or photo: flour"), "\(removed)")
+                let shown = try await larder.output("show", "Shop")
+                #expect(shown.contains("○ milk (2 of 3)") && shown.contains("○ flour"), "\(shown)")
+                #expect(!["○ eggs", "200", "Cake"].contains(where: shown.contains), "\(shown)")
             }
         }
 
@@ -100,6 +118,12 @@ extension Integration.OnSharedStack {
                 }
                 #expect(
                     try await larder.run("rm", "Shop", "Peanut Butter") == "removed peanut butter")
+
+                try await larder.run("add", "Shop", "2 rolls", "[x] 5 rolls")
+                let question = try await larder.stack.patiently(
+                    "rm", "Shop", "rolls", "--offline", as: larder.user)
+                #expect(question.status == 1 && question.errors.contains("rolls  (5, checked)"))
+                #expect(try await larder.run("rm", "Shop", "5 rolls") == "removed rolls")
             }
         }
     }

@@ -152,7 +152,7 @@ extension Integration {
 
                 try await stack.burnDown(backup)
                 try await stack.larder("add", "Trip", "stove", "--offline", as: "ana")
-                try await stack.expectReturned(5, by: "bob")
+                try await stack.expectReturned(4, by: "bob")
                 try await stack.expectReturned(2, by: "ana")
                 try await stack.settle("bob", "ana")
                 try await stack.larder(

@@ -102,7 +102,7 @@ extension Integration {
                 #expect(taken.hasPrefix("took 1000 of rice, 1500 left (counted in g)\n"))
                 let set = try await stack.patiently(
                     "edit", "Party", "rice", "--target", "3", as: "ana")
-                #expect(set.output.hasPrefix("changed rice to 3 g rice\n"))
+                #expect(set.output.hasPrefix("changed rice to 3 g rice, which is checked off\n"))
 
                 try await stack.patiently("add", "Party", "2 kg pears", "6 pears", as: "ana")
                 let pears = try await stack.patiently(

@@ -24,7 +24,11 @@ struct Phone {
     var wishes: [Wish] { document.list.items.map(Wish.init) }
     var products: Products { Products(of: document) }
     var rows: [ItemRow] { ItemRow.all(wishes, today: today, kind: document.listKind) }
-    var shown: [String] { rows.map { ($0.state == .open ? "" : "✓ ") + $0.words.string } }
+    var shown: [String] { rows.map(Self.words) }
+
+    static func words(_ row: ItemRow) -> String {
+        (row.state == .open ? "" : "✓ ") + row.words.string
+    }
 
     @discardableResult
     mutating func add(_ text: String, category: String? = nil) -> [Adding.Outcome] {
@@ -70,14 +74,6 @@ struct Phone {
         _ id: EntryID, _ changes: [FieldChange]?, in collection: DocumentCollection = .items
     ) {
         run(.write(changes.map { .change($0) } ?? .remove, to: EntryKey(collection, id)))
-    }
-
-    /// Merges late edits, as after a sync. Only editors do so.
-    mutating func mend() {
-        edit(.zero, [.set(.role, .int(Role.editor.rawValue))], in: .members)
-        let editor = ListEditor(store, by: hand)
-        store.finishSync(of: [], with: editor)
-        store = editor.store
     }
 
     mutating func hear(_ other: Phone) {

@@ -39,33 +39,16 @@ extension RecipeTests {
 
         takeOff(first, on: &home)
         meet(&home, &shopper)
-        home.mend()
-        if Bool.random(using: &random) { meet(&home, &shopper) }
-        shopper.mend()
-        meet(&home, &shopper)
 
-        #expect(home.shown == inOrder.shown)
-        #expect(shopper.shown == inOrder.shown)
+        // What was taken for the recipe has a row without an amount if its host was ticked meanwhile.
+        let hasTickedRow = inOrder.rows.contains { $0.state == .checked }
+        let shown = home.rows.filter { row in
+            !hasTickedRow || row.state != .open
+                || !row.wishes.allSatisfy { $0.isOnlyWithinOther && !$0.isKept }
+        }
+        #expect(shown.map(Phone.words) == inOrder.shown)
+        #expect(shopper.shown == home.shown)
         #expect(leftToBuy(on: home) == leftToBuy(on: inOrder))
-    }
-
-    @Test("After a gateway has taken a recipe off, the author of a late edit takes it off again")
-    func takenOffByGateway() {
-        var gateway = phone(1 << 31)
-        var shopper = phone(2)
-        var other = phone(3)
-        shop(for: recipe("Serves 4\n2 eggs"), servings: 4, on: &gateway)
-        gateway.add("6 eggs")
-        meet(&gateway, &shopper)
-        shopper.act(.take(1))
-        takeOff(Identifier(high: 9, low: 1), on: &gateway)
-        shopper.hear(gateway)
-        other.hear(shopper)
-        shopper.mend()
-        other.mend()
-        meet(&shopper, &other)
-        #expect(other.shown == ["6 eggs"])
-        #expect(leftToBuy(on: other) == [5])
     }
 
     @Test("A late lowering leaves the other recipe an amount")
@@ -78,10 +61,7 @@ extension RecipeTests {
         shopper.retype("6 eggs")
         takeOff(Identifier(high: 9, low: 1), on: &home)
         home.hear(shopper)
-        home.mend()
         #expect(home.shown == ["6 eggs"])
-        takeOff(Identifier(high: 9, low: 2), on: &home)
-        #expect(home.shown.isEmpty)
     }
 
     @Test("Removing single wishes keeps a former recipe's count, and then leaves no row")

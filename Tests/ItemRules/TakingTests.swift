@@ -29,12 +29,54 @@ struct TakingTests {
         #expect(Self.state(anna) == [story.shown])
     }
 
-    @Test("Of several amounts, the last piece of the first ticks only that")
-    func severalAmounts() {
+    @Test(
+        "Of several amounts, the last piece of the first ticks only that, and unticking brings all back",
+        arguments: [RowAction.take(6), .tick])
+    func severalAmounts(finishing: RowAction) {
         var anna = Phone(1)
         anna.add("2 kg pears\n6 pears")
         anna.act(.take(3))
         #expect(Self.state(anna) == ["✓ 2 kg pears, 2 taken", "6 pears, 0 taken"])
+        anna.act(finishing, on: 1)
+        #expect(anna.shown == ["✓ 2 kg + 6 pears"])
+        anna.act(.untick)
+        #expect(anna.shown == ["2 kg + 6 pears"] && anna.wishes.map(\.draft.acquired) == [0, 0])
+    }
+
+    @Test(
+        "Putting back opens a ticked row, with only that piece left to buy", arguments: [0, 2])
+    func puttingBack(taken: Int64) {
+        var anna = Phone(1)
+        anna.add("6 limes")
+        anna.act(.take(taken))
+        anna.tick()
+        anna.act(.take(-1))
+        #expect(Self.state(anna) == ["6 limes, 5 taken"])
+    }
+
+    @Test(
+        "Two people who each put back one piece of a ticked row leave two to buy",
+        arguments: ["4 yoghurts", "4 yoghurts every week"])
+    func twoPutBack(line: String) {
+        var (anna, ben) = (Phone(1), Phone(2))
+        anna.add(line)
+        anna.tick()
+        meet(&anna, &ben)
+        anna.act(.take(-1))
+        ben.act(.take(-1))
+        meet(&anna, &ben)
+        #expect(Self.state(anna) == ["4 yoghurts, 2 taken"])
+    }
+
+    @Test("What is taken of an occurrence that another completes does not count for the next")
+    func lateTake() {
+        var (anna, ben) = (Phone(1), Phone(2, now: 9_000))
+        anna.add("6 pears every week")
+        meet(&anna, &ben)
+        anna.act(.take(6))
+        ben.act(.take(2))
+        meet(&anna, &ben)
+        #expect(Self.state(ben) == ["✓ 6 pears, 0 taken"])
     }
 
     @Test("Taking the last with a tick, or twice, completes one occurrence of a late chore")

@@ -58,6 +58,7 @@ struct WeekdayTests {
             "Happy Mondays", "call gran not on Sundays", "flowers for Mondays and Fridays",
             "Brot für montags und freitags", "entrega em dias úteis", "bins every second Tuesday",
             "a list of weekdays", "pills every day except Sundays", "mow on weekend",
+            "gym every day until tomorrow", "rest before tomorrow",
         ])
     func plain(line: String) {
         let draft = ItemDraft(typed: Text(line), today: monday)

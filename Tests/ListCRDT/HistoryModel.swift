@@ -77,7 +77,8 @@ struct HistoryModel {
                 if amount > 0 { counter.added[dot.replica, default: 0] += UInt64(amount) }
                 if amount < 0 { counter.taken[dot.replica, default: 0] += amount.magnitude }
                 meaning.counters[field] = counter
-            case .moveTarget, .adopt: preconditionFailure("Tests/Rows has the model of these")
+            case .moveTarget, .settle, .adopt, .countsNoEdit:
+                preconditionFailure("Tests/Rows has the model of these")
             }
         }
         return meaning

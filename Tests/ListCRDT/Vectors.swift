@@ -164,7 +164,8 @@ extension Vectors.Change {
         case .setTarget(let field, let target):
             self.init(field: field.rawValue, target: String(target))
         case .add(let field, let amount): self.init(field: field.rawValue, amount: String(amount))
-        case .moveTarget, .adopt: preconditionFailure("the vectors have none of these")
+        case .moveTarget, .settle, .adopt, .countsNoEdit:
+            preconditionFailure("the vectors have none of these")
         }
     }
 }

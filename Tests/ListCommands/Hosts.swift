@@ -52,7 +52,7 @@ final class MemoryHost: TranscriptHost {
 
     func undo(_ step: UndoStep, isRedo: Bool) -> UndoStep {
         edit {
-            $0.undo(step, isRedo: isRedo, repairing: memory.repairCandidates)
+            $0.undo(step, isRedo: isRedo)
             return $0.undoStep
         }
     }

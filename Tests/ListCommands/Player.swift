@@ -14,9 +14,11 @@ struct Player {
     static let user = UserID(high: 0x1111_1111_1111_1111, low: 0x1111_1111_1111_1111)
     static let documents = [
         Shelf.document(of: user), DocumentID(high: 0, low: 1), DocumentID(high: 0, low: 2),
+        DocumentID(high: 0, low: 3),
     ]
     private static let ids = [
         "user": user, "shelf": documents[0], "home": documents[1], "party": documents[2],
+        "trip": documents[3],
     ]
 
     private let clock = TranscriptClock()

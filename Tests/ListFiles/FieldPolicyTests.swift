@@ -40,6 +40,8 @@ struct FieldPolicyTests {
             .recipeID: .string(id.hex),
             .language: .string("fr"), .rule: .string("FREQ=WEEKLY;INTERVAL=2;BYDAY=MO,TH"),
             .series: .string("P1W 2026-12-21 2027-01-04 2027-01-04"),
+            .list: .null, .visited: .bytes(id.bytes), .carried: .int(1), .removed: .null,
+            .withdrawn: .bool(false), .kept: .bool(true),
         ]
         let changes = try declared().filter { FieldPolicy($0.field) != nil }.map { name, field in
             field == .quantity
@@ -106,6 +108,30 @@ struct FieldPolicyTests {
             $0.replacing("\"target\": 9", with: "\"target\": 12")
         }
         #expect(edited.map(\.target) == [12], "parts that do not add up are ignored")
+    }
+
+    @Test("A duplicate and an imported export ask for what is left of a recipe that was taken off")
+    func withdrawn() throws {
+        let (id, replica) = (EntryID(high: 3, low: 3), ReplicaID(rawValue: 3))
+        var document = Document(kind: .list)
+        func write(_ changes: [FieldChange]?) throws -> Wish {
+            let dot = Dot(replica, document.context.highest(of: replica) + 1)
+            _ = document.editCounting(
+                EntryKey(.items, id), changes ?? [], dot: dot,
+                stamp: Stamp(time: dot.counter, replica: replica))
+            return Wish(try #require(document.item(id)))
+        }
+        var forCake = ItemDraft(name: "eggs", target: 3)
+        forCake.recipe = "Cake"
+        let row = try #require(ItemRow(seen: [write(forCake.changes)]))
+        let raise = row.edits(
+            .change(amount: .typed(Amount(10, nil))), by: Author(replica, on: today))
+        let left = try write(write(raise[0].changes).withdrawing(beside: nil).changes)
+        let wanted = [ItemDraft(name: "eggs", target: 7)]
+        #expect(
+            Transfer.duplicates(of: [left], keepingProgress: true, today: today, kind: .shopping)
+                == wanted)
+        #expect(try Self.exportAndImport([left]) == wanted)
     }
 
     @Test("A packing list that is imported as a shopping list gets aisles")

@@ -10,7 +10,7 @@ from typing import Any
 
 import jsonschema_rs
 import pytest
-from api import Person
+from api import PROTOCOL, Person
 from bridge_frames import PATIENCE_SECONDS, Client, Frame, PlainClient, SocketIOClient
 from stack import ROOT
 from waiting import eventually
@@ -94,7 +94,7 @@ def follow_and_edit(client: Client, owner: Person) -> None:
     client.log_in(owner.token)
     assert client.receive("ready")["user"] == owner.user
 
-    client.send("follow", [{"list": groceries, "context": earlier_version}])
+    client.send("follow", [{"list": groceries, "context": earlier_version, "protocol": PROTOCOL}])
     assert "delta" in client.receive("following")[0]
     client.send("follow", [{"list": groceries, "items": True, "context": ""}])
     assert client.receive("items", "pears")["reset"]

@@ -3,8 +3,6 @@ package import ListCommands
 package import ReplicaCore
 
 extension MemoryStore: InMemoryListStore {
-    package var replica: ReplicaID? { device.replica }
-
     package func index(of list: DocumentID) -> Int? { lists.firstIndex { $0.standing.id == list } }
 
     package func document(_ list: DocumentID) -> Document {
@@ -20,24 +18,23 @@ extension MemoryStore: InMemoryListStore {
     }
 
     package func finishSync<Store>(after writes: SyncWrites, with editor: ListEditor<Store>) {
-        for list in writes.documents {
-            editor.repeatRemovals(among: list.delivered, in: list.standing.id)
-        }
         finishSync(of: writes.documents.filter(\.endsMoves).map(\.standing.id), with: editor)
     }
 
-    /// Has an editor of this store finish the moves to these lists, and merge late edits.
+    /// Has an editor of this store finish the moves to these lists, and carry late edits.
     package func finishSync<Store>(of targets: [DocumentID], with editor: ListEditor<Store>) {
         for list in lists where targets.contains(list.standing.id) {
             editor.finishMoves(to: list.standing.id, unsent: Context(list.outbox.map(\.dot)))
         }
-        editor.repair(repairCandidates + ids.map(ItemAddress.head))
+        editor.followUp(candidates + ids.map(ItemAddress.head))
     }
 
-    package var repairCandidates: [ItemAddress] {
+    private var candidates: [ItemAddress] {
         lists.flatMap { list in
-            list.document.entries.filter { [.retired, .moved].contains($0.key.collection) }
-                .map(\.key.id).sorted().map { ItemAddress(list.standing.id, $0) }
+            list.document.stored.filter { key, entry in
+                entry.hasMoved || StoredRecord.collections.contains(key.collection)
+            }
+            .map(\.key.id).sorted().map { ItemAddress(list.standing.id, $0) }
         }
     }
 }

@@ -27,7 +27,7 @@ struct ExchangeTests {
         for device in [one, other] {
             #expect(try await device.names(list) == ["milk", "bread"])
             #expect(try await device.view(list).items[0].quantity?.remaining == 1)
-            #expect(try await device.store.document(list) == server.document(list))
+            #expect(try await device.store.storedDocument(list) == server.document(list))
         }
     }
 
@@ -82,7 +82,7 @@ struct ExchangeTests {
         device.transport.set(.init(repeated: 100))
         #expect(try await device.sync().pending == 0)
         #expect(server.document(list)?.list.items.map { $0.quantity?.acquired } == [2])
-        #expect(server.document(list) == (try await device.store.document(list)))
+        #expect(server.document(list) == (try await device.store.storedDocument(list)))
     }
 
     @Test("What somebody removed before its device heard that it had arrived stays removed")
@@ -102,7 +102,7 @@ struct ExchangeTests {
         try await device.change(bread, of: list, .set(.checked, .bool(true)))
         #expect(try await device.sync().pending == 0)
         #expect(try await device.names(list) == ["bread"])
-        #expect(try await device.store.document(list) == server.document(list))
+        #expect(try await device.store.storedDocument(list) == server.document(list))
         #expect(try await device.store.status().replica == replica, "it has met no clone")
     }
 
@@ -120,7 +120,7 @@ struct ExchangeTests {
         #expect(view.items[0].updated.milliseconds <= server.clock.now + 1_000)
         try await device.change(milk, of: list, .set(.name, .string("oat milk")))
         #expect(try await device.sync().pending == 0)
-        #expect(try await device.store.document(list) == server.document(list))
+        #expect(try await device.store.storedDocument(list) == server.document(list))
         #expect(try await device.names(list) == ["oat milk"])
     }
 
@@ -152,7 +152,7 @@ struct ExchangeTests {
         let refused = try await device.store.status().refused
         #expect(refused.map(\.item) == ["milk", "bread"])
         #expect(refused.allSatisfy { $0.status == .forbidden })
-        #expect(try await device.store.document(list) == server.document(list))
+        #expect(try await device.store.storedDocument(list) == server.document(list))
         server.refuse(list, nil)
         try await device.add("tea", to: list)
         #expect(try await device.sync().pending == 0)

@@ -20,7 +20,7 @@ struct IncarnationTests {
         try await clone.add("bread", to: list)
         for device in [original, clone, original, clone] { try await device.sync() }
         for device in [original, clone] {
-            #expect(try await device.store.document(list) == server.document(list))
+            #expect(try await device.store.storedDocument(list) == server.document(list))
             #expect(try await device.store.pendingCount() == 0)
         }
         let items = try #require(server.document(list)?.list.items)
@@ -65,7 +65,7 @@ struct IncarnationTests {
         #expect(server.document(known)?.list.items.first?.quantity?.acquired == 1)
         #expect(server.document(new)?.list.items.map(\.name) == ["juice"])
         for list in [known, new] {
-            #expect(try await device.store.document(list) == server.document(list))
+            #expect(try await device.store.storedDocument(list) == server.document(list))
         }
     }
 
@@ -92,7 +92,7 @@ struct IncarnationTests {
         let items = try #require(server.document(list)?.list.items)
         #expect(Set(items.map(\.name)) == ["milk", "lost and found", "after the restore"])
         #expect(items.first?.quantity?.acquired == 5)
-        #expect(try await second.store.document(list) == server.document(list))
+        #expect(try await second.store.storedDocument(list) == server.document(list))
     }
 
     @Test(
@@ -116,7 +116,7 @@ struct IncarnationTests {
         second.transport.set(.init())
         #expect(try await second.sync().pending == 0)
         #expect(server.document(list)?.list.items.map(\.name) == ["rice"])
-        #expect(try await second.store.document(list) == server.document(list))
+        #expect(try await second.store.storedDocument(list) == server.document(list))
     }
 
     @Test(
@@ -167,7 +167,7 @@ struct IncarnationTests {
         #expect(try await first.sync().pending == 0)
         let items = try #require(server.document(tools)?.list.items)
         #expect(Set(items.map(\.name)) == ["hammer", "pliers"])
-        #expect(try await first.store.document(tools) == server.document(tools))
+        #expect(try await first.store.storedDocument(tools) == server.document(tools))
     }
 
     @Test(
@@ -189,7 +189,7 @@ struct IncarnationTests {
         try await second.sync()
         let items = try #require(server.document(list)?.list.items)
         #expect(items.map(\.name) == ["oat milk"])
-        #expect(try await second.store.document(list) == server.document(list))
+        #expect(try await second.store.storedDocument(list) == server.document(list))
     }
 
     @Test(
@@ -252,7 +252,7 @@ struct IncarnationTests {
             Set(names).isSuperset(of: expected.reduce(delivered) { $0.union($1) }), "seed \(seed)")
         #expect(Set(names).count == names.count, "seed \(seed): an item was doubled")
         for (device, list) in devices.flatMap({ device in lists.map { (device, $0) } }) {
-            let document = try await device.store.document(list)
+            let document = try await device.store.storedDocument(list)
             #expect(document?.context == server.document(list)?.context, "seed \(seed)")
             #expect(document == server.document(list), "seed \(seed)")
         }

@@ -1,5 +1,9 @@
 import Foundation
+import ItemRules
 import ListCRDT
+import ListCommands
+import PlainText
+import ReplicaCore
 import ReplicaStore
 import Testing
 
@@ -39,6 +43,22 @@ struct ListWatchTests {
         if isSent { try await device.sync() }
         #expect(authors(try await watch.look()) == ["alice milk"])
         #expect(try await watch.look().isEmpty)
+    }
+
+    @Test("An item that leaves is told as removed, unless another takes its place")
+    func leaving() async throws {
+        let add: @Sendable (Text) async throws -> Void = { [device, list] text in
+            try await device.store.edit { _ = try $0.add(NewItems(text: text), to: list) }
+        }
+        try await add("cheddar")
+        let watch = try await ListWatch(device.store, list) { [] }
+        try await add("cheddar")
+        #expect(try await watch.look().map(\.what) == ["added"])
+        #expect(try await !device.store.pendingChanges(of: list).contains(where: \.intent.removes))
+        try await device.store.edit { [list] in
+            try $0.perform(.remove, on: $0.rows(of: list), of: list)
+        }
+        #expect(try await watch.look().map(\.what) == ["removed"])
     }
 
     @Test("A live update names the author of its own changes only")

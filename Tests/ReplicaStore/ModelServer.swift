@@ -51,11 +51,21 @@ final class ModelServer: Sendable {
     func purge(_ id: DocumentID) {
         guard var list = document(id) else { return }
         let server = ReplicaID(rawValue: 1)
-        for key in Array(list.entries.keys) {
+        for key in Array(list.stored.keys) {
             _ = list.remove(key, dot: Dot(server, list.context.highest(of: server) + 1))
         }
         documents.withLock { $0[id] = list }
         purged.withLock { _ = $0.insert(id) }
+    }
+
+    /// Deletes the entries of all items that have left a list.
+    func compact(_ id: DocumentID) {
+        guard var list = document(id) else { return }
+        let server = ReplicaID(rawValue: 1)
+        for key in Array(list.hidden.keys) {
+            _ = list.remove(key, dot: Dot(server, list.context.highest(of: server) + 1))
+        }
+        documents.withLock { $0[id] = list }
     }
 
     func tellsUnheard(_ tells: Bool) { tellsUnheard.withLock { $0 = tells } }
@@ -170,6 +180,8 @@ final class ModelTransport: SyncTransport {
     func set(_ faults: Faults) { state.withLock { $0.faults = faults } }
 
     var requests: [SyncRequest] { state.withLock { $0.requests } }
+
+    func hasRoom(in list: DocumentID, timeout: Duration) async -> Bool { true }
 
     func exchange(_ request: SyncRequest, timeout: Duration) async throws(SyncFailure)
         -> SyncResponse

@@ -103,7 +103,7 @@ struct RestoredServerTests {
         for (id, document) in server.backup { whole[id]?.merge(document.asDelta) }
         server.restore(whole)
         #expect(try await device.sync().pending == 0)
-        #expect(server.document(list) == (try await device.store.document(list)))
+        #expect(server.document(list) == (try await device.store.storedDocument(list)))
         #expect(try await device.store.lists().map(\.trouble) == [nil])
     }
 
@@ -157,7 +157,7 @@ struct RestoredServerTests {
         }
         server.shutOut(list, false)
         #expect(try await device.sync().pending == 0)
-        #expect(server.document(list) == (try await device.store.document(list)))
+        #expect(server.document(list) == (try await device.store.storedDocument(list)))
     }
 
     @Test("A clock that ran ahead costs a list nothing either when the server has lost it")
@@ -234,7 +234,9 @@ struct RestoredServerTests {
             #expect(try await device.sync().pending == 0, "seed \(seed)")
         }
         for device in devices {
-            #expect(try await device.store.document(list) == server.document(list), "seed \(seed)")
+            #expect(
+                try await device.store.storedDocument(list) == server.document(list), "seed \(seed)"
+            )
         }
     }
 }

@@ -16,7 +16,7 @@ struct ReturnTests {
         let fresh = try await Device(server)
         try await fresh.sync()
         for device in devices + [fresh] {
-            #expect(try await device.store.document(list) == server.document(list))
+            #expect(try await device.store.storedDocument(list) == server.document(list))
             #expect(try await device.store.lists().map(\.trouble) == [nil])
         }
     }
@@ -215,7 +215,7 @@ struct ReturnTests {
         var all = Document(kind: .list)
         for device in devices {
             device.transport.set(.init())
-            all.merge(try #require(try await device.store.document(list)).asDelta)
+            all.merge(try #require(try await device.store.storedDocument(list)).asDelta)
         }
         let names = Set(all.list.items.map(\.name))
         // A server that got a removal back from a device does not know what was removed. If an
@@ -226,7 +226,7 @@ struct ReturnTests {
             #expect(try await device.sync().pending == 0, "seed \(seed)")
         }
         for device in devices {
-            let document = try await device.store.document(list)
+            let document = try await device.store.storedDocument(list)
             #expect(document == server.document(list), "seed \(seed)")
             let shown = Set(document?.list.items.map(\.name) ?? [])
             #expect(shown.isSuperset(of: names), "seed \(seed)")

@@ -164,7 +164,7 @@ extension ReplicaWriter {
     }
 
     mutating func removeItem(_ item: EntryID, of list: DocumentID) throws {
-        try run(.write(.remove, to: EntryKey(.items, item)), on: list)
+        try run(.write(.change([.removal]), to: EntryKey(.items, item)), on: list)
     }
 
     mutating func move(_ item: EntryID, of list: DocumentID, after: EntryID?) throws {

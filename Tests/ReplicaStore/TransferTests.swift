@@ -1,12 +1,13 @@
 import ItemRules
 import ListCRDT
 import ListCommands
+import ReplicaCore
 import ReplicaStore
 import SyncProtocol
 import Testing
 
 extension Device {
-    fileprivate func transfer(
+    func transfer(
         _ names: String..., from source: DocumentID, to target: DocumentID, copying: Bool = false
     ) async throws {
         _ = try await store.edit { writer in
@@ -69,10 +70,12 @@ struct TransferTests {
             }
         }
         try await device.sync()
+        var edited: [DocumentID] = []
         for part in device.transport.requests.dropFirst(missedCount).flatMap(\.documents) {
             guard let delta = part.delta else { continue }
-            #expect(try await other.store.join(delta, into: part.id).isEmpty)
+            edited += try await other.store.join(delta, into: part.id)
         }
+        #expect(edited == (isMoved && hasLateEdit ? [party] : []))
         try await other.sync()
         #expect(stored[0] == (hasLateEdit && !isMoved ? ["milk", "bread"] : ["bread"]))
         let kept = server.document(isMoved ? party : home)?.list.items.first { $0.name == "milk" }
@@ -232,7 +235,7 @@ struct TransferTests {
         #expect(!item.checked && item.quantity?.remaining == 10 && item.versions == 2)
     }
 
-    @Test("Staples that are copied and ticked every week take no more room")
+    @Test("Staples that are copied and ticked every week take no more room after a compaction")
     func weekly() async throws {
         for number in 1...28 { try await device.add("staple \(number)", to: home, target: 2) }
         let staples = try await device.view(home).rows
@@ -247,7 +250,9 @@ struct TransferTests {
             }
             try await device.sync()
             #expect(stored[1].count == 30)
-            sizes.append(server.document(party)?.entries.count)
+            server.compact(party)
+            try await device.sync()
+            sizes.append(try await device.store.storedDocument(party)?.stored.count)
         }
         #expect(sizes[7] == sizes[9])
     }
@@ -268,6 +273,53 @@ struct TransferTests {
             server.document($0)?.list.items.filter { $0.name == "jam" }
         }
         #expect(jams.map { $0?.map { $0.quantity?.acquired } } == [[], [1]])
+    }
+
+    @Test("A late edit is carried once the list that it is for is out of the trash")
+    func carriedLater() async throws {
+        let other = try await Device(server, seed: 2)
+        try await other.sync()
+        try await device.transfer("milk", from: home, to: party)
+        try await device.sync()
+        try await device.store.edit { [party] in try $0.setTrashed(party, true) }
+        try await device.sync()
+        try await other.sync(.only([party]))
+        try await other.change(milk, of: home, .text(.note, "oat"))
+        try await other.sync()
+        #expect(server.document(party)?.list.items.map(\.note) == [nil])
+        try await other.store.edit { [party] in try $0.setTrashed(party, false) }
+        try await other.sync()
+        #expect(stored == [["bread"], ["milk"]])
+        #expect(server.document(party)?.list.items.map(\.note) == ["oat"])
+    }
+
+    @Test("No late edit is written to a list that has left the shelf")
+    func leftList() async throws {
+        let other = try await Device(server, seed: 2)
+        try await other.sync()
+        try await device.transfer("milk", from: home, to: party)
+        try await device.sync()
+        _ = try await device.store.edit { [party] in
+            try $0.run(editing: []) {
+                try $0.run(
+                    .write(.remove, to: EntryKey(.items, party)),
+                    on: Shelf.document(of: Device.alice))
+            }
+        }
+        try await other.change(milk, of: home, .text(.note, "oat"))
+        try await other.sync(.only([home]))
+        let known = try await device.store.document(party)?.context
+        try await device.sync(.only([home]))
+        #expect(try await device.store.document(party)?.context == known)
+    }
+
+    @Test("A person is told if the old list refuses the end of a move")
+    func refusedEnd() async throws {
+        try await device.transfer("milk", from: home, to: party)
+        server.refuse(home, .invalid)
+        #expect(try await device.sync().refused == 1)
+        let refused = try await device.store.status().refused
+        #expect(refused.map(\.item) == ["milk"] && refused[0].intent.movesAway)
     }
 
     @Test("An item that is moved there and back before a sync is there once")

@@ -11,7 +11,7 @@ from programs import TODAY, run
 
 # As Shared/Manual/reference/http.md has it.
 CONFIGURATION = (
-    "content_type_overrides: {application/vnd.larder.sync: application/octet-stream,"
+    "content_type_overrides: {application/vnd.larder.sync.v2: application/octet-stream,"
     " image/jpeg: application/octet-stream}"
 )
 

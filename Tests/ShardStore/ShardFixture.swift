@@ -103,6 +103,12 @@ struct Device {
         payload(document.remove(key, dot: next().dot))
     }
 
+    /// Takes an item off the list, and keeps its entry.
+    mutating func unlist(_ key: EntryKey) -> WritePayload {
+        let (dot, stamp) = next()
+        return payload(document.editCounting(key, [.removal], dot: dot, stamp: stamp))
+    }
+
     func payload(_ delta: Delta) -> WritePayload {
         WritePayload(
             kind: .list,

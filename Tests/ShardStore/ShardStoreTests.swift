@@ -197,7 +197,7 @@ struct ShardStoreTests {
             let error = await #expect(throws: PostgresError.self) {
                 _ = try await shard.pool.query(
                     ShardStatements.changeDocuments, .bytesArray([list.bytes]), .bytesArray([[0]]),
-                    .intArray([1]), .int(1))
+                    .intArray([1]), .intArray([0]), .int(1))
             }
             #expect(
                 error

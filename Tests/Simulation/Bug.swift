@@ -122,7 +122,7 @@ package enum Bug: String, CaseIterable, Sendable {
             var payload = try? WritePayload(decoding: part.payload)
         else { return part }
         payload.operations = payload.operations.map { operation in
-            guard operation.delta.versions.isEmpty else { return operation }
+            guard operation.delta.isRemoval(at: operation.key) else { return operation }
             return LoggedOperation(
                 dot: operation.dot, key: operation.key, author: operation.author,
                 atMilliseconds: operation.atMilliseconds,

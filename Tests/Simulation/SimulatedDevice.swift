@@ -55,7 +55,7 @@ struct SimulatedDevice {
         let dot = copy.store.nextDot(0)
         let isAdded = edit == .add || items.isEmpty
         let key = isAdded ? EntryKey(.items, EntryID(dot: dot)) : items[item % items.count]
-        let (act, changes) = (isAdded ? .add : edit).meaning(name: "i\(step)")
+        let (act, changes) = (isAdded ? .add : edit).meaning(in: step)
         return copy.act(act, on: key, in: 0, changes, wallClock: now, at: step)
     }
 
@@ -76,13 +76,14 @@ struct SimulatedDevice {
 }
 
 extension Step.Edit {
-    fileprivate func meaning(name: String) -> (Act, [FieldChange]) {
-        switch self {
+    fileprivate func meaning(in step: Int) -> (Act, [FieldChange]) {
+        let name = "i\(step)"
+        return switch self {
         case .add: (.add(name: name), [.set(.name, .string(name)), .setTarget(.quantity, 5)])
         case .rename: (.rename(name), [.set(.name, .string(name))])
         case .check: (.check(true), [.set(.checked, .bool(true))])
         case .acquire: (.acquire(1), [.add(.quantity, 1)])
-        case .remove: (.remove, [])
+        case .remove: step % 3 == 0 ? (.delete, []) : (.remove, [.removal])
         }
     }
 }

@@ -44,6 +44,13 @@ package struct RawDevice: Sendable {
         return operate { document, dot in document.edit(key, changes, dot: dot, stamp: stamp) }
     }
 
+    /// Takes an item off the list, and keeps its entry.
+    @discardableResult
+    package mutating func unlist(_ key: EntryKey, now: UInt64) -> Delta {
+        let stamp = clock.next(now: now)
+        return operate { $0.editCounting(key, [.removal], dot: $1, stamp: stamp) }
+    }
+
     @discardableResult
     package mutating func remove(_ key: EntryKey) -> Delta {
         operate { document, dot in document.remove(key, dot: dot) }

@@ -25,7 +25,7 @@ struct NotificationTests {
             counter += 1
             let replica = ReplicaID(rawValue: replica)
             let stamp = Stamp(time: (now + counter) << 16, replica: replica)
-            return document.edit(key, changes, dot: Dot(replica, counter), stamp: stamp)
+            return document.editCounting(key, changes, dot: Dot(replica, counter), stamp: stamp)
         }
     }
 
@@ -33,12 +33,14 @@ struct NotificationTests {
         EntryKey(.items, EntryID(high: 9, low: UInt64(number)))
     }
 
-    private func news(_ deltas: Delta...) -> [String] {
-        let delta = deltas.dropFirst().reduce(into: deltas[0]) { $0.merge($1) }
-        let change = LiveChange(
+    private func change(_ deltas: [Delta]) -> LiveChange {
+        LiveChange(
             document: Self.listID, author: Self.anna, username: "anna", atMilliseconds: Self.now,
-            trace: 0, delta: delta)
-        return ItemNews.all(in: change).map { $0.deed.assignee == nil ? "added" : "assigned" }
+            trace: 0, delta: deltas.dropFirst().reduce(into: deltas[0]) { $0.merge($1) })
+    }
+
+    private func news(_ deltas: Delta...) -> [String] {
+        ItemNews.all(in: change(deltas)).map { $0.deed.assignee == nil ? "added" : "assigned" }
     }
 
     @Test("Adding and assigning are news, also among joined operations; other edits are not")
@@ -58,10 +60,83 @@ struct NotificationTests {
         #expect(news(writer.document.asDelta) == [], "a list that is returned after a restore")
     }
 
+    private static let milk = FieldChange.set(.name, .string("milk"))
+    private static let forBen = FieldChange.set(.assignee, .bytes(ben.bytes))
+    /// The operations by which an item leaves.
+    private static let leavings: [FieldChange] = [
+        .removal, .replacement, .set(.withdrawn, .bool(true)),
+        .set(.list, .string(DocumentID(high: 4, low: 4).hex)),
+    ]
+
+    @Test("An item that leaves in the same push is neither added nor assigned", arguments: leavings)
+    func leavesAtOnce(leaving: FieldChange) {
+        var writer = Writer()
+        let (new, old) = (Self.item(1), Self.item(2))
+        #expect(news(writer.edit(new, Self.milk, Self.forBen), writer.edit(new, leaving)) == [])
+        writer.edit(old, Self.milk)
+        #expect(news(writer.edit(old, Self.forBen), writer.edit(old, leaving)) == [])
+    }
+
+    @Test("Undoing a removal is no news")
+    func restored() {
+        var writer = Writer()
+        writer.edit(Self.item(1), Self.milk, Self.forBen)
+        writer.edit(Self.item(1), .removal)
+        #expect(news(writer.edit(Self.item(1), .restoration)) == [])
+    }
+
+    @Test(
+        "A move adds an item, also to a list that it has left. Carrying and calling it off do not")
+    func moves() throws {
+        var writer = Writer()
+        let (source, item, compacted) = (Self.item(1), Self.item(2), Self.item(3))
+        func copy(of key: EntryKey) throws -> FieldChange {
+            FieldChange(adopting: try #require(writer.document.entry(key)), but: [])
+        }
+        let here = FieldChange.set(.list, .null)
+        let away = FieldChange.set(.list, .string(DocumentID(high: 4, low: 4).hex))
+        writer.edit(source, Self.milk)
+        let original = try copy(of: source)
+        #expect(news(writer.edit(item, original, here)) == ["added"])
+        let moved = try copy(of: item)
+        #expect(news(writer.edit(item, moved, .countsNoEdit)) == [])
+        #expect(news(writer.edit(compacted, moved, .countsNoEdit)) == [])
+        #expect(news(writer.edit(item, moved, here)) == [], "it was moved back before it had left")
+
+        writer.edit(item, away, .set(.carried, .int(1)), .countsNoEdit)
+        #expect(news(writer.edit(item, here, .countsNoEdit)) == [])
+
+        writer.edit(item, away, .countsNoEdit)
+        let back = ItemNews.all(in: change([writer.edit(item, moved, here)]))
+        #expect(back.count == 1 && back.first?.onceKey != nil)
+        // A count has no stamp, so its delta looks like the move's.
+        let again = ItemNews.all(in: change([writer.edit(item, .add(.quantity, 1))]))
+        #expect(again.allSatisfy { $0.onceKey == back.first?.onceKey })
+        #expect(news(writer.edit(item, .set(.note, .string("cold")))) == [])
+    }
+
+    @Test("An item that has left gets no reminder, and is in no notice", arguments: leavings)
+    func noReminder(leaving: FieldChange) {
+        var writer = Writer()
+        let (timed, untimed) = (Self.item(1), Self.item(2))
+        let due = FieldChange.set(.due, .string(Self.today.text))
+        let added = writer.edit(timed, Self.milk, due, .set(.time, .string("08:30")))
+        #expect(ItemNews.hasTimedItem(change([added])))
+        #expect(!ItemNews.hasTimedItem(change([writer.edit(timed, leaving)])))
+
+        writer.edit(EntryKey(.members, Self.ben), .set(.role, .int(Role.editor.rawValue)))
+        writer.edit(untimed, Self.milk, due, Self.forBen)
+        let occasions: [Occasion] = [.added, .assigned, .due]
+        #expect(occasions.allSatisfy { notice($0, writer) != nil })
+        writer.edit(untimed, leaving)
+        #expect(occasions.allSatisfy { notice($0, writer) == nil })
+    }
+
     private func notice(_ occasion: Occasion, _ writer: Writer, language: String = "en") -> Notice?
     {
         let list = writer.document.list
-        let deeds = list.items.map { Deed(by: Self.anna, username: "anna", item: $0.id) }
+        let items = writer.document.stored.keys.filter { $0.collection == .items }
+        let deeds = items.map { Deed(by: Self.anna, username: "anna", item: $0.id) }
         let message = Message(
             to: Self.ben, .zero, of: Self.listID, occasion, mark: "1-\(Self.now)-1000",
             deeds: deeds, madeMilliseconds: Self.now)

@@ -69,3 +69,71 @@ test("keeping the name that stands ends the conflict on both devices", async () 
     await both[1].resolve("spelt", "standing");
     await assertSynced(both, "spelt", {});
 });
+
+test("two new names conflict also if each brings another aisle", async () => {
+    const both = await twoDevices("bread");
+    await both[0].edit("bread", { name: "milk" });
+    await both[1].edit("bread", { name: "apples" });
+    await assertSynced(both, "apples", { offers: [["apples", "milk"]] });
+});
+
+for (const remover of [0, 1]) {
+    test(`an edit that outlives ${remover ? "a later" : "an earlier"} removal is no conflict`, async () => {
+        const both = await twoDevices("3 apples");
+        await both[remover].edit("apples", { quantity: "4", note: "red" });
+        await sync(...both);
+        for (const [index, device] of both.entries()) {
+            await (index === remover ? device.remove("apples") : device.edit("apples", { quantity: "5", note: "green" }));
+        }
+        await assertSynced(both, "apples", { target: 5 });
+    });
+}
+
+async function eggsForCake() {
+    const both = await twoDevices();
+    await both[0].model.addItems(both[0].list, [{ name: "eggs", target: 3, recipe: "Cake" }]);
+    await sync(...both);
+    return both;
+}
+
+test("the amounts and the notes of a recipe's row conflict like any others", async () => {
+    const both = await eggsForCake();
+    await both[0].edit("eggs", { quantity: "10", note: "large" });
+    await both[1].edit("eggs", { quantity: "5", note: "small" });
+    await assertSynced(both, "eggs", { target: 5, offers: [["small", "large"], [5, 10]] });
+});
+
+test("taking a recipe off conflicts with no amount", async () => {
+    const both = await eggsForCake();
+    await both[0].takeOffRecipe();
+    await both[1].edit("eggs", { quantity: "10" });
+    await assertSynced(both, "eggs", { target: 7 });
+});
+
+test("once a recipe is taken off, the other amount is offered without its share", async () => {
+    const both = await eggsForCake();
+    await both[0].edit("eggs", { quantity: "10" });
+    await both[1].edit("eggs", { quantity: "5" });
+    await sync(both[1]);
+    await both[1].takeOffRecipe();
+    await both[1].edit("eggs", { quantity: "4" });
+    await assertSynced(both, "eggs", { target: 4, offers: [[4, 7]] });
+});
+
+test("two raises of a ticked row conflict, though each also opens it", async () => {
+    const both = await twoDevices("2 milk");
+    await both[0].tick("milk");
+    await sync(...both);
+    await both[0].edit("milk", { quantity: "6" });
+    await both[1].edit("milk", { quantity: "3" });
+    await assertSynced(both, "milk", { target: 3, acquired: 2, offers: [[3, 6]] });
+});
+
+test("lowering a row to what is taken conflicts with a raise, though it also ticks the row", async () => {
+    const both = await twoDevices("3 apples");
+    await both[0].takeOne("apples");
+    await sync(...both);
+    await both[0].edit("apples", { quantity: "8" });
+    await both[1].edit("apples", { quantity: "1" });
+    await assertSynced(both, "apples", { target: 1, acquired: 1, offers: [[1, 8]] });
+});

@@ -21,7 +21,9 @@ Date.now = () => now += 1;
 class Device {
     /** The id of the list that the other methods act on. */
     list = "";
-    #received = 0;
+    /** The lists of which it gets no news. */
+    withheld = [];
+    #received = new Set();
 
     constructor(replica, log) {
         Object.assign(this, { replica, log, model: new PersonalModel(replica, {}, null) });
@@ -39,6 +41,10 @@ class Device {
     /** Saves the item's editor with this text in its fields. */
     edit = (name, typed) => this.model.editItem(this.list, this.row(name).id, patchOf(this.row(name), { ...typed, wasOpen: true }));
     pressPlus = (name) => this.model.step(this.list, this.row(name).id, 1);
+    tick = (name) => this.model.setChecked(this.list, [this.row(name).id], true);
+    remove = (name) => this.model.removeItems(this.list, [this.row(name).id]);
+    takeOffRecipe = () =>
+        this.model.takeOffRecipe(this.list, this.model.peek(this.list).wishes.flatMap(({ id, recipe }) => recipe ? id : []));
     takeOne = (name) => this.model.take(this.list, this.row(name).id, 1);
 
     /** Answers the row's conflict with its "standing" or its "other" value. */
@@ -47,18 +53,27 @@ class Device {
         return this.model.resolveConflict(this.list, conflict, conflict[side]);
     }
 
+    /** Opens the same database again, as a new page would. */
+    async reload() {
+        this.replica = await Replica.open(this.replica.database);
+        this.model = new PersonalModel(this.replica, {}, null);
+    }
+
     /** As with a server's answer, the others' edits are joined while this device's are still in the outbox. */
     exchange() {
         return this.replica.write(async (writer) => {
-            const missing = this.log.slice(this.#received);
+            const missing = this.log.filter((operation) => !this.#received.has(operation) && !this.withheld.includes(operation.document));
             for (const id of new Set(missing.map(({ document }) => document))) {
                 const deltas = missing.filter(({ document }) => document === id).map(({ delta }) => delta);
                 await writer.join(id, joinDeltas(deltas));
             }
             const sent = await writer.transaction.all("operation");
             for (const operation of sent) writer.deleteOperations([operation]);
-            this.#received = this.log.push(...sent);
-            await finishSync(writer);
+            for (const operation of [...missing, ...sent]) this.#received.add(operation);
+            this.log.push(...sent);
+            const answered = [...new Set(sent.map(({ document }) => document))];
+            for (const id of answered) (await writer.open(id)).acknowledged = (await writer.row(id)).context;
+            await finishSync(writer, answered);
         });
     }
 }
@@ -68,7 +83,8 @@ export const oneDevice = () => Device.open([]);
 /** Syncs the devices in this order, until each has everything. */
 export async function sync(...devices) {
     const [{ log }] = devices;
-    for (let before = -1; before < log.length;) {
+    const isWaiting = ({ replica: { library } }) => library.ids.some((id) => library.hasPending(id));
+    for (let before = -1; before < log.length || devices.some(isWaiting);) {
         before = log.length;
         for (const device of devices) await device.exchange();
     }

@@ -10,7 +10,6 @@ const items = (device, list = device.list) => device.model.peek(list).items;
 const ids = (device, list) => items(device, list).map(({ id }) => id);
 const wishes = (device, list = device.list) => device.replica.library.wishes(list);
 const stored = (device) => wishes(device).map(({ name, target, unit }) => [name, target || null, unit ?? null]);
-const tick = (device, name) => device.model.setChecked(device.list, [device.row(name).id], true);
 const conflicts = (device) => items(device).flatMap((item) => item.conflicts);
 
 /** Syncs, and checks that `read` returns `wanted` for each device. */
@@ -86,10 +85,10 @@ test("items that are added on both devices are each there once, in one order", a
 test("ticks and renames both survive, whichever is newer, and what is taken adds up", async () => {
     const both = await twoDevices("milk", "bread", "3 apples");
     const [laptop, phone] = both;
-    await tick(laptop, "milk");
+    await laptop.tick("milk");
     await phone.edit("milk", { name: "oat milk" });
     await phone.edit("bread", { name: "rye bread" });
-    await tick(laptop, "bread");
+    await laptop.tick("bread");
     for (const device of both) await device.takeOne("apples");
     const rows = (device) => items(device).map(({ name, checked, quantity }) => [name, checked, quantity?.acquired, quantity?.target]);
     await assertSynced(both, rows, [
@@ -115,7 +114,7 @@ test("ticking what repeats and a plus that is undone make no conflict", async ()
     const both = await twoDevices("6 eggs every week", "4 leeks");
     const [laptop, phone] = both;
     await laptop.takeOne("eggs");
-    await tick(laptop, "eggs");
+    await laptop.tick("eggs");
     await laptop.pressPlus("leeks");
     assert.equal(laptop.row("leeks").quantity.target, 5);
     await laptop.model.undo();
@@ -147,7 +146,7 @@ test("a duplicate without progress has all fields but no ticks, and is independe
     await laptop.model.addItems(laptop.list, drafts.map((draft) => ({ ...draft, category: null })));
     const facts = (device, list) => items(device, list).map(({ name, checked, quantity, unit, category, note }) =>
         [name, checked, quantity?.target, quantity?.acquired, unit, category, note]);
-    await tick(laptop, "milk");
+    await laptop.tick("milk");
     await laptop.takeOne("apples");
     await laptop.edit("bread", { category: "Bakery", note: "the dark one" });
     const before = facts(laptop);

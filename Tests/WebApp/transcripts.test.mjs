@@ -10,7 +10,7 @@ import { Reader, Writer } from "../../Services/WebApp/src/core/bytes";
 import { traitsOf } from "../../Services/WebApp/src/core/kinds";
 import { highestCounter, joinDeltas, mergeDelta } from "../../Services/WebApp/src/core/listModule";
 import { SyncMachine } from "../../Services/WebApp/src/core/syncMachine";
-import { runCommands, runUndo } from "../../Services/WebApp/src/model/storage/commandRows";
+import { runCommands } from "../../Services/WebApp/src/model/storage/commandRows";
 import { MemoryDatabase } from "../../Services/WebApp/src/model/storage/database";
 import { Replica } from "../../Services/WebApp/src/model/storage/replica";
 import { SyncQueue } from "../../Services/WebApp/src/model/sync/syncQueue";
@@ -19,7 +19,7 @@ const folder = `${process.env.LARDER_ROOT}/Tests/ListCommands/transcripts`;
 const read = (name) => readFileSync(`${folder}/${name}`, "utf8").trim().split("\n\n").map((part) => part.split("\n"));
 const user = "1".repeat(32);
 const shelf = `${createHash("sha256").update("larder.shelf.").update(user, "hex").digest("hex").slice(0, 28)}5e1f`;
-const ids = { user, shelf, home: "1".padStart(32, "0"), party: "2".padStart(32, "0") };
+const ids = { user, shelf, home: "1".padStart(32, "0"), party: "2".padStart(32, "0"), trip: "3".padStart(32, "0") };
 
 let now;
 globalThis.Date = class extends Date {
@@ -88,7 +88,7 @@ function details({ name, category, due, time, repeat, wishes }) {
 async function play(line, devices, server) {
     const [, who, listName, call, json] = line.match(/^(\w) (\w+) (\w+) ?(.*)$/);
     const [device, list, given] = [devices[who], ids[listName], JSON.parse(json || "{}", (_, value) => ids[value] ?? value)];
-    if (call === "sync") return sync(device.replica, list ? [list] : [shelf, ids.home, ids.party], server);
+    if (call === "sync") return sync(device.replica, list ? [list] : [shelf, ids.home, ids.party, ids.trip], server);
     now += 10;
     const items = device.replica.library.items(list);
     const { kind } = device.replica.library.settings(list);
@@ -97,8 +97,9 @@ async function play(line, devices, server) {
     const named = (given.rows ?? []).map((name) => items.find((item) => item.name === name || words(item, kind) === name));
     const rows = named.map(({ wishes }) => wishes.map(({ wish }) => wish.id));
     const step = device[call]?.pop();
-    const command = { ...given, call, list, rows, text: given.text?.repeat(given.times ?? 1) };
-    const { undoStep } = await device.replica.write((writer) => step ? runUndo(writer, step, call === "redo") : runCommands(writer, [command]));
+    const repeated = given.text?.repeat(given.times ?? 1);
+    const command = step ? { call: "undo", isRedo: call === "redo" } : { ...given, call, list, rows, text: repeated };
+    const { undoStep } = await device.replica.write((writer) => runCommands(writer, [command], step));
     device[call === "undo" ? "redo" : "undo"].push(undoStep);
 }
 

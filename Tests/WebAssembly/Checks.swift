@@ -13,10 +13,11 @@ public func callChecks(_ number: Int32, _ start: UnsafeRawPointer, _ count: Int3
             var document = try reader.document()
             let (key, dot) = (try reader.key(), try reader.dot())
             let stamp = Stamp(time: try reader.varint(), replica: dot.replica)
-            writer.raw(
-                document.perform(
-                    try Intent(decoding: reader.rest()), on: key, dot: dot, stamp: stamp
-                ).encoded())
+            // The vectors are those of the CRDT, which counts no edits by itself.
+            guard case .change(let changes) = try Intent(decoding: reader.rest()) else {
+                return writer.raw(document.remove(key, dot: dot).encoded())
+            }
+            writer.raw(document.edit(key, changes, dot: dot, stamp: stamp).encoded())
         default:
             let (left, right) = (try reader.bytes(), try reader.bytes())
             writer.raw(Position.between(left, right.isEmpty ? nil : right, dot: try reader.dot()))

@@ -118,20 +118,27 @@ function add(copy, counter, name, now = Date.now()) {
     return { sequence: counter, ...dot, ...key, intent, ...operate(copy, key, dot, intent, BigInt(now) << 16n), at: now };
 }
 
-/** Syncs one list through a machine of its own, and returns what the answer changes. */
-function exchange(standing, operations, { status = 0, context, delta, known = 0 }, entries = []) {
+/** Takes the machine through one exchange about the list, and returns what the answer changes. */
+function answerNext(machine, standing, operations, { status = 0, context, delta, known = 0 }, entries = []) {
     const stored = { standing: { id: listID, kind: 0, acknowledged: nothing, counter: 2, replay: 0, trouble: null, ...standing }, waiting: operations.length, operations, entries };
-    const machine = new SyncMachine();
-    machine.want([listID]);
     equal(machine.next()[0], steps.exchange, "a request is due");
     equal(machine.begin(replica).id, listID, "its rows are needed");
     equal(machine.pack([stored]), undefined, "and no others");
     equal(machine.packed().length > 0, true, "there is a request");
     const answer = new Writer().byte(1).varint(Date.now()).varint(1).hex(listID).byte(status).counted(context);
     machine.hear((delta ? answer.byte(1).counted(delta) : answer.byte(0)).varint(known).done());
-    const { device, documents: [write] } = machine.writes({ replica, stamp: 0n, clockOffset: 0 }, spare, [stored]);
+    const { device, returned, documents: [write] } = machine.writes({ replica, stamp: 0n, clockOffset: 0 }, spare, [stored]);
+    machine.stored([], []);
+    return { ...write, returned, replica: device.replica };
+}
+
+/** The same with a machine of its own. */
+function exchange(...given) {
+    const machine = new SyncMachine();
+    machine.want([listID]);
+    const write = answerNext(machine, ...given);
     machine.close();
-    return { ...write, replica: device.replica };
+    return write;
 }
 
 /**
@@ -193,6 +200,19 @@ function checkRestoredServer() {
     equal(refused(true).setAside, [1], "the same, refused again");
 }
 
+/** The server says what it has kept. Before the device returns the rest, a new edit reaches it as a live update. */
+function checkReturnedCount() {
+    const device = open(0);
+    const [kept, before, after] = ["Milk", "Tea", "Jam"].map((name, index) => add(device, index + 1, name) && { ...device });
+    const stored = ({ context }) => ({ context, acknowledged: context, trouble: 4 });
+    const machine = new SyncMachine();
+    machine.want([listID]);
+    const { standing: { held } } = answerNext(machine, stored(before), [], { context: kept.context }, before.entries);
+    const { returned } = answerNext(machine, { ...stored(after), held }, [], { context: after.context }, after.entries);
+    machine.close();
+    equal(returned, 1, "only the tea was lost");
+}
+
 function checkRefusal({ bytes, code }) {
     assert.throws(() => decode(fromHex(bytes)), (error) => error.code === code, `${bytes} → ${code}`);
 }
@@ -207,4 +227,5 @@ test("damaged bytes are refused with the golden codes", () => vectors.refusals.f
 test("positions are the golden ones", () => vectors.positions.forEach(checkPosition));
 test("edits are replayed", checkReplay);
 test("a restored server gets back what it lost", checkRestoredServer);
+test("an edit that arrives during a return does not count as returned", checkReturnedCount);
 test("the modules compile without warnings", async () => assert.doesNotMatch(await readFile(`${built}/compiler.log`, "utf8"), /warning:/));

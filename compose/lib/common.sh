@@ -5,7 +5,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . lib/shell.sh
 
 # The services that may have any number of containers.
-PROGRAMS=(storage-replica ring-router sync-batcher gateway bridge backup)
+# They are replaced in this order. A new gateway holds some writes back while an older bridge runs.
+PROGRAMS=(storage-replica ring-router sync-batcher bridge gateway backup)
 REDIS_SERVERS=(redis redis-{1..3} sentinel-{1..3} cluster-{1..6})
 # The Postgres servers that Compose has a service for.
 POSTGRES=(z{1..3} z{1..3}/b)

@@ -285,7 +285,8 @@ package struct AccountKeeper: Sendable {
             _ = try await library.edit(
                 id, kind, at: .head, reading: .whole, by: person
             ) { edit in
-                let keys = Array(edit.document.entries.keys.prefix(Self.removalsMax))
+                let keys = edit.document.stored.filter(\.value.isVisible).map(\.key)
+                    .prefix(Self.removalsMax)
                 for key in keys { edit.remove(key) }
                 isMore = !keys.isEmpty
             }

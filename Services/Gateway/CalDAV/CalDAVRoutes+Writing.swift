@@ -9,6 +9,7 @@ internal import ItemRules
 internal import ListCRDT
 internal import ListCommands
 internal import ListFiles
+internal import Observability
 internal import PlainText
 internal import Ring
 
@@ -18,44 +19,85 @@ extension CalDAVRoutes {
         let wish: EntryID
     }
 
+    /// Ends a DELETE whose task has been added to another list.
+    private struct EndOfMove: Error {
+        let deleted, added: HalfMove
+    }
+
     func put(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
         let body = try await request.body(upTo: Todo.bytesMax)
         try requireScopeToEdit(list, request)
         let todo = try Todo(parsing: Text(bytes: Bytes(body)), in: request.zone)
         var asked = request.forTask(file)
         asked.formerList = try await formerList(of: todo, in: list, request.caller)
-        let result = try await put(todo, asked, into: list, request)
+        let (digests, user) = (todo.uidDigests(whenPutInto: list), request.caller.user)
+        // Redis answers while the list is read.
+        let deletion = Task(executorPreference: ServiceThread.shared) {
+            let half = HalfMove(isDeletion: false, list: list, wishes: [])
+            return await halfMoves.find(completedBy: half, uidDigests: digests, of: user)
+        }
+        let result = try await put(todo, asked, into: list, after: deletion, request)
+        if let half = HalfMove(of: result, todo, asked, in: list) {
+            Task(executorPreference: ServiceThread.shared) {
+                let other = await halfMoves.keep(half, uidDigests: digests, of: user)
+                // The two requests have overlapped.
+                guard let other, await other != deletion.value else { return }
+                _ = try? await RequestExecutor.run {
+                    try await finishMove(from: other, toCopy: half, request)
+                }
+            }
+        }
         var response = Response(status: result.isNew ? .created : .noContent)
         response.headers[.eTag] = result.etag
         return response
     }
 
+    /// - Parameter deletion: finds the DELETE of this task from another list.
     private func put(
-        _ todo: Todo, _ asked: TaskRequest, into list: DocumentID, _ request: DAVRequest
+        _ todo: Todo, _ asked: TaskRequest, into list: DocumentID,
+        after deletion: Task<HalfMove?, Never>? = nil, _ request: DAVRequest
     )
         async throws -> PutResult
     {
-        var again = asked
+        var (first, again) = (asked, asked)
         do {
             let likely = asked.movedWish ?? ResourceName.wish(addedAs: todo.uid, in: list)
-            return try await edit(list, asked, likely: likely, request) { tasks, editor in
+            return try await edit(list, asked, likely: likely, request) { _ in
+                first.wasDeletedElsewhere = await deletion?.value != nil
+            } commands: { tasks, editor in
                 let id = tasks.unusedID(for: todo.uid)
                 editor.store.lastID = EntryID(high: id.high, low: id.low - 1)
-                let language = Language.named(request.caller.scope?.language.map { Text($0) })
-                return try Language.typing(in: language) {
-                    try TaskEditor(tasks, editor, asked).put(todo)
+                return try Language.typing(in: request.language) {
+                    try TaskEditor(tasks, editor, first).put(todo)
                 }
+            }
+        } catch TaskDetour.endsMove {
+            if let deleted = await deletion?.value,
+                try await finishMove(
+                    from: deleted, to: list, as: ArrivingTask(todo, asked), request)
+            {
+                var result = PutResult()
+                result.isNew = true
+                return result
             }
         } catch TaskDetour.needsPast(let wishes, let milliseconds) {
             again.past = try await calendars.versions(
                 of: wishes, in: list, at: milliseconds, for: request.caller)
-        } catch TaskDetour.moved(let target, let wish) {
+        } catch TaskDetour.moved(let next, let nextWish) {
+            let (target, wish) = try await lastPlace(of: nextWish, on: next, request)
             let there =
                 request.caller.covers(target) ? try await calendars.find(target, for: request) : nil
-            if there?.canEdit == true, there?.calendar.tasks.resource(of: wish) != nil {
+            again.isMovingBack =
+                there?.calendar.tasks.wasMoved(wish, from: list, by: asked.client) == true
+            let etag = there?.calendar.tasks.resource(of: wish)?.etag
+            // A tick brings nothing back.
+            let restores = !todo.isDone && there?.calendar.tasks.isRemoved(wish) == true
+            if !again.isMovingBack, there?.canEdit == true, etag != nil || restores {
                 again.movedWish = wish
                 again.conditions = Preconditions()
-                return try await put(todo, again, into: target, request)
+                var result = try await put(todo, again, into: target, request)
+                result.followed = etag.map { (wish.moved(from: target, to: list), $0) }
+                return result
             }
             again.followsMoves = false
         }
@@ -65,8 +107,37 @@ extension CalDAVRoutes {
     func delete(_ file: Text, of list: DocumentID, _ request: DAVRequest) async throws -> Response {
         try requireScopeToEdit(list, request)
         let asked = request.forTask(file)
-        try await edit(list, asked, likely: .zero, request) {
-            try TaskEditor($0, $1, asked).delete()
+        let user = request.caller.user
+        var deleted: (half: HalfMove, uidDigests: [Text])?
+        var tried: HalfMove?
+        func delete() async throws {
+            try await edit(list, asked, likely: .zero, request) { tasks in
+                deleted = tasks.deletion(asked).map {
+                    (HalfMove(isDeletion: true, list: list, wishes: $0.wishes), [$0.uidDigest])
+                }
+                guard let (half, digests) = deleted, tried == nil else { return }
+                tried = await halfMoves.find(completedBy: half, uidDigests: digests, of: user)
+                if let tried { throw EndOfMove(deleted: half, added: tried) }
+            } commands: {
+                try TaskEditor($0, $1, asked).delete()
+            }
+        }
+        do { try await delete() } catch let move as EndOfMove {
+            if try await finishMove(from: move.deleted, toCopy: move.added, request) {
+                return .noContent
+            }
+            try await delete()
+        } catch TodoError.notFound {
+            guard try await deleteMovedTask(file, of: list, request) else {
+                throw TodoError.notFound
+            }
+            return .noContent
+        }
+        // The PUT of a move may have overlapped with this request.
+        if let (half, digests) = deleted,
+            let added = await halfMoves.keep(half, uidDigests: digests, of: user), added != tried
+        {
+            _ = try await finishMove(from: half, toCopy: added, request)
         }
         return .noContent
     }
@@ -155,25 +226,31 @@ extension CalDAVRoutes {
     /// Edits with the lock of the file's wish. That is guessed, which saves a read.
     ///
     /// - Parameter likely: the guess if this gateway has not seen the file.
-    private func edit<Result>(
+    /// - Parameter prepare: called between the read and the commands.
+    func edit<Result>(
         _ list: DocumentID, _ asked: TaskRequest, likely: EntryID, _ request: DAVRequest,
-        _ commands: (TaskList, ListEditor<RequestStore>) throws -> Result
+        prepare: (TaskList) async throws -> Void = { _ in },
+        commands: (TaskList, ListEditor<RequestStore>) throws -> Result
     ) async throws -> Result {
         let known = calendars.cached(list, for: request)?.tasks.wish(named: asked.file)
         var locked = asked.movedWish ?? known ?? likely
         while true {
-            var result: Result?
+            var (rendered, result): (TaskList?, Result?) = (nil, nil)
             do {
                 _ = try await handler.library.edit(
                     list, .list, locking: [EntryKey(.items, locked)], isWhole: true,
                     by: request.caller
                 ) {
-                    try await read(list, request, followsMove: asked.movedWish != nil)
-                } change: { edit in
-                    let tasks = try editableTasks(of: list, in: edit.reading, request)
+                    let reading = try await read(list, request, followsMove: asked.movedWish != nil)
+                    let tasks = try editableTasks(of: list, in: reading, request)
                     if let wish = asked.movedWish ?? tasks.wish(named: asked.file), wish != locked {
                         throw OtherWish(wish: wish)
                     }
+                    try await prepare(tasks)
+                    rendered = tasks
+                    return reading
+                } change: { edit in
+                    guard let tasks = rendered else { throw TodoError.notFound }
                     let outline = handler.library.outline(of: edit.document, list)
                     result = try edit.run(by: request.caller, today: request.today.text) {
                         editor, _ in

@@ -7,6 +7,7 @@ package import GatewayLists
 internal import HTTPTypes
 internal import Hummingbird
 internal import PlainText
+package import Redis
 
 /// Authenticates CalDAV requests, and passes each method to its handler.
 package struct CalDAVRoutes: Sendable {
@@ -18,13 +19,17 @@ package struct CalDAVRoutes: Sendable {
     let handler: ListHandler
     let calendars: Calendars
     let transfers: TransferRoutes
+    let halfMoves: HalfMoves
     private let authenticator: Authenticator
 
-    package init(handler: ListHandler, photos: PhotoStore, authenticator: Authenticator) {
+    package init(
+        handler: ListHandler, photos: PhotoStore, redis: RedisClient, authenticator: Authenticator
+    ) {
         self.handler = handler
         self.authenticator = authenticator
         calendars = Calendars(handler.library)
         transfers = TransferRoutes(handler: handler, photos: photos)
+        halfMoves = HalfMoves(redis: redis, now: handler.library.now)
     }
 
     package var routes: [Route] {

@@ -4,6 +4,7 @@ internal import Foundation
 internal import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
+internal import ItemRules
 internal import ListCRDT
 internal import ListFiles
 internal import NIOCore
@@ -88,6 +89,8 @@ struct DAVRequest: Sendable {
     }
 
     func href(_ path: DAVPath) -> String { subPath + path.text }
+
+    var language: Language? { Language.named(caller.scope?.language.map { Text($0) }) }
 
     var conditions: Preconditions {
         Preconditions(ifMatch: http.headers[.ifMatch], ifNoneMatch: http.headers[.ifNoneMatch])

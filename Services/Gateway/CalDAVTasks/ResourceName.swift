@@ -52,6 +52,12 @@ extension ResourceName {
         self.init(file: uid + ".ics", uid: uid)
     }
 
+    /// A moved wish keeps the derived name that it had on its first list, by which its subtasks know it.
+    init?(broughtBy wish: EntryID, with fields: Fields, to list: DocumentID) {
+        guard let first = fields.visitedLists.first, first != list else { return nil }
+        self.init(derivedFrom: wish.moved(from: list, to: first), in: first)
+    }
+
     init?(storedIn fields: Fields) {
         guard let text = fields[.calendarResource]?.text,
             case let lines = Text(text).split("\n"), lines.count >= 3,

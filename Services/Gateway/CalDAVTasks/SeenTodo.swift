@@ -24,6 +24,8 @@ struct SeenTodo {
     /// As in `SentTask`. 0 if no client has sent the task.
     private(set) var revision: Int
     var digests: [TodoPart: Text]
+    /// Set if the UID is derived from another list's id, so that `isOf` needs the long form.
+    var hasBroughtUID = false
     private let extrasDigest: Text
     private var uidDigest: Text = ""
     /// False if it has been read from the short form, which lacks the digests of the later parts.
@@ -47,10 +49,19 @@ struct SeenTodo {
         Set(digests.keys).union(other.keys).filter { digests[$0] != other[$0] }
     }
 
+    /// The property has them as they are said: 1.5 kg for 1500 g.
+    func hasAmounts(_ others: [Amount]) -> Bool { amounts.map(\.words) == others.map(\.words) }
+
     /// False for the copy of a task, which has the property of its original.
     func isOf(uid: Text) -> Bool {
         uidDigest == uid.shortDigest
             || ResourceName.wishes(for: uid, in: list).contains(where: wishes.contains)
+    }
+
+    /// That of the task which had this property. The short form is of one with a derived UID.
+    var servedUIDDigest: Text? {
+        uidDigest.nonEmpty
+            ?? wishes.first.map { ResourceName(derivedFrom: $0, in: list).uid.shortDigest }
     }
 
     /// With the ids that its wishes have after a move to that list.
@@ -84,7 +95,7 @@ struct SeenTodo {
             .array(amounts.map { .string($0.said.number + "|" + $0.said.unit) }), .bool(isDone),
             JSON(due?.text), .string(first.joined(" ")), JSON(repetition?.rule),
         ]
-        if revision > 0 || series != nil {
+        if revision > 0 || series != nil || hasBroughtUID {
             let later = digests.filter { !Self.firstParts.contains($0.key) }
             values += [JSON(number: Int64(revision)), .string(uidDigest), .string(later.encoded)]
             if let series, let repetition { values.append(JSON(series.text(of: repetition))) }

@@ -12,6 +12,14 @@ struct SentTask {
         var isDeleted = false
     }
 
+    /// The last move that a client has made by adding and deleting.
+    struct Move {
+        let client: Text
+        let source: DocumentID
+        /// That of the copy which it had added. The client has no other until it fetches the task.
+        var etag: String?
+    }
+
     private static let clientsMax = 4
     private static let bytesPerField = ListLimits.valueBytes
 
@@ -27,6 +35,7 @@ struct SentTask {
     var kept: [TodoPart: Text] = [:]
     /// That of a chore's last tick, if clients have made all ticks by moving its date. It was then never served as completed.
     var movedOnTime: UInt64 = 0
+    var move: Move?
     /// The latest first.
     private var lastPuts: [LastPut] = []
 
@@ -49,6 +58,11 @@ struct SentTask {
         wishes = (state["wishes"].text ?? "").words.compactMap { EntryID(hex: $0.string) }
         kept = [TodoPart: Text](encoded: state["kept"].text ?? "")
         movedOnTime = UInt64(state["movedOn"].string ?? "") ?? 0
+        move = DocumentID(hex: state["move"]["from"].string ?? "").map {
+            Move(
+                client: state["move"]["client"].text ?? "", source: $0,
+                etag: state["move"]["etag"].string)
+        }
         lastPuts = (state["puts"].elements ?? []).compactMap { put in
             SeenTodo(encoded: put["seen"].text ?? "").map {
                 LastPut(
@@ -96,12 +110,18 @@ struct SentTask {
                 ("deleted", JSON(flag: put.isDeleted)),
             ])
         }
+        let moved = move.map {
+            JSON(members: [
+                ("client", .string($0.client)), ("from", JSON($0.source.hex)),
+                ("etag", JSON($0.etag)),
+            ])
+        }
         let written = JSON(members: [
             ("list", JSON(list.hex)), ("revision", JSON(number: Int64(revision))),
             ("bytes", JSON(number: Int64(text.count))), ("sender", .string(sender)),
             ("wishes", JSON(wishes.prefix(1_000).map(\.hex).joined(separator: " "))),
             ("kept", .string(kept.encoded)), ("movedOn", JSON(String(movedOnTime))),
-            ("puts", .array(puts)),
+            ("puts", .array(puts)), ("move", moved ?? .null),
         ]).written()
         guard written.count > Self.bytesPerField, !lastPuts.isEmpty else { return written }
         var shorter = self

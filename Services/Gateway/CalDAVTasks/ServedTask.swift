@@ -78,6 +78,7 @@ struct ServedTask {
         let revision = sent?.record.revision ?? 0
         var seen = SeenTodo(todo, of: task.row, in: list.id, revision: revision)
         if item.fields[.progress] != nil { seen.series = task.row.details.series }
+        seen.hasBroughtUID = item.givenName == nil && item.ownName != nil
 
         var calendar = todo.calendar
         for index in calendar.children.indices

@@ -53,7 +53,7 @@ extension TaskList {
         let earlier = Dictionary(grouping: replaced, by: \.key)
         func earlierEntry(_ key: EntryKey) -> Entry? {
             let logged = (earlier[key] ?? []).flatMap(\.delta.versions)
-            let standing = (document.entries[key]?.versions ?? []).filter {
+            let standing = (document.entry(key)?.versions ?? []).filter {
                 token.context.contains($0.dot)
             }
             return logged.isEmpty && standing.isEmpty ? nil : Entry(versions: logged + standing)
@@ -79,13 +79,16 @@ extension TaskList {
         )
     }
 
-    /// The names that its wish has had.
+    /// The names under which it has listed its wish.
     private func files(_ operation: Operation) -> [Text] {
         guard operation.key.collection == .items else { return [] }
         let wish = operation.key.id
         return operation.delta.versions.compactMap { version in
-            let derived = items[wish] == nil ? ResourceName(derivedFrom: wish, in: id) : nil
-            return (ResourceName(storedIn: version.fields) ?? derived)?.file
+            guard Entry(versions: [version]).isListed else { return nil }
+            if let given = ResourceName(storedIn: version.fields) { return given.file }
+            guard items[wish] == nil else { return nil }
+            let brought = ResourceName(broughtBy: wish, with: version.fields, to: id)
+            return (brought ?? ResourceName(derivedFrom: wish, in: id)).file
         }
     }
 }

@@ -7,7 +7,7 @@ internal import ReplicaCore
 
 /// Stores the text of a task after its commands have run, with the parts in which it still holds.
 extension TaskEditor {
-    private func edited(_ earlier: TaskList) -> TaskList {
+    func edited(_ earlier: TaskList) -> TaskList {
         var now = earlier
         now.update(to: editor.store.document(list), today: tasks.today)
         return now
@@ -41,7 +41,8 @@ extension TaskEditor {
         return try store(record, of: sent, in: task.item, now)
     }
 
-    func keep(_ edit: TaskEdit, hasAdvanced: Bool) throws -> PutResult {
+    /// - Parameter move: the one that the edit ends.
+    func keep(_ edit: TaskEdit, hasAdvanced: Bool, move: SentTask.Move? = nil) throws -> PutResult {
         let now = edited(tasks)
         // A wish that only asked for a chore again ends with its tick.
         guard let task = ([edit.task.item.id] + edit.base.wishes).lazy.compactMap(now.task).first,
@@ -57,11 +58,15 @@ extension TaskEditor {
         record.advanceRevision(beyond: edit.sent.seen)
         record.list = list
         record.text = merged.text
-        record.sender = isAsSent && edit.missed.isEmpty ? request.client : ""
+        // After a move, its sender needs the X-LARDER-SEEN of this list.
+        let isFromOtherList = move != nil || request.movedWish != nil
+        record.sender = isAsSent && edit.missed.isEmpty && !isFromOtherList ? request.client : ""
+        if record.move?.client == request.client { record.move?.etag = nil }
+        record.move = move ?? record.move
         record.wishes = edit.task.row.ids
         record.kept = task.values.digests.filter { holds($0.key, of: merged, edit, in: task) }
         let wasAlwaysOpen = record.movedOnTime == edit.task.item.wish.scheduleMark.completionTime
-        if wasAlwaysOpen, !merged.isDone {
+        if wasAlwaysOpen, !merged.isDone, !edit.isTickedByAmount(in: task) {
             record.movedOnTime = task.item.wish.scheduleMark.completionTime
         }
 
@@ -103,7 +108,8 @@ extension TaskEditor {
         case .status:
             // A chore that its client has moved on looks done only in Larder.
             let isResting = task.values.isDone && !task.row.details.checked
-            let staysOpen = !todo.isDone && !edit.task.todo.isDone
+            let staysOpen =
+                !todo.isDone && !edit.task.todo.isDone && !edit.isTickedByAmount(in: task)
             return todo.isDone == task.values.isDone || isResting && staysOpen
         case .summary where edit.changed.contains(.summary):
             // Others' changes of the amounts are merged with it.
@@ -113,7 +119,11 @@ extension TaskEditor {
             // A title such as “20” only changes the amount.
             let namesThing =
                 !tasks.kind.has(.amounts) || ItemDraft(line: todo.line).thing == task.item.thing
-            return hasNoRival && namesThing && task.row.ids.allSatisfy(edit.base.wishes.contains)
+            // If the new amount has opened or ticked the row, the title has to say what is taken.
+            let saysTaken =
+                todo.isDone == task.values.isDone || task.row.counted?.acquired ?? 0 == 0
+            return hasNoRival && namesThing && saysTaken
+                && task.row.ids.allSatisfy(edit.base.wishes.contains)
         case .rule: return true
         default: return isAsBefore || edit.changed.contains(part)
         }

@@ -31,6 +31,12 @@ struct TaskEdit {
 
     var unticks: Bool { !sent.isDone && base.isDone }
 
+    /// Whether it has lowered the task to what is taken, and so has ticked it without saying so.
+    func isTickedByAmount(in result: ServedTask) -> Bool {
+        !task.values.isDone && result.values.isDone && changed.contains(.summary)
+            && changed.isDisjoint(with: [.date, .rule, .overrides])
+    }
+
     /// The occurrences that the sender has marked as finished, and that Larder still has before it.
     var finishedDates: [CivilDate] {
         guard changed.contains(.overrides), let open = task.row.details.occurrence else {
@@ -41,15 +47,8 @@ struct TaskEdit {
 }
 
 extension TaskEditor {
-    /// - Parameter restoresTitle: whether the title holds for the row as it is now.
-    func update(_ task: ServedTask, to sent: Todo, restoresTitle: Bool = false) throws -> PutResult
-    {
-        var base = base(of: sent, for: task)
-        if restoresTitle {
-            base.digests[.summary] = task.seen.digests[.summary]
-            base.amounts = task.seen.amounts
-        }
-        let edit = TaskEdit(of: task, to: sent, from: base)
+    func update(_ task: ServedTask, to sent: Todo) throws -> PutResult {
+        let edit = TaskEdit(of: task, to: sent, from: base(of: sent, for: task))
         let served = [task.resource.text, task.resource.text(for: request.client)]
         let hasOtherLines = sent.task.normalText != task.todo.task.normalText
         let isReformatted =
@@ -60,18 +59,27 @@ extension TaskEditor {
             result.etag = edit.missed.isEmpty && isListed ? task.resource.etag : nil
             return result
         }
+        // Its last request has had its effect, and was merged with what others had changed.
+        let lastPut = task.record?.lastPut(of: request.client)
+        if edit.changed.isEmpty, !request.conditions.namesVersion, task.record?.sender == "",
+            lastPut?.seen.revision == task.seen.revision, lastPut?.isDeleted == false
+        {
+            return PutResult()
+        }
         let chore = ChoreChange(edit, by: request.client, today: tasks.today)
         try apply(edit, chore)
         return try keep(edit, hasAdvanced: chore == .advanced)
     }
 
     /// What the sender had: the present task if it says so, or else the newer of what was served to it and what it has sent.
-    private func base(of sent: Todo, for task: ServedTask) -> SeenTodo {
+    func base(of sent: Todo, for task: ServedTask, isMoving: Bool = false) -> SeenTodo {
         func fitting(_ seen: SeenTodo?) -> SeenTodo? {
             seen.map { $0.moved(to: list) }.flatMap { $0.wishes.contains(task.item.id) ? $0 : nil }
         }
         let served = fitting(sent.seen)?.completed(by: sent, current: task.seen)
-        let own = fitting(task.record?.lastPut(of: request.client)?.seen)
+        let lastPut = task.record?.lastPut(of: request.client)
+        // What a client had when it deleted the task is not known.
+        let own = isMoving && lastPut?.isDeleted == true ? nil : fitting(lastPut?.seen)
         let isOwnNewer = own?.revision ?? 0 > served?.revision ?? 0
         guard request.conditions.namesVersion else {
             return (isOwnNewer ? own : served) ?? unknownBase(of: sent, for: task)
@@ -95,7 +103,7 @@ extension TaskEditor {
         return base
     }
 
-    private func apply(_ edit: TaskEdit, _ chore: ChoreChange) throws {
+    func apply(_ edit: TaskEdit, _ chore: ChoreChange) throws {
         var shown = ShownRow(edit.base.wishes)
         shown.amounts = edit.base.amounts
         shown.name = edit.base.name
@@ -186,7 +194,7 @@ extension TaskEditor {
         let row = edit.task.row
         let mayHaveMovedOn = row.details.series?.last != nil && edit.base.due == edit.task.seen.due
         let mayHaveGrown =
-            tasks.kind.has(.amounts) && edit.base.amounts == row.amounts
+            tasks.kind.has(.amounts) && edit.base.hasAmounts(row.amounts)
             && !edit.changed.contains(.summary)
             && (items.count > 1 || items[0].fields[.amendedBy] != nil)
         guard mayHaveMovedOn || mayHaveGrown else { return }
@@ -200,7 +208,8 @@ extension TaskEditor {
         }
         let wishes = items.compactMap { item -> Wish? in
             guard let versions = past[item.id] else { return item.wish }
-            return versions.isEmpty ? nil : Wish(ItemView(item.id, Entry(versions: versions)))
+            let entry = Entry(versions: versions)
+            return entry.isListed ? Wish(ItemView(item.id, entry)) : nil
         }
         guard let earlier = ItemRow(seen: wishes, kind: tasks.kind) else { return }
         if mayHaveMovedOn, earlier.details.occurrence != row.details.occurrence {

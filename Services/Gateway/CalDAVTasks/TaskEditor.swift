@@ -20,6 +20,10 @@ package struct TaskRequest {
     package var movedWish: EntryID?
     /// False if the caller cannot edit it there.
     package var followsMoves = true
+    /// Set if this client has moved it there itself. It has no old version then, and is moving it back.
+    package var isMovingBack = false
+    /// Set if the person has just deleted this task from another list.
+    package var wasDeletedElsewhere = false
     /// The answer to `TaskDetour.needsPast`. A wish that was not there yet has no versions, and one whose past is not known is left out.
     package var past: [EntryID: [Version]]?
 
@@ -34,12 +38,18 @@ package struct TaskRequest {
 /// Ends a PUT that has to be made again, with more in its `TaskRequest`.
 package enum TaskDetour: Error, Equatable {
     case moved(to: DocumentID, wish: EntryID)
+    /// The task is new here, and `TaskRequest.wasDeletedElsewhere`.
+    case endsMove
     /// The task was ticked at this time. It needs the versions that the servers had then in place of these.
     case needsPast(of: [EntryID: [Version]], milliseconds: UInt64)
 }
 
 package struct PutResult: Sendable {
     package var isNew = false
+    /// The wish that has the name of a new task, unless that has moved here.
+    package var added: EntryID?
+    /// Set if the edit has followed its wish to another list: its id here, and the ETag that it had there.
+    package var followed: (wish: EntryID, etag: String)?
     /// Nil unless the task is served as it was sent (RFC 4791, 5.3.4).
     package var etag: String?
 
@@ -58,14 +68,14 @@ package struct TaskEditor<Store: InMemoryListStore> {
     package init(_ tasks: TaskList, _ editor: ListEditor<Store>, _ request: TaskRequest) {
         self.tasks = tasks
         self.editor = editor
-        self.request = request
+        self.request = tasks.acceptingETagOfCopy(in: request)
     }
 
     @discardableResult
     package func put(_ todo: Todo) throws -> PutResult {
         if let wish = request.movedWish {
-            guard let task = tasks.task(wish) else { throw TodoError.notFound }
-            _ = try update(task, to: todo)
+            let others = todo.seen?.moved(to: list).wishes.filter { $0 != wish } ?? []
+            _ = try restore([wish] + (tasks.isRemoved(wish) ? others : []), as: todo)
             return PutResult()
         }
         guard let task = tasks.wish(named: request.file).flatMap(tasks.task) else {
@@ -84,42 +94,61 @@ package struct TaskEditor<Store: InMemoryListStore> {
 
     /// The file is new, or its item has left. An edit is never refused for that, since some clients then stop syncing.
     private func putMissing(_ todo: Todo) throws -> PutResult {
-        let seen = todo.seen.flatMap { $0.list == list && $0.isOf(uid: todo.uid) ? $0 : nil }
+        if request.wasDeletedElsewhere, (try? requireFree(for: todo)) != nil {
+            throw TaskDetour.endsMove
+        }
+        let seen = todo.seen.flatMap {
+            $0.list == list && $0.isOf(uid: todo.uid) && !request.isMovingBack ? $0 : nil
+        }
         let isForNew = request.conditions.isForNewResource
         // A client that moves a task back has no version of this list. It deletes the other one in any case.
-        let mayHaveLeft = seen != nil || todo.seen == nil && !isForNew
-        let ids = seen?.wishes ?? ResourceName.wishes(for: todo.uid, in: list)
-        let move = mayHaveLeft ? ids.lazy.compactMap(move).first : nil
+        let mayHaveLeft = seen != nil || todo.seen == nil && !isForNew && !request.isMovingBack
+        let ids = seen?.wishes ?? (mayHaveLeft ? tasks.formerWishes(uid: todo.uid) : [])
+        let move = ids.lazy.compactMap(move).first
         if let move, request.followsMoves { throw move }
-        // Others' wishes may be left of its row. A client that takes its DELETE back wants them only once.
-        if !isForNew || tasks.addsUp, let rest = seen?.wishes.lazy.compactMap(tasks.task).first {
+        // A client that has moved the task here may still have the version of its former list.
+        let own = todo.seen?.moved(to: list) ?? tasks.lastPut(of: request.client, uid: todo.uid)
+        let removed = tasks.removed(own?.wishes ?? [], file: request.file, uid: todo.uid)
+        // Others' wishes may be left of its row.
+        if removed.isEmpty || todo.isDone, !isForNew || tasks.addsUp,
+            let rest = seen?.wishes.lazy.compactMap(tasks.task).first
+        {
             try require(nil)
-            _ = try update(rest, to: todo, restoresTitle: isForNew)
+            _ = try update(rest, to: todo)
             return PutResult()
         }
-        let retired = ids.lazy.compactMap { entry(.retired, $0) }.first
-        let lastPut = retired.flatMap { SentTask($0.shown) }?.lastPut(of: request.client)
+        let cleared = ids.lazy.compactMap(tasks.clearedFields).first
+        let lastPut = cleared.flatMap { SentTask($0) }?.lastPut(of: request.client)
         // A client that had it as completed takes its DELETE back.
         let wasOpen = (lastPut?.seen ?? seen)?.isDone != true
         let isPutAway =
-            wasOpen && (seen != nil || retired != nil) && !isForNew && !tasks.kind.has(.tasks)
+            wasOpen && (seen != nil || cleared != nil) && !isForNew && !tasks.kind.has(.tasks)
         if todo.isDone, mayHaveLeft, move != nil || isPutAway { return PutResult() }
 
-        try require(nil)
-        guard tasks.items.wish(uid: todo.uid) == nil else { throw TodoError.uidConflict }
-        try ResourceName.check(file: request.file)
-        return try add(todo)
+        try requireFree(for: todo)
+        guard !removed.isEmpty else { return try add(todo) }
+        var result = try restore(removed, as: todo)
+        result.isNew = true
+        return result
     }
 
-    private func entry(_ collection: DocumentCollection, _ id: EntryID) -> Entry? {
-        tasks.document.entries[EntryKey(collection, id)]
+    /// Edits the task of the first wish. Like a device's late edit, that lists removed wishes again, with
+    /// all that was done to them.
+    private func restore(_ wishes: [EntryID], as todo: Todo) throws -> PutResult {
+        try restore(wishes.filter(tasks.isRemoved))
+        let now = edited(tasks)
+        guard let task = wishes.first.flatMap(now.task) else { throw TodoError.notFound }
+        return try TaskEditor(now, editor, request).update(task, to: todo)
+    }
+
+    private func requireFree(for todo: Todo) throws(TodoError) {
+        try require(nil)
+        guard tasks.items.wish(uid: todo.uid) == nil else { throw .uidConflict }
+        try ResourceName.check(file: request.file)
     }
 
     private func move(of wish: EntryID) -> TaskDetour? {
-        guard tasks.items[wish] == nil,
-            let target = entry(.moved, wish)?.shown[.movedTo]?.text.flatMap(DocumentID.init(hex:))
-        else { return nil }
-        return .moved(to: target, wish: wish.moved(from: list, to: target))
+        tasks.target(of: wish).map { .moved(to: $0, wish: wish.moved(from: list, to: $0)) }
     }
 
     // MARK: Adding
@@ -137,6 +166,7 @@ package struct TaskEditor<Store: InMemoryListStore> {
         try editor.run(.write(.change([naming]), to: EntryKey(.items, result.created[0])), on: list)
         var answer = try keepNew(todo, wishes: result.created)
         answer.isNew = true
+        answer.added = result.created[0]
         return answer
     }
 
@@ -201,6 +231,10 @@ package struct TaskEditor<Store: InMemoryListStore> {
     /// Whether it was ticked once and is open again, and the client has not shown that it knows so.
     private func mayHaveAsCompleted(_ task: ServedTask, _ lastPut: SentTask.LastPut?) -> Bool {
         guard !request.conditions.namesVersion else { return false }
+        // It has ticked the task itself, and a higher amount has opened that.
+        if let seen = lastPut?.seen, seen.isDone, !seen.hasAmounts(task.seen.amounts) {
+            return true
+        }
         let fields = task.item.fields
         let wasPacked = tasks.kind.has(.keepsTicked) && fields[.checked] != nil
         guard wasPacked || task.wasServedAsCompletedChore else { return false }
@@ -235,19 +269,6 @@ extension ServedTask {
 }
 
 extension TaskList {
-    /// An id that the list has never used, for the wish that a client adds.
-    package func unusedID(for uid: Text) -> EntryID {
-        var attempt = 0
-        while true {
-            let wish = ResourceName.wish(addedAs: uid, in: id, attempt: attempt)
-            let collections: [DocumentCollection] = [.items, .moved, .retired]
-            if collections.allSatisfy({ document.entries[EntryKey($0, wish)] == nil }) {
-                return wish
-            }
-            attempt += 1
-        }
-    }
-
     /// The task that a MOVE to this file replaces, which must be another version of the same one (RFC 4791, 5.3.2.1).
     ///
     /// - Parameter own: the moved wish, if it is on this list.

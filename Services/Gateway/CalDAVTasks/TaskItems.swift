@@ -9,15 +9,18 @@ final class TaskItem: Sendable {
     let fields: Fields
     let thing: Text
     let givenName: ResourceName?
+    /// The given name, or the one that it has brought from another list.
+    let ownName: ResourceName?
     let wasSent: Bool
     /// Of the tasks that a client has made it a subtask of, or related it to.
     let relatedUIDs: [Text]
 
-    init(_ id: EntryID, _ entry: Entry) {
+    init(_ id: EntryID, _ entry: Entry, in list: DocumentID) {
         wish = Wish(ItemView(id, entry))
         fields = entry.shown
         thing = wish.draft.thing
         givenName = ResourceName(storedIn: fields)
+        ownName = givenName ?? ResourceName(broughtBy: id, with: fields, to: list)
         wasSent = fields[.calendarState]?.text != nil
         let extras = wasSent ? wish.draft.calendarProperties : nil
         relatedUIDs = ICalendar.properties(Text(extras ?? "")).filter { $0.name == "related-to" }
@@ -40,7 +43,7 @@ struct TaskItems: Sendable {
     private let list: DocumentID
     private(set) var all: [EntryID: TaskItem] = [:]
     private var things: [Text: [EntryID]] = [:]
-    /// The wishes to which clients have given a name.
+    /// The wishes that have an `ownName`.
     private var files: [Text: [EntryID]] = [:]
     private var uids: [Text: [EntryID]] = [:]
     /// By the UID of their parent.
@@ -61,7 +64,7 @@ struct TaskItems: Sendable {
         if let old { index(old) { $0.filter { $0 != id } } }
         all[id] = new
         if let new { index(new) { $0 + [id] } }
-        let names = [old?.givenName, new?.givenName, ResourceName(derivedFrom: id, in: list)]
+        let names = [old?.ownName, new?.ownName, ResourceName(derivedFrom: id, in: list)]
         let rivals = names.compactMap(\.self).flatMap {
             (files[$0.file] ?? []) + (uids[$0.uid] ?? [])
         }
@@ -76,7 +79,7 @@ struct TaskItems: Sendable {
         }
         update(&things, item.thing)
         for uid in item.relatedUIDs { update(&subtasks, uid) }
-        guard let name = item.givenName else { return }
+        guard let name = item.ownName else { return }
         update(&files, name.file)
         update(&uids, name.uid)
     }
@@ -93,11 +96,15 @@ struct TaskItems: Sendable {
     }
 
     func name(of id: EntryID) -> ResourceName {
-        givenName(of: id) ?? ResourceName(derivedFrom: id, in: list)
+        ownName(of: id) ?? ResourceName(derivedFrom: id, in: list)
     }
 
     func givenName(of id: EntryID) -> ResourceName? {
-        guard let name = all[id]?.givenName else { return nil }
+        all[id]?.givenName == nil ? nil : ownName(of: id)
+    }
+
+    private func ownName(of id: EntryID) -> ResourceName? {
+        guard let name = all[id]?.ownName else { return nil }
         let owners = [
             files[name.file]?.min(), uids[name.uid]?.min(), derived(name.uid),
             name.file.before(".ics").flatMap(derived),

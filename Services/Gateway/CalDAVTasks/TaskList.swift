@@ -45,7 +45,8 @@ package struct TaskList: Sendable {
     {
         var things = Set<Text>()
         for (id, entry) in entries {
-            things.formUnion(items.replace(id, by: entry.map { TaskItem(id, $0) }))
+            let item = entry.flatMap { $0.isListed ? TaskItem(id, $0, in: self.id) : nil }
+            things.formUnion(items.replace(id, by: item))
         }
         if new != kind || day != today {
             let affected = items.all.values.filter {

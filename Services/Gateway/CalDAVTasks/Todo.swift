@@ -23,7 +23,7 @@ package struct Todo {
     package let uid: Text
     let summary, note: Text
     let tags: [Text]
-    let isDone: Bool
+    package let isDone: Bool
     /// That of the main task.
     let writtenDue: Moment?
     /// That of the first occurrence which is not finished.

@@ -74,7 +74,7 @@ package final class BusDocumentStore: DocumentStore {
         -> Int
     {
         switch question.what {
-        case .access, .context: return 0
+        case .access, .context, .listedWeight: return 0
         case .missing, .operations, .entries, .history, .log:
             if let known = room.weight(of: document) { return known }
             // Gateways write these themselves and keep them light, but 0.2.0 filled the directory.
@@ -96,7 +96,9 @@ package final class BusDocumentStore: DocumentStore {
                 document, question, trace: trace,
                 deadlineMilliseconds: BusClock.now + GatewayLimits.readPatienceMilliseconds + more)
         }
-        if result.status == .found { room.learn(result.weight, of: document) }
+        if result.status == .found, question.what != .listedWeight {
+            room.learn(result.weight, of: document)
+        }
         return result
     }
 
@@ -187,14 +189,20 @@ package final class BusDocumentStore: DocumentStore {
 }
 
 extension Submission {
+    /// It is nobody's edit. Followers get it when the bridges next tell them what their lists hold.
+    private func isCompaction(_ delta: Delta) -> Bool {
+        author == .operators && delta.kind == .list && !delta.touches(.head)
+            && !delta.touches(.members)
+    }
+
     /// What others are told of it. A write without operations only asks whether anything is taken.
     fileprivate func changes(committed results: [WriteResult], atMilliseconds now: UInt64)
         -> [LiveChange]
     {
         zip(writes, results).compactMap { write, result in
-            guard result.status == .committed, write.isLogged, !write.delta.isEmpty else {
-                return nil
-            }
+            guard result.status == .committed, write.isLogged, !write.delta.isEmpty,
+                !isCompaction(write.delta)
+            else { return nil }
             return LiveChange(
                 document: write.document, author: author, username: username, atMilliseconds: now,
                 trace: trace, delta: write.delta.withoutVerifiers,

@@ -27,7 +27,7 @@ package struct DocumentEdit {
     package var document: Document { reading.document }
 
     package mutating func change(_ key: EntryKey, _ changes: [FieldChange]) {
-        operate(key) { document, dot, stamp in document.edit(key, changes, dot: dot, stamp: stamp) }
+        operate(key) { $0.editCounting(key, changes, dot: $1, stamp: $2) }
     }
 
     /// Makes the following stamps later than this one.
@@ -39,7 +39,7 @@ package struct DocumentEdit {
 
     /// Makes one operation. `key` is nil if it depends on the dot.
     package mutating func operate(_ key: EntryKey?, _ body: (inout Document, Dot, Stamp) -> Delta) {
-        let seen = key.flatMap { reading.document.entries[$0]?.shown.latestStamp }
+        let seen = key.flatMap { reading.document.entry($0)?.shown.latestStamp }
         let known = reading.context.highest(of: life.replica)
         let (dot, stamp) = life.mint(
             on: id, after: max(observed, seen ?? .zero), known: known, now: now)

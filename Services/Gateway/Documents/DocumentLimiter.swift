@@ -1,3 +1,4 @@
+internal import GatewayHTTP
 package import ListCRDT
 package import Ring
 internal import Synchronization
@@ -6,8 +7,12 @@ internal import Synchronization
 /// contexts (`ListLimits`).
 ///
 /// Pushes under way count as if they had arrived, so that many at once cannot exceed the limit
-/// together. A push that makes a document lighter is never refused for its weight.
+/// together. A push that makes a document lighter is never refused for its weight. One that removes
+/// items does not, so it has room of its own, which compaction frees again.
 package final class DocumentLimiter: Sendable {
+    /// The most that a removal adds to the weight of its entry.
+    private static let removalBytes = 512
+
     private let underWay = Mutex<[DocumentID: Int]>([:])
 
     package init() {}
@@ -32,18 +37,27 @@ package final class DocumentLimiter: Sendable {
         -> Bool
     {
         let growth = reading.document.growth(by: delta, seen: reading.context)
+        let listedGrowth = reading.document.listedGrowth(by: delta, seen: reading.context)
         // Products must not use up the room that is kept for ticks.
-        let changesOnly = delta.entries.allSatisfy {
-            $0.key.collection.isBookkeeping && $0.key.collection != .products
-                || reading.document.entries[$0.key] != nil
+        let changesOnly = delta.entries.allSatisfy { key, change in
+            StoredRecord.collections.contains(key.collection)
+                || reading.document.entries[key] != nil || change.isRemoval(at: key)
         }
+        // What only takes items off passes however heavy the list is, or nobody could make room.
+        let isPlainRemoval = listedGrowth < 0 && growth <= Self.removalBytes * delta.entries.count
+        let weightMax =
+            listedGrowth <= 0
+            ? isPlainRemoval ? .max : GatewayLimits.removalWeightMax
+            : ListLimits.weight + (changesOnly ? ListLimits.weightSpare : 0)
         // A device that is new to a document with too many ranges may still remove things from it.
+        let removes = min(growth, listedGrowth) < 0
         let rangesMax =
-            growth >= 0 ? ListLimits.contextRanges : isOwn ? .max : 2 * ListLimits.contextRanges
+            !removes ? ListLimits.contextRanges : isOwn ? .max : 2 * ListLimits.contextRanges
+        // Listing an item again needs room too, or what a removal has added could be kept.
         return Self.mayAddRanges(delta, to: reading.context, upTo: rangesMax)
             && take(
-                delta, in: id, growth: growth, of: reading.weight,
-                upTo: ListLimits.weight + (changesOnly ? ListLimits.weightSpare : 0))
+                delta, in: id, growth: max(growth, listedGrowth), of: reading.weight,
+                upTo: weightMax)
     }
 
     /// Frees the room reserved for a push, once its outcome is known.

@@ -11,6 +11,11 @@ package struct DocumentReading: Sendable {
     package var weight = 0
 
     package var exists: Bool { !context.isEmpty }
+
+    /// The weight that compaction can bring a list down to, as far as its entries were read.
+    package var listedWeight: Int {
+        document.hidden.reduce(weight) { $0 - $1.value.unlistedWeight(at: $1.key) }
+    }
 }
 
 extension DocumentReading {

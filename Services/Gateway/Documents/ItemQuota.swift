@@ -1,7 +1,8 @@
 package import ListCRDT
+internal import Ring
 internal import Synchronization
 
-/// Keeps lists from growing past `ListLimits.items` without counting the items at each push.
+/// Keeps lists from growing past `ListLimits.items` listed items without counting the items at each push.
 ///
 /// An operation adds one item at most. So a list has no more items than when they were last
 /// counted, plus one for each operation since. They are counted again only when this comes near the
@@ -23,14 +24,9 @@ package final class ItemQuota: Sendable {
     ///
     /// - Parameter context: the document's context before the push.
     package func allowsUncounted(_ delta: Delta, to id: DocumentID, _ context: Context) -> Bool {
-        let touched = Self.touched(delta).count
+        let touched = delta.entries.count { $0.collection == .items && !$1.isRemoval(at: $0) }
         return touched == 0
             || mostItems(of: id, context) + UInt64(touched) <= UInt64(ListLimits.items)
-    }
-
-    private static func touched(_ delta: Delta) -> [EntryKey] {
-        delta.entries.filter { $0.key.collection == .items && !$0.value.versions.isEmpty }.map(
-            \.key)
     }
 
     /// Whether a push is within the limit. Nil if the items had to be counted and the list could
@@ -42,15 +38,14 @@ package final class ItemQuota: Sendable {
         _ delta: Delta, to id: DocumentID, _ context: Context, whole: () async -> Document?
     ) async -> Bool? {
         if allowsUncounted(delta, to: id, context) { return true }
-        let touched = Self.touched(delta)
-        guard let document = await whole() else { return nil }
-        let items = document.entries.keys.count { $0.collection == .items }
+        guard var document = await whole() else { return nil }
+        let items = document.entries.count(in: .items)
         counts.withLock { counts in
             if counts.count >= Self.documentsMax { counts = [:] }
             counts[id] = Count(items: UInt64(items), operations: document.context.dotCount)
         }
-        let added = touched.count { document.entries[$0] == nil }
-        return added == 0 || items + added <= ListLimits.items
+        document.merge(delta)
+        return document.entries.count(in: .items) <= max(items, ListLimits.items)
     }
 
     private func mostItems(of id: DocumentID, _ context: Context) -> UInt64 {

@@ -6,14 +6,23 @@ package import Ring
 
 /// Reads and edits single documents for the JSON API.
 package struct Library: Sendable {
+    /// Deletes the oldest unlisted entries of a list until so many bytes fit into it, or none is left.
+    /// Returns whether the list has become lighter, or they fit already.
+    package typealias MakeRoom = @Sendable (DocumentID, _ bytes: Int) async throws -> Bool
+
+    private struct LacksRoom: Error {
+        let bytes: Int
+    }
+
     package let ring: any DocumentStore
     package let replica: GatewayReplica
     let entryLocks: KeyedLock
     package let room = DocumentLimiter()
     private let recent = RecentDocuments()
-    package let rates: RequestRates
+    package var rates: RequestRates
     /// Nil if accounts may store any amount.
     package var storage: StorageQuota?
+    package var makeRoom: MakeRoom = { _, _ in false }
     package let now: @Sendable () -> UInt64
 
     package init(
@@ -69,7 +78,7 @@ package struct Library: Sendable {
     /// as it is after two of its three shards have committed the edit.
     ///
     /// - Parameter key: the edited entry, like `others`. Edits of the same entry run one after the other.
-    /// - Parameter change: called a second time if its edit needs an unusual `ReplicaScope`.
+    /// - Parameter change: called a second time if its edit needs an unusual `ReplicaScope`, or room.
     /// - Parameter beforeWriting: the last step that may refuse the edit.
     package func edit(
         _ id: DocumentID, _ kind: DocumentKind = .list, at key: EntryKey,
@@ -93,6 +102,27 @@ package struct Library: Sendable {
         change: (inout DocumentEdit) throws -> Void,
         beforeWriting: (DocumentEdit) async throws -> Void = { _ in }
     ) async throws -> DocumentReading {
+        var mayMakeRoom = kind == .list
+        while true {
+            do {
+                return try await attempt(
+                    id, kind, locking: keys, isWhole: isWhole, by: caller, read: read,
+                    change: change, beforeWriting: beforeWriting)
+            } catch let lack as LacksRoom {
+                guard mayMakeRoom, try await makeRoom(id, lack.bytes) else {
+                    throw APIError.listFull
+                }
+                mayMakeRoom = false
+            }
+        }
+    }
+
+    private func attempt(
+        _ id: DocumentID, _ kind: DocumentKind, locking keys: [EntryKey], isWhole: Bool,
+        by caller: Caller, read: () async throws -> DocumentReading,
+        change: (inout DocumentEdit) throws -> Void,
+        beforeWriting: (DocumentEdit) async throws -> Void
+    ) async throws -> DocumentReading {
         try await entryLocks.withLocks(keys.map { KeyedLock.Key(document: id, entry: $0) }) {
             let (reading, left) =
                 kind == .list ? try await withRoom(of: caller.payer, read) : (try await read(), nil)
@@ -100,9 +130,7 @@ package struct Library: Sendable {
                 var edit = DocumentEdit(id, reading, life: replica.current(scope), now: now())
                 edit.hasProducts = isWhole
                 edit.hiddenProducts = reading.document.hiddenProducts(from: caller)
-                edit.hasRoom =
-                    left ?? .plenty == .plenty
-                    && reading.weight + ListLimits.weightSpare < ListLimits.weight
+                edit.hasRoom = left ?? .plenty == .plenty && !reading.isNearlyFull
                 return edit
             }
             var edit = begin(ReplicaScope(usualFor: keys.first, in: kind))
@@ -172,12 +200,12 @@ package struct Library: Sendable {
         // Others can cause changes of someone's shelf. And whatever can be removed was counted when
         // it was written.
         let isCounted = edit.delta.kind == .list
-        if isCounted, edit.delta.entries.contains(where: { !$0.value.versions.isEmpty }) {
+        if isCounted, edit.delta.entries.contains(where: { !$1.isRemoval(at: $0) }) {
             let wait = rates.secondsToWrite(caller.rated, now: now())
             if wait > 0 { throw APIError.wroteTooMuch(waitSeconds: wait) }
         }
         guard room.take(edit.delta, in: edit.id, reading, isOwn: true) else {
-            throw APIError.listFull
+            throw LacksRoom(bytes: edit.delta.weight)
         }
         defer { room.leave(edit.delta, edit.id) }
         try await beforeWriting(edit)
@@ -214,12 +242,19 @@ package struct Library: Sendable {
     }
 }
 
+extension DocumentReading {
+    fileprivate var isNearlyFull: Bool {
+        let limit = ListLimits.weight - GatewayLimits.optionalWeightMargin
+        return weight >= limit && listedWeight >= limit
+    }
+}
+
 extension ReadPayload.What {
     /// Whether the whole document answers the question too.
     fileprivate var isOfEntries: Bool {
         switch self {
         case .access, .entries: true
-        case .missing, .operations, .history, .log, .context: self == .whole
+        case .missing, .operations, .history, .log, .context, .listedWeight: self == .whole
         }
     }
 }

@@ -6,9 +6,9 @@ internal import Synchronization
 
 /// Limits what one account stores in all lists together.
 ///
-/// A list counts with what the account has written to it, but with no more than it weighs now. The
-/// account's ledger on the ring has these numbers. Gateways add to it in steps, and weigh the lists
-/// only at the limit.
+/// A list counts with what the account has written to it, but with no more than it weighs now. Like
+/// its history, the entries of items that have left it do not count. The account's ledger on the ring
+/// has these numbers. Gateways add to it in steps, and weigh the lists only at the limit.
 package final class StorageQuota: Sendable {
     package enum Room: Sendable {
         case plenty
@@ -124,7 +124,13 @@ package final class StorageQuota: Sendable {
     }
 
     package func wrote(_ delta: Delta, to list: DocumentID, by user: UserID) {
-        if delta.kind == .list { wrote(delta.weight, to: list, by: user) }
+        guard delta.kind == .list else { return }
+        // A removal still counts a few bytes, which has its list weighed again.
+        let weight = delta.entries.reduce(0) { sum, entry in
+            let versions = entry.value.isUnlisted(at: entry.key) ? [] : entry.value.versions
+            return sum + Entry(versions: versions, replaced: entry.value.replaced).weight
+        }
+        wrote(weight, to: list, by: user)
     }
 
     /// - Parameter list: or the `Album` of one.
@@ -232,7 +238,9 @@ package final class StorageQuota: Sendable {
         let weights = await lists.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
             list -> Int? in
             guard list.isDerived else {
-                return try? await self.library.read(list, .list, .context, trace: 0).weight
+                let question = ReadPayload(.list, .listedWeight)
+                let result = await self.library.ring.read(list, question, trace: 0)
+                return result.status == .found ? result.weight : nil
             }
             return await self.documents.read(list, entries: nil).map { album in
                 Album.photos(in: album).reduce(0) { $0 + ($1.payer == user ? $1.bytes : 0) }
@@ -276,7 +284,7 @@ extension StorageQuota.Room {
         let changes = delta.entries.count {
             $0.key.collection != .items || reading.document.entries[$0.key] != nil
         }
-        let growth = reading.document.growth(by: delta, seen: reading.context)
+        let growth = reading.document.listedGrowth(by: delta, seen: reading.context)
         if self == .spare { return growth <= changes * Self.changeBytesMax }
         // The way to more room leads through the trash.
         let isTrashed = delta[.head]?.versions.contains { $0.fields[.trashed]?.truth == true }

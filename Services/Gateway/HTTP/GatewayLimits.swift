@@ -56,8 +56,12 @@ package enum GatewayLimits {
     package static let accessMillisecondsMax: UInt64 = 2_000
     package static let accessDocumentsMax = 20_000
     package static let accessBytesMax = 64 << 20
-    /// The memory of all lists that `RecentDocuments` keeps, in bytes.
-    package static let recentBytesMax = 32 << 20
+    /// The memory of all lists that `RecentDocuments` keeps, in bytes. Half of it holds the heaviest list.
+    package static let recentBytesMax = 42 << 20
+    /// What a list may weigh after a removal, which makes an entry a little heavier.
+    package static let removalWeightMax = ListLimits.weight + ListLimits.weightSpare + (2 << 20)
+    /// An edit of a list that is nearer to its limit than this leaves out what it can do without.
+    package static let optionalWeightMargin = 2 << 20
     /// Documents lighter than `lightWeightMax` bytes are read without waiting. Heavier ones share
     /// `readWeightMax` bytes, and at most `readsWaitingMax` reads wait for room.
     package static let readWeightMax = 16 << 20

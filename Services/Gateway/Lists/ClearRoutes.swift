@@ -11,7 +11,7 @@ package struct ClearRoutes: Sendable {
     package static let path = ListRoutes.path + "/clear"
 
     /// Requests to clear a list wait for one another, so that no purchase is counted twice.
-    private static let lock = EntryKey(.retired, .zero)
+    private static let lock = EntryKey(.items, .zero)
 
     private struct Body: Decodable, Sendable {
         private enum Key: CodingKey { case wishes, today }

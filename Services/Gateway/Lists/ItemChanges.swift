@@ -81,6 +81,12 @@ package struct ItemChanges: Decodable, Sendable {
     /// Whether the caller speaks of a row, and not of one item.
     var isAboutRow: Bool { !wishes.isEmpty || seen != nil }
 
+    /// Taking the last piece ticks too, and so does lowering the amount to what is taken.
+    var mayTick: Bool {
+        checked == true || acquire ?? 0 > 0 || target != nil || counted != nil || text != nil
+            || unit != nil
+    }
+
     func line() throws -> Text? {
         guard let words = text.map({ Text($0).trimmed }) else { return nil }
         guard !words.isEmpty, words.count <= GatewayLimits.textBytesMax, words.lines.count == 1

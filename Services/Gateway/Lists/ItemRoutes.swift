@@ -68,13 +68,13 @@ package struct ItemRoutes: Sendable {
             return result.added.first.map { EntryKey(.items, $0.item) } ?? .head
         }
         guard edited.key != .head else { return nil }
-        guard item.text != nil else { return try answer(edited.key, edited.reading, caller) }
+        guard item.text != nil else { return try answer(edited, caller) }
         let reading = try await handler.fullReading(after: edited, by: caller)
         let today = try caller.today(item.today, at: handler.library.now())
         let typed = item.typed(in: reading.document, today)
         let kind = reading.document.listKind
         let wishes = handler.library.outline(of: reading.document, list).wishes(like: typed.drafts)
-        var first = try answer(edited.key, reading, caller)
+        var first = try answer(edited, caller)
         first.rows = ItemRow.all(wishes, today: today, kind: kind).map(RowAnswer.init)
         first.leftOut =
             typed.recipe == nil || kind.has(.servings) && mayDescribe ? nil : typed.leftOut
@@ -89,8 +89,7 @@ package struct ItemRoutes: Sendable {
         let ids = try entries(named: changes.wishes, with: item)
         let keys = ids.map { EntryKey(.items, $0) }
         // The tick of a row replaces an earlier one of the same thing.
-        let mayTick = changes.checked == true || changes.acquire ?? 0 > 0
-        let ticksRow = mayTick && changes.isAboutRow
+        let ticksRow = changes.mayTick && changes.isAboutRow
         let what: ReadPayload.What =
             if changes.after != nil || changes.shops != nil || ticksRow {
                 .whole
@@ -111,7 +110,9 @@ package struct ItemRoutes: Sendable {
             func first(in list: Document) -> EntryKey {
                 ([key] + keys).first { list.entries[$0] != nil } ?? key
             }
-            try require(first(in: edit.document), edit.reading)
+            guard edit.document.entries[first(in: edit.document)] != nil else {
+                throw APIError.noSuchItem
+            }
             let today = try caller.today(changes.today, at: edit.now)
             let outline = what == .whole ? handler.library.outline(of: edit.document, list) : nil
             try Language.typing(in: changes.language) {
@@ -121,7 +122,7 @@ package struct ItemRoutes: Sendable {
             }
             return first(in: edit.document)
         }
-        var result = try answer(edited.key, edited.reading, caller)
+        var result = try answer(edited, caller)
         guard ids.count > 1, changes.target != nil || changes.unit != nil || changes.text != nil
         else { return result }
         // Who gives a row an amount is answered with that of the row.
@@ -140,8 +141,7 @@ package struct ItemRoutes: Sendable {
     {
         let ids = try entries(named: wishes, with: item)
         let keys = ids.map { EntryKey(.items, $0) }
-        let retired = ids.map { EntryKey(.retired, $0) }
-        let what = try await withProducts(keys + retired, of: list, by: caller) { document in
+        let what = try await withProducts(keys, of: list, by: caller) { document in
             ids.contains { document.item($0)?.checked == true }
         }
         _ = try await handler.library.edit(list, at: keys[0], and: keys, reading: what, by: caller)
@@ -150,7 +150,9 @@ package struct ItemRoutes: Sendable {
             guard keys.contains(where: { edit.document.entries[$0] != nil }) else {
                 throw APIError.noSuchItem
             }
-            try edit.run(.remove([ShownRow(ids)]), by: caller)
+            var shown = ShownRow(ids)
+            shown.isSingleItem = wishes.isEmpty
+            try edit.run(.remove([shown]), by: caller)
         }
     }
 
@@ -165,20 +167,14 @@ package struct ItemRoutes: Sendable {
             ? .whole : what
     }
 
-    private func require(_ key: EntryKey, _ reading: DocumentReading) throws {
-        guard reading.document.entries[key] != nil else {
+    /// An edit may itself end its item, as by deleting the note that had kept it without its recipe.
+    private func answer(_ edited: ListHandler.Edited, _ caller: Caller) throws -> ItemAnswer {
+        let list = edited.reading.document
+        guard let entry = list.entry(edited.key), entry.isListed || !edited.isRepeat else {
             throw APIError.noSuchItem
         }
-    }
-
-    private func answer(_ key: EntryKey, _ reading: DocumentReading, _ caller: Caller) throws
-        -> ItemAnswer
-    {
-        try require(key, reading)
-        guard let item = reading.document.item(key.id) else {
-            throw APIError(.itemNotFound, "There is no such item.")
-        }
-        return ItemAnswer(item, on: reading.document.listKind, lastEditor: caller.username)
+        return ItemAnswer(
+            ItemView(edited.key.id, entry), on: list.listKind, lastEditor: caller.username)
     }
 }
 

@@ -73,8 +73,9 @@ struct ListSummaryAnswer: Encodable, Sendable {
         openCount = view.items.count { !$0.checked }
         let rows = view.rows(on: today)
         (rowCount, openRowCount) = (rows.count, rows.count { $0.state == .open })
-        let stamps = document.entries.values.compactMap { $0.shown.latestStamp?.milliseconds }
-        updatedAt = timeText(stamps.max() ?? 0)
+        let versions = [document.entries, document.hidden].lazy.flatMap(\.values).flatMap(
+            \.versions)
+        updatedAt = timeText(versions.compactMap(\.fields.latestStamp).max()?.milliseconds ?? 0)
     }
 }
 

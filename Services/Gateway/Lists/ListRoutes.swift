@@ -208,7 +208,7 @@ package struct ListRoutes: Sendable {
         try Require.editor(caller, in: reading)
         return await handler.library.storage?.room(of: caller.payer) ?? .plenty == .plenty
             && reading.document.entries.range(of: .items).count < ListLimits.items
-            && reading.weight + 2 * ListLimits.valueBytes < ListLimits.weight
+            && reading.listedWeight + 2 * ListLimits.valueBytes < ListLimits.weight
             && reading.context.rangeCount < ListLimits.contextRanges
     }
 }

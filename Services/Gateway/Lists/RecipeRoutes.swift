@@ -81,7 +81,7 @@ package struct RecipeRoutes: Sendable {
                 let outline = handler.library.outline(of: edit.document, list)
                 return try edit.run(by: caller) { editor, list in
                     editor.store.outline = outline
-                    editor.store.other = source.document
+                    editor.store.others = [id: source.document]
                     return EntryKey(.items, try editor.run(command, on: list).added[0].item)
                 }
             }

@@ -14,21 +14,21 @@ package struct RequestStore: InMemoryListStore {
     /// The id of a gateway's entry does not tell who has added it, so a field does.
     let author: ReplicaID
     package var outline: ListOutline?
-    /// The other list of a transfer.
-    var other = Document(kind: .list)
+    /// Lists that are only read, such as the source of a transfer.
+    var others: [DocumentID: Document] = [:]
     /// If set, new items get the ids that follow it.
     package var lastID: EntryID?
     package var pendingMoves: [PendingMove] = []
 
     package func document(_ list: DocumentID) -> Document {
-        list == edit.id ? edit.document : other
+        list == edit.id ? edit.document : others[list] ?? Document(kind: .list)
     }
 
     package func syncState(of list: DocumentID) -> StoredDocument? { nil }
 
     /// What is written must be later than all that it depends on.
     package mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
-        let entry = document(list).entries[key]
+        let entry = document(list).entry(key)
         if list != edit.id { edit.observe(entry?.shown.latestStamp) }
         return entry
     }
@@ -57,9 +57,8 @@ package struct RequestStore: InMemoryListStore {
         guard given.list == edit.id else { return nil }
         var write = given
         if let id = write.key?.id {
-            for collection in [DocumentCollection.items, .moved] {
-                edit.observe(edit.document.entries[EntryKey(collection, id)]?.shown.latestStamp)
-            }
+            // An item that comes back has to be later than a `StoredRecord` of its move.
+            edit.observe(edit.document.entries[EntryKey(.moved, id)]?.shown.latestStamp)
         } else if case .change(let changes) = write.intent {
             lastID = lastID.map { EntryID(high: $0.high, low: $0.low + 1) }
             write.key = lastID.map { EntryKey(.items, $0) }

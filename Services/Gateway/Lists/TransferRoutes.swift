@@ -11,8 +11,8 @@ internal import Ring
 
 /// The route that moves or copies items to another list.
 ///
-/// No write spans two lists. So the copies are committed first, and then those entries are removed
-/// whose copies are there. Whatever fails in between leaves an item on both lists.
+/// No write spans two lists. So the copies are committed first, and then `CommittedMove` takes the
+/// items off their list. Whatever fails in between leaves an item on both lists.
 package struct TransferRoutes: Sendable {
     private struct Transferred: JSONObject, Sendable {
         let items: [ItemAnswer]
@@ -41,7 +41,7 @@ package struct TransferRoutes: Sendable {
         ]
     }
 
-    /// Returns false if an item is on both lists, because somebody has changed it meanwhile.
+    /// Returns false if an item has stayed on `source`.
     package func move(
         _ items: [EntryID], from source: DocumentID, to target: DocumentID, today: CivilDate,
         by caller: Caller
@@ -49,9 +49,6 @@ package struct TransferRoutes: Sendable {
         let body = TransferBody(moving: items, to: target, today: today)
         return try await transfer(body, from: source, once: nil, by: caller).stayed.isEmpty
     }
-
-    /// Transfers from one list wait for one another.
-    private static func lock(_ source: DocumentID) -> EntryKey { EntryKey(.moved, source) }
 
     private func transfer(
         _ body: TransferBody, from source: DocumentID, once request: KeyedRequest?,
@@ -66,68 +63,49 @@ package struct TransferRoutes: Sendable {
             try body.copy
             ? Require.role(of: caller, in: before) : Require.editor(caller, in: before)
         let carried = ids.compactMap { before.document.item($0)?.photo }
-        let edited = try await withPhotos(carried, from: source, in: target, by: caller) {
+        let lock = CommittedMove.lock(of: source)
+        let edited = try await photos.copy(carried, from: source, to: target, by: caller) {
             try await handler.edit(
-                once: request, target, at: Self.lock(source), reading: .whole, by: caller
+                once: request, target, at: lock, reading: .whole, by: caller
             ) { edit in
                 try Require.editor(caller, in: edit.reading)
                 return try edit.receive(body, from: source, before.document, by: caller)
             }
         }
-        let there = try await handler.fullReading(after: edited, by: caller)
+        var there = try await handler.fullReading(after: edited, by: caller).document
+        var stayed: [EntryID] = []
+        if !body.copy {
+            var move = CommittedMove(
+                handler: handler, photos: photos, caller: caller, lists: [target: there])
+            stayed = try await move.finish(ids, from: source, to: target)
+            there = move.lists[target] ?? there
+        }
         let moved = Set(ids.map { $0.moved(from: source, to: target) })
-        let items = there.document.list.items.filter {
+        let items = there.list.items.filter {
             body.copy ? $0.id.high == edited.key.id.high : moved.contains($0.id)
         }
-        let stayed =
-            body.copy
-            ? [] : try await remove(ids, from: source, to: target, there.document, by: caller)
         return Transferred(
-            items: items.map {
-                ItemAnswer($0, on: there.document.listKind, lastEditor: caller.username)
-            },
+            items: items.map { ItemAnswer($0, on: there.listKind, lastEditor: caller.username) },
             stayed: stayed.map(\.hex))
     }
+}
 
+extension PhotoStore {
     /// Stores the photos before the edit that refers to them. If it fails, they are deleted again.
-    private func withPhotos(
-        _ carried: [Identifier], from source: DocumentID, in target: DocumentID, by caller: Caller,
-        _ edit: () async throws -> ListHandler.Edited
-    ) async throws -> ListHandler.Edited {
+    func copy<Edited>(
+        _ carried: [Identifier], from source: DocumentID, to target: DocumentID, by caller: Caller,
+        before edit: () async throws -> Edited
+    ) async throws -> Edited {
         guard !carried.isEmpty else { return try await edit() }
         try Require.editor(
-            caller, in: await handler.library.read(target, .list, .access, trace: caller.trace))
-        let had = try await Album(of: target, in: photos.documents).photos.map(\.id)
+            caller, in: await library.read(target, .list, .access, trace: caller.trace))
+        let had = try await Album(of: target, in: documents).photos.map(\.id)
         do {
-            try await photos.copy(carried, from: source, to: target, by: caller)
+            try await copy(carried, from: source, to: target, by: caller)
             return try await edit()
         } catch let error as APIError where error.code != .notConfirmed {
-            try await photos.discard(carried.filter { !had.contains($0) }, of: target)
+            try await discard(carried.filter { !had.contains($0) }, of: target)
             throw error
-        }
-    }
-
-    /// Returns the entries that are still on the list, because they were changed after they were
-    /// copied, or because their copies are gone.
-    private func remove(
-        _ ids: [EntryID], from source: DocumentID, to target: DocumentID, _ copies: Document,
-        by caller: Caller
-    ) async throws -> [EntryID] {
-        do {
-            let after = try await handler.edit(
-                source, at: Self.lock(source), reading: .whole, by: caller
-            ) { edit in
-                try Require.editor(caller, in: edit.reading)
-                try edit.run(by: caller) {
-                    $0.store.other = copies
-                    $0.finishCommittedMove(of: ids, from: $1, to: target)
-                }
-            }
-            return ids.filter { after.document.item($0) != nil }
-        } catch let error as APIError {
-            throw APIError(
-                error.code,
-                "The items are on the other list, and may still be on this one. \(error.message)")
         }
     }
 }
@@ -145,7 +123,7 @@ extension DocumentEdit {
         let ids = items.list.items.map(\.id).filter(named.contains)
         guard ids.count == named.count else { throw APIError.noSuchItem }
         return try run(by: caller, today: body.today) {
-            $0.store.other = items
+            $0.store.others = [source: items]
             $0.store.lastID = EntryID(high: .random(in: ReplicaID.ofServers), low: 0)
             let command = ListCommand.transfer([ShownRow(ids)], to: $1, isCopy: body.copy)
             return EntryKey(.items, try $0.run(command, on: source).created[0])

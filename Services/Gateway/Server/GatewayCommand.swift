@@ -163,7 +163,8 @@ package struct GatewayCommand: AsyncParsableCommand {
     ) throws -> GatewayAPI.Parts {
         let machine = context.identity.machine
         var parts = GatewayAPI.Parts(
-            ring: ring, redis: redis, key: try SigningKey.loadOrCreate(path: signingKey),
+            ring: RollingUpgradeStore(ring, redis: redis, logger: context.logger), redis: redis,
+            key: try SigningKey.loadOrCreate(path: signingKey),
             addShelfJob: { _ = try await shelfJobs.add($0) }, publicURL: { origin.text },
             bridges: {
                 try await Instances(redis: redis).live().filter { $0.isBridge(for: machine) }

@@ -63,9 +63,9 @@ package struct SyncEndpoint: Sendable {
 
     /// Throws if the body may not be read. Returns whether it is in JSON, and not in the binary form.
     private static func checkHeaders(_ fields: HTTPFields) throws -> Bool {
-        let type = try fields.bodyType(SyncFormat.mediaType, "application/json")
+        // Older clients also send another media type, and must be told to update.
         try ProtocolGate.check(fields)
-        return type != SyncFormat.mediaType
+        return try fields.bodyType(SyncFormat.mediaType, "application/json") != SyncFormat.mediaType
     }
 
     /// Answers a sync whose body has arrived. `then` may be called on any thread, even before this

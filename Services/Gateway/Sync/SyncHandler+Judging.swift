@@ -183,17 +183,26 @@ extension SyncHandler {
         return .pull(question, durable: Context(), known: nil, status: .staleReplica)
     }
 
-    /// Reserves room for a push in the document. Nil if the entries that it changes had to be read
-    /// first and could not be.
+    /// Reserves room for a push in the document. A full list first gives up its oldest unlisted entries.
+    /// Nil if the shards had to be asked and did not answer.
     private func takeRoom(for delta: Delta, in id: DocumentID, _ access: Access, _ sender: Sender)
         async -> Bool?
     {
         if room.take(delta, in: id, access) { return true }
+        let isTaken = await takeRoomByEntries(for: delta, in: id, sender)
+        guard isTaken == false, delta.kind == .list else { return isTaken }
+        guard let isMade = try? await makeRoom(id, delta.weight) else { return nil }
+        return isMade ? await takeRoomByEntries(for: delta, in: id, sender) : false
+    }
+
+    private func takeRoomByEntries(for delta: Delta, in id: DocumentID, _ sender: Sender) async
+        -> Bool?
+    {
         let result = await readEntries(of: delta, in: id, sender)
         // The push changes more entries than one read may name. No ordinary device does that.
         if result.status == .refused { return false }
         guard let reading = try? DocumentReading(result, delta.kind) else { return nil }
-        self.access.learn(result, of: id)
+        access.learn(result, of: id)
         return room.take(delta, in: id, reading)
     }
 

@@ -26,6 +26,7 @@ package struct SyncHandler: Sendable {
     package let now: @Sendable () -> UInt64
     /// Nil if accounts may store any amount.
     package var storage: StorageQuota?
+    package var makeRoom: Library.MakeRoom = { _, _ in false }
     package var rollbacks: RollbackReports?
     package var copies: OfferedCopies?
 

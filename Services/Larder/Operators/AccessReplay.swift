@@ -1,6 +1,7 @@
 import Accounts
 import Foundation
 import ListCRDT
+import Postgres
 import ReplicaStore
 import Ring
 import ShardStore
@@ -138,6 +139,9 @@ struct AccessReplay: Sendable {
     static func replay(_ record: AccessRecord, in open: OpenShard, of table: PlacementTable)
         async throws
     {
+        // The backup may have the tables of an earlier release.
+        _ = try await Migrator.apply(
+            ShardMigrations.all, schema: ShardSchema(open.shard.id).name, on: open.connection)
         let partitions = Set(Partition.all.filter { table.holders(of: $0).contains(open.shard.id) })
         let ids = record.documents.keys.filter { partitions.contains(Partition(of: $0)) }.sorted()
         try await RestoredShard.merge(ids, open.connection) { id in

@@ -110,6 +110,7 @@ struct TailFilter: Sendable {
         case .entries(let keys): "\(keys.count) entries"
         case .history, .log: "the history"
         case .context: "the context"
+        case .listedWeight: "the listed weight"
         }
     }
 

@@ -51,12 +51,12 @@ package struct EntryWords: Encodable, Equatable, Sendable {
         }
         let dots = entry.versions.map { Self.words($0.dot) }.joined(separator: " ")
         title = (shown[.name] ?? shown[.memberName] ?? shown[.username])?.text
-        fields =
-            shown.registers.map { pair($0.field, Self.words($0.field, $0.content.value)) }
-            + shown.counters.map {
-                pair($0.field, "\($0.content.acquired) of \($0.content.target)")
-            }
-            + [Pair(name: "versions", value: dots.isEmpty ? "none" : dots)]
+        var pairs = shown.registers.map { pair($0.field, Self.words($0.field, $0.content.value)) }
+        for slot in shown.counters where slot.field != .edits {
+            pairs.append(pair(slot.field, "\(slot.content.acquired) of \(slot.content.target)"))
+        }
+        if entry.isVisible, !entry.isListed { pairs.append(Pair(name: "listed", value: "no")) }
+        fields = pairs + [Pair(name: "versions", value: dots.isEmpty ? "none" : dots)]
     }
 
     var text: String { fields.map { "\($0.name): \($0.value)" }.joined(separator: " · ") }

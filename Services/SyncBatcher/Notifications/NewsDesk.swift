@@ -43,10 +43,7 @@ final class NewsDesk: Service {
 
     func note(_ change: LiveChange) {
         let news = ItemNews.all(in: change)
-        let isTimed = change.delta.entries.contains {
-            $0.key.collection == .items
-                && $0.value.versions.last.flatMap { ItemDates($0.fields).time } != nil
-        }
+        let isTimed = ItemNews.hasTimedItem(change)
         if news.isEmpty, !isTimed { return }
         let isTaken = line.withLock { line in
             guard line.count < Self.waitingMax else { return false }
@@ -116,17 +113,14 @@ final class NewsDesk: Service {
         }
     }
 
-    /// Leaves out the assignments that were seen before.
+    /// Leaves out the assignments and moves that were seen before.
     private func untold(_ news: [ItemNews]) async throws -> [ItemNews] {
-        let lifetime = RedisArgument.int(Int64(ItemNews.assignmentMilliseconds))
-        let marks = news.compactMap { news in
-            news.assignment.map {
-                let key = Keys.assignment(of: news.item.hex, at: $0.stamp.time)
-                return RedisCommand("SET", .string(key), 1, "NX", "PX", lifetime)
-            }
+        let lifetime = RedisArgument.int(Int64(ItemNews.lifetimeMilliseconds))
+        let marks = news.compactMap(\.onceKey).map {
+            RedisCommand("SET", .string($0), 1, "NX", "PX", lifetime)
         }
         var replies = try await send(marks).makeIterator()
-        return news.filter { $0.assignment == nil || replies.next()?.isNull == false }
+        return news.filter { $0.onceKey == nil || replies.next()?.isNull == false }
     }
 
     private func send(_ commands: [RedisCommand]) async throws -> [RedisValue] {

@@ -6,8 +6,7 @@ import ReplicaCore
 
 /// Runs list commands. `src/core/commands.ts` has the other side.
 ///
-///     input      JSON · device · wall clock · step to undo, or (key · intent: bytes · time) to retry,
-///                or n × delta: bytes for each `repeatRemovals`
+///     input      JSON · device · wall clock · step to undo, or (key · intent: bytes · time) to retry
 ///     output     JSON · stamp's time · n × (list · n × operation · context: bytes · n × view)
 ///                · 0, or 1 · n × move · step
 ///     move       source · id · target · snapshot: bytes · 1 if it is a late edit · n × dot
@@ -20,17 +19,10 @@ func runCommands(_ reader: inout ByteReader, _ writer: inout ByteWriter) throws(
     let editor = ListEditor(store, by: Author(request["user"].id, on: today))
     var result = JSON.null
     for command in request["commands"].all {
-        let items = command["items"].all.map { ItemAddress($0.ids[0], $0.ids[1]) }
         switch command["call"].text ?? "" {
-        case "undo":
-            editor.undo(try reader.undoStep(), isRedo: command["isRedo"].isTrue, repairing: items)
-        case "repair": editor.repair(items)
-        case "repeatRemovals":
-            var delivered: [Delta] = []
-            for _ in 0..<(try reader.count()) {
-                try delivered.append(Delta(decoding: reader.bytes()))
-            }
-            editor.repeatRemovals(among: delivered, in: command["list"].id)
+        case "undo": editor.undo(try reader.undoStep(), isRedo: command["isRedo"].isTrue)
+        case "followUp":
+            editor.followUp(command["items"].all.map { ItemAddress($0.ids[0], $0.ids[1]) })
         case "retry":
             var edits: [RefusedEdit] = []
             while !reader.atEnd {

@@ -19,6 +19,8 @@ private enum Call: Int32 {
     case covers
     /// `entry: bytes · snapshot: bytes` → 1 if `PendingMove.hides`
     case hides
+    /// `snapshot: bytes · entry: bytes · replica` → 1 if `PendingMove.isReplayed`
+    case isReplayed
     /// `replay · trouble · 1 if operations wait` → 1 if `StoredDocument.isDue`
     case isDue
     /// `occasion · policy · 1 if connected · 1 if set back` → 1 if `SyncOccasion.beginsSync`
@@ -59,6 +61,9 @@ private enum Call: Int32 {
             writer.flag(
                 PendingMove.hides(
                     try reader.entry() ?? Entry(), leftAs: try reader.entry() ?? Entry()))
+        case .isReplayed:
+            let (snapshot, entry) = (try reader.entry() ?? Entry(), try reader.entry() ?? Entry())
+            writer.flag(PendingMove.isReplayed(snapshot, as: entry, by: try reader.replica()))
         case .isDue:
             var stored = StoredDocument(Standing(id: .zero, kind: .list))
             stored.take(replay: try reader.byte(), try reader.byte(), 0)

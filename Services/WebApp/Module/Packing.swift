@@ -1,5 +1,6 @@
 import PlainText
 import ListCRDT
+import ListCommands
 import ReplicaCore
 
 // How values with several parts are packed into bytes between JavaScript and the module:
@@ -12,8 +13,9 @@ import ReplicaCore
 //     operation  sequence · dot · key · intent: bytes · delta: bytes · stamp's time
 //                · time of the edit in milliseconds
 //     document   kind: byte · context: bytes · n × (key · entry: bytes)
-//     view       key · entry: bytes · number of versions · if any: replica that changed it last · fields
-//                · if several: (dot · fields) of each
+//     view       key · entry: bytes · 1 if it `hasMoved` · 1 if it `needsCarrying`
+//                · number of versions, or 0 unless it is listed · if any: replica that changed it last
+//                · fields · if several: (dot · fields) of each, with amounts that compare
 //     n × thing  how many, then each
 //
 // Numbers without a size are LEB128. No bytes stand for an empty context, and for no entry.
@@ -102,8 +104,9 @@ extension ByteWriter {
             slot.content.value.write(to: &self)
             varint(slot.content.stamp.time)
         }
-        varint(UInt64(fields.counters.count))
-        for slot in fields.counters {
+        let counters = fields.counters.filter { $0.field != .edits }
+        varint(UInt64(counters.count))
+        for slot in counters {
             varint(UInt64(slot.field.rawValue))
             signed(slot.content.target)
             signed(slot.content.acquired)
@@ -115,19 +118,24 @@ extension ByteWriter {
     mutating func views(of document: Document) {
         bytes(document.context.encoded())
         varint(UInt64(document.entries.count + document.hidden.count))
-        for each in [document.entries, document.hidden] {
-            for (key, entry) in each {
-                self.key(key)
-                bytes(entry.encoded())
-                varint(UInt64(entry.versions.count))
-                guard entry.isVisible else { continue }
-                fixed64(entry.latest?.dot.replica.rawValue ?? 0)
-                fields(entry.shown)
-                for version in entry.versions where entry.versions.count > 1 {
-                    dot(version.dot)
-                    fields(version.fields)
-                }
-            }
+        for (key, entry) in document.entries { view(key, entry, isListed: true) }
+        for (key, entry) in document.hidden { view(key, entry, isListed: false) }
+    }
+
+    private mutating func view(_ key: EntryKey, _ entry: Entry, isListed: Bool) {
+        self.key(key)
+        bytes(entry.encoded())
+        flag(entry.hasMoved)
+        flag(entry.hasMoved && entry.needsCarrying)
+        varint(isListed ? UInt64(entry.versions.count) : 0)
+        guard isListed else { return }
+        fixed64(entry.latest?.dot.replica.rawValue ?? 0)
+        fields(entry.shown)
+        guard entry.versions.count > 1 else { return }
+        let comparable = Fields.withComparableAmounts(entry.versions.map { $0.fields })
+        for index in comparable.indices {
+            dot(entry.versions[index].dot)
+            fields(comparable[index])
         }
     }
 

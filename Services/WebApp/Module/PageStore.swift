@@ -16,7 +16,7 @@ final class PageStore: ListStore {
     final class List {
         var stored: StoredDocument
         var written: [EntryKey: Entry] = [:]
-        /// The keys of the entries that have appeared, and of those that have gone, once for each time.
+        /// The keys of the entries that became listed, and of those that ceased to be, once for each time.
         var (added, removed): ([EntryKey], [EntryKey]) = ([], [])
 
         init(_ stored: StoredDocument) { self.stored = stored }
@@ -37,8 +37,6 @@ final class PageStore: ListStore {
         get { ask(.moves, .zero) { (reader) throws(DecodingFailure) in try reader.moves() } ?? [] }
         set { changedMoves = newValue }
     }
-
-    var replica: ReplicaID? { device.replica }
 
     func syncState(of list: DocumentID) -> StoredDocument? { open(list)?.stored }
 
@@ -93,19 +91,16 @@ final class PageStore: ListStore {
         var (clock, entries): (HybridClock, [EntryKey: Entry]) = (device.clock, [:])
         entries[key] = write.key == nil ? nil : state(key, in: write.list)
         var document = Document(kind: standing.kind, context: standing.context, entries: entries)
+        let wasListed = document.entries[key] != nil
         guard let done = document.perform(intent, on: key, dot: dot, &clock, now: now) else {
             return nil
         }
-        let (wasVisible, entry) = (
-            entries[key]?.isVisible == true,
-            document.entries[key] ?? document.hidden[key] ?? Entry()
-        )
-        if entry.isVisible != wasVisible {
-            wasVisible ? list.removed.append(key) : list.added.append(key)
-        }
-        (list.written[key], list.stored.standing.context, device.stamp) = (
-            entry, document.context, done.stamp.time
-        )
+        let listed = document.entries[key]
+        if wasListed, listed == nil { list.removed.append(key) }
+        if !wasListed, listed != nil { list.added.append(key) }
+        list.written[key] = listed ?? document.hidden[key] ?? Entry()
+        list.stored.standing.context = document.context
+        device.stamp = done.stamp.time
         list.stored.operations.append(
             PendingOperation(
                 sequence: 0, dot: dot, key: key, intent: intent, delta: done.delta,

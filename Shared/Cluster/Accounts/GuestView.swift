@@ -4,11 +4,12 @@ internal import PlainText
 
 /// What a guest gets of a list: nothing that had left it before their link was made.
 ///
-/// A list's present state tells of its past in four places:
+/// A list's present state tells of its past in five places:
 ///
 /// | Place | A guest gets |
 /// |---|---|
-/// | records of retired and moved items | those made since the link |
+/// | items that have left | those that have left since the link; see `GuestView+LeftItems.swift` |
+/// | their records, from releases up to 0.6.0 | those made since the link |
 /// | products | those of the items that they may see; see `ListedThings` |
 /// | a value that has lost against a concurrent one | the winning value in its place |
 /// | the task that a CalDAV client has sent | none, once its name or note is overwritten |
@@ -27,7 +28,7 @@ package struct GuestView: Sendable {
     /// When the link was made, by the server's clock.
     package let linkMilliseconds: UInt64
     let user: UserID
-    private let linkStamp: Stamp
+    let linkStamp: Stamp
 
     /// Nil for somebody who may read the list's past.
     ///
@@ -53,7 +54,7 @@ package struct GuestView: Sendable {
     package func hiddenProducts(of list: Document) -> Context {
         let products = list.entries[list.entries.range(of: .products)]
         guard !products.isEmpty else { return Context() }
-        let things = listedThings(list.entries.map { ($0.key, $0.value.versions) })
+        let things = listedThings(list.stored.map { ($0.key, $0.value.versions) })
         let hidden = products.flatMap { key, entry in
             entry.versions.filter { !shows($0, at: key, things) }
         }
@@ -66,6 +67,13 @@ package struct GuestView: Sendable {
             delta.touches(.products)
             ? listedThings(delta.entries.map { ($0.key, $0.value.versions) }) : ListedThings()
         let entries = delta.entries.map { key, change in
+            if change.isOfLeftItem(at: key) {
+                let versions = versions(ofLeftItem: change)
+                return (
+                    key,
+                    EntryDelta(covered: Context(), replaced: change.replaced, versions: versions)
+                )
+            }
             if shows(change, at: key, things) { return (key, redacting(change)) }
             let versions = change.versions.filter { shows($0, at: key, things) }
             return (key, EntryDelta(covered: Context(), versions: versions))
@@ -77,7 +85,10 @@ package struct GuestView: Sendable {
     /// the whole list, so its dot is left out too. Their device then sees the gap, and syncs.
     func filtering(live delta: Delta) -> Delta? {
         let shown = delta.entries.filter { shows($0.value, at: $0.key, ListedThings()) }
-        let entries = shown.map { (key: $0.key, value: redacting($0.value)) }
+        let entries = shown.map { key, change in
+            let passed = change.isOfLeftItem(at: key) ? live(ofLeftItem: change) : redacting(change)
+            return (key: key, value: passed)
+        }
         if entries.elementsEqual(delta.entries, by: ==) { return nil }
         return Delta(kind: delta.kind, entries: entries, loose: delta.loose)
     }
@@ -119,7 +130,11 @@ package struct GuestView: Sendable {
         var things = ListedThings()
         for (key, versions) in entries where [.items, .retired].contains(key.collection) {
             let entry = Entry(versions: versions.filter { shows($0, at: key, ListedThings()) })
-            guard let name = entry.shown.register(.name) else { continue }
+            let fields = entry.shown
+            let isHere = key.collection == .retired || entry.isListed
+            guard isHere || fields[.checked]?.truth == true && hasLeftSinceLink(entry),
+                let name = fields.register(.name)
+            else { continue }
             let thing = Wish(ItemView(key.id, entry)).draft.thing
             if name.stamp > linkStamp {
                 things.since.insert(thing)

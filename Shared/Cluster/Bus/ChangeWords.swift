@@ -10,7 +10,7 @@ package enum ChangeWords {
     private static let textMax = 100
 
     package static func describe(_ delta: Delta) -> String {
-        let told = delta.entries.lazy.filter { !$0.key.collection.isBookkeeping }
+        let told = delta.toldEntries
         let named: [String] = told.prefix(entriesMax).map { describe($0.key, $0.value) }
         let more = told.count - named.count
         return (named + (more > 0 ? ["and \(more) more"] : [])).joined(separator: "; ")
@@ -37,7 +37,9 @@ package enum ChangeWords {
     }
 
     private static func describe(_ key: EntryKey, _ change: EntryDelta) -> String {
-        guard let told = EntryNews(change) else { return "\(subject(key, nil)): removed" }
+        guard let told = change.told else {
+            return "\(subject(key, Entry(versions: change.versions).shown)): removed"
+        }
         let fields = told.fields
         let news =
             told.registers.map {
@@ -47,12 +49,12 @@ package enum ChangeWords {
         return "\(subject(key, fields)): \(news.joined(separator: ", "))"
     }
 
-    private static func subject(_ key: EntryKey, _ fields: Fields?) -> String {
+    private static func subject(_ key: EntryKey, _ fields: Fields) -> String {
         switch key.collection {
         case .head: "list"
-        case .members: "member \(fields?[.memberName]?.text.map(cut) ?? key.id.hex)"
-        case .shops: "shop \(fields?[.name]?.text.map(cut) ?? key.id.hex)"
-        default: fields?[.name]?.text.map(cut) ?? "item \(key.id.hex)"
+        case .members: "member \(fields[.memberName]?.text.map(cut) ?? key.id.hex)"
+        case .shops: "shop \(fields[.name]?.text.map(cut) ?? key.id.hex)"
+        default: fields[.name]?.text.map(cut) ?? "item \(key.id.hex)"
         }
     }
 

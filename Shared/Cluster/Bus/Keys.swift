@@ -62,6 +62,10 @@ package enum Keys {
     package static func assignment(of item: String, at time: UInt64) -> String {
         "larder:notify:assigned:\(item):\(time)"
     }
+    /// The same for the move of an item back to a list that it has been on.
+    package static func move(of item: String, at time: UInt64) -> String {
+        "larder:notify:moved:\(item):\(time)"
+    }
     package static let shardPrefix = "larder:shard:"
     package static func shard(_ shard: ShardID) -> String { shardPrefix + shard.name }
     /// The worker that owns the shard. Empty for a while after it gave the shard back.

@@ -23,11 +23,20 @@ package struct DocumentVersion: Sendable, Equatable {
     package var context: Context
     /// About how many bytes of memory all entries take. `ListLimits.weight` bounds it.
     package var weight: Int
+    /// The part of `weight` that the entries of unlisted items take.
+    package var unlistedWeight: Int
 
-    package init(kind: DocumentKind, context: Context, weight: Int = 0) {
+    package init(kind: DocumentKind, context: Context, weight: Int = 0, unlistedWeight: Int = 0) {
         self.kind = kind
         self.context = context
         self.weight = weight
+        self.unlistedWeight = unlistedWeight
+    }
+
+    /// - Parameter times: 1 to add the entry's weight, -1 to take it off.
+    fileprivate mutating func count(_ entry: Entry, at key: EntryKey, times: Int) {
+        weight += times * entry.weight
+        unlistedWeight += times * entry.unlistedWeight(at: key)
     }
 }
 
@@ -127,7 +136,7 @@ package struct ApplyPlan {
         var version = known ?? DocumentVersion(kind: request.payload.kind, context: Context())
         guard let news = news(in: request, since: version.context) else { return .staleReplica }
         for operation in news {
-            version.weight += merge(operation, into: request.document, seen: version.context)
+            merge(operation, into: request.document, &version)
             version.context.formUnion(operation.delta.covered)
             version.context.insert(operation.dot)
             operations.append((request.document, operation))
@@ -163,7 +172,8 @@ package struct ApplyPlan {
             guard old != new else { continue }
             touch(place)
             entries[place] = new
-            version.weight += new.weight - old.weight
+            version.count(old, at: key, times: -1)
+            version.count(new, at: key, times: 1)
         }
     }
 
@@ -196,13 +206,12 @@ package struct ApplyPlan {
         return kept[document]?[operation.dot]?.isSame(as: operation) ?? false
     }
 
-    /// Returns by how many bytes the entry's weight grew.
     private mutating func merge(
-        _ operation: LoggedOperation, into document: DocumentID, seen: Context
-    ) -> Int {
+        _ operation: LoggedOperation, into document: DocumentID, _ version: inout DocumentVersion
+    ) {
         let place = EntryPlace(document, operation.key)
         touch(place)
-        return entries[place, default: Entry()].growth(merging: operation.delta, seen: seen)
+        entries[place, default: Entry()].merge(operation, weighingIn: &version)
     }
 
     private mutating func touch(_ place: EntryPlace) {
@@ -232,9 +241,11 @@ extension LoggedOperation {
 }
 
 extension Entry {
-    fileprivate mutating func growth(merging delta: EntryDelta, seen: Context) -> Int {
-        let before = weight
-        merge(delta, seen: seen)
-        return weight - before
+    fileprivate mutating func merge(
+        _ operation: LoggedOperation, weighingIn version: inout DocumentVersion
+    ) {
+        version.count(self, at: operation.key, times: -1)
+        merge(operation.delta, seen: version.context)
+        version.count(self, at: operation.key, times: 1)
     }
 }

@@ -34,13 +34,12 @@ struct BatchColumns {
         var steps: [(Statement, [PostgresParameter])] = []
         if !known.isEmpty {
             let columns = [known.map(\.0.bytes), known.map { $0.1.context.encoded() }]
-            let weights = PostgresParameter.intArray(known.map { Int64($0.1.weight) })
+            let numbers: [PostgresParameter] = [
+                .intArray(known.map { Int64($0.1.weight) }),
+                .intArray(known.map { Int64($0.1.unlistedWeight) }), .int(Int64(known.count)),
+            ]
             steps.append(
-                (
-                    ShardStatements.changeDocuments,
-                    columns.map { .bytesArray($0) } + [weights, .int(Int64(known.count))]
-                )
-            )
+                (ShardStatements.changeDocuments, columns.map { .bytesArray($0) } + numbers))
         }
         if !fresh.isEmpty {
             steps.append(
@@ -52,6 +51,7 @@ struct BatchColumns {
                         .smallintArray(fresh.map { Int16(Partition(of: $0.0).number) }),
                         .bytesArray(fresh.map { $0.1.context.encoded() }),
                         .intArray(fresh.map { Int64($0.1.weight) }),
+                        .intArray(fresh.map { Int64($0.1.unlistedWeight) }),
                     ]
                 ))
         }
@@ -70,9 +70,16 @@ struct BatchColumns {
                 gone.append(place)
             }
         }
+        func leftAt(_ place: ApplyPlan.EntryPlace) -> Int64 {
+            guard let time = plan.entries[place]?.leftMilliseconds(at: place.key),
+                plan.versions[place.document]?.kind == .list
+            else { return -1 }
+            return Int64(clamping: time)
+        }
         func states(_ places: [ApplyPlan.EntryPlace]) -> [PostgresParameter] {
             PlaceColumns(places).parameters + [
-                .bytesArray(places.map { plan.entries[$0]?.encoded() ?? [] })
+                .bytesArray(places.map { plan.entries[$0]?.encoded() ?? [] }),
+                .intArray(places.map(leftAt)),
             ]
         }
         var steps: [(Statement, [PostgresParameter])] = []

@@ -89,7 +89,7 @@ package struct FetchPlan: Sendable {
     /// The few rows that a question needs whatever the document's version is. Nil for other questions.
     static func fixedNeed(of what: ReadPayload.What) -> Need? {
         switch what {
-        case .context, .access, .entries: need(of: what, Context())
+        case .context, .listedWeight, .access, .entries: need(of: what, Context())
         case .history, .log, .missing, .operations: nil
         }
     }
@@ -100,7 +100,7 @@ package struct FetchPlan: Sendable {
 
     private static func need(of what: ReadPayload.What, _ context: Context) -> Need {
         switch what {
-        case .context: return .nothing
+        case .context, .listedWeight: return .nothing
         case .access: return .access
         case .entries(let keys): return .entries(keys)
         case .history(let limit): return .history(limit: limit)
@@ -135,6 +135,7 @@ package struct FetchPlan: Sendable {
         if isRefused { return .complete(ReadResult(.refused)) }
         var result = ReadResult(.found, context: version.context, weight: version.weight)
         switch (need, what) {
+        case (.nothing, .listedWeight): result.weight -= max(0, version.unlistedWeight)
         case (.nothing, _): break
         case (.access, _), (.entries, _): result.delta = part(rows.entries)
         case (.history(let limit), _):

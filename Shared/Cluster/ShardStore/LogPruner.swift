@@ -1,5 +1,6 @@
 internal import ListCRDT
 package import Postgres
+internal import Ring
 
 /// Removes old operations from a shard's log, so that Postgres does not grow with every edit.
 ///
@@ -8,7 +9,8 @@ package import Postgres
 /// shard is pruned by its owner alone, whatever the other homes do.
 ///
 /// The versions that a list had when its history begins stay, with the time 0, until what has replaced
-/// them is pruned. Otherwise yesterday's removal of a year-old item could not be reverted.
+/// them is pruned. Otherwise yesterday's removal of a year-old item could not be reverted. The versions
+/// of items that had left the list do not stay, so that their text goes with the history.
 package struct LogPruner: Sendable {
     /// Operations that are removed at once. This takes some milliseconds.
     package static let operationsMax = 1_000
@@ -53,8 +55,8 @@ package struct LogPruner: Sendable {
             let (document, bytes) = (try row[4].bytes(), try row[5].bytes())
             let delta = bytes.isEmpty ? nil : try EntryDelta(decoding: bytes)
             removed.add(delta?.replaced ?? Context(), of: key, in: document)
-            if delta?.versions.first?.dot == dot, key.collection != .retired,
-                key.collection != .moved
+            if let delta, delta.versions.first?.dot == dot, !delta.isUnlisted(at: key),
+                !StoredRecord.collections.contains(key.collection)
             {
                 kept.add(Context(dot), of: key, in: document)
             } else {

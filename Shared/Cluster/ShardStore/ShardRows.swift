@@ -30,7 +30,8 @@ enum ShardRows {
         return (
             id,
             DocumentVersion(
-                kind: try kind(row, 1), context: context, weight: Int(try row[3].int()))
+                kind: try kind(row, 1), context: context, weight: Int(try row[3].int()),
+                unlistedWeight: Int(try row[4].int()))
         )
     }
 

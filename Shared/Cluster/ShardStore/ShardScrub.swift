@@ -32,11 +32,12 @@ package struct ShardScrub: Sendable {
         SELECT quote_ident(relname), coalesce(pg_relation_size(oid), 0) / current_setting('block_size')::bigint
         FROM pg_class WHERE relnamespace = to_regnamespace(current_schema()) AND relkind = 'r' ORDER BY 1
         """)
-    /// The first column of each index of a table, its type, and the index's id.
+    /// The first column of each index of a table, its type, the index's id, and which rows it has.
     private static let indexes = Statement(
         "scrub_indexes",
         """
-        SELECT pg_get_indexdef(indexrelid, 1, true), format_type(atttypid, atttypmod), indexrelid::text
+        SELECT pg_get_indexdef(indexrelid, 1, true), format_type(atttypid, atttypmod), indexrelid::text,
+            coalesce(pg_get_expr(indpred, indrelid), 'true')
         FROM pg_index JOIN pg_attribute ON attrelid = indexrelid AND attnum = 1
         WHERE indrelid = to_regclass($1::text) ORDER BY 1
         """)
@@ -118,11 +119,13 @@ package struct ShardScrub: Sendable {
     /// A step ends with all rows of its last value, since the next begins behind that value.
     private func readIndex(_ index: PostgresRow, of table: String) async throws {
         let (column, type, id) = try (index[0].text(), index[1].text(), index[2].text())
+        let isIndexed = try index[3].text()
         var last: String?
         repeat {
             let sql = """
                 SELECT last::text, (SELECT count(*) FROM \(table) WHERE \(column) = last) FROM (
-                    SELECT \(column) AS last FROM \(table) \(last == nil ? "" : "WHERE \(column) > $1::text::\(type)")
+                    SELECT \(column) AS last FROM \(table)
+                    WHERE \(isIndexed) \(last == nil ? "" : "AND \(column) > $1::text::\(type)")
                     ORDER BY 1 OFFSET \(Self.stepIndexRows) LIMIT 1) AS step
                 """
             let step = Step(

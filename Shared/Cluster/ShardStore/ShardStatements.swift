@@ -58,7 +58,8 @@ package enum ShardStatements {
     // MARK: Documents
 
     package static let documents = Statement(
-        "documents", "SELECT id, kind, context, weight FROM document WHERE id = ANY($1)")
+        "documents",
+        "SELECT id, kind, context, weight, unlisted_weight FROM document WHERE id = ANY($1)")
     /// The given entries. If they have more than $4 bytes together, every `state` is NULL, and the
     /// caller has to ask for fewer.
     package static let entries = Statement(
@@ -151,38 +152,41 @@ package enum ShardStatements {
     /// refuses an update that misses rows; an insert of an existing row is a duplicate key.
     package static let (rowsMissing, rowsThere) = ("LD002", "23505")
 
-    /// Updates exactly $4 documents, or fails with `rowsMissing`.
+    /// Updates exactly $5 documents, or fails with `rowsMissing`.
     package static let changeDocuments = Statement(
         "change_documents",
         """
         WITH changed AS (
-            UPDATE document d SET context = fresh.context, weight = fresh.weight
-            FROM (SELECT unnest($1::bytea[]), unnest($2::bytea[]), unnest($3::bigint[])) AS fresh(id, context, weight)
+            UPDATE document d SET context = fresh.context, weight = fresh.weight, unlisted_weight = fresh.unlisted
+            FROM (SELECT unnest($1::bytea[]), unnest($2::bytea[]), unnest($3::bigint[]), unnest($4::bigint[]))
+                AS fresh(id, context, weight, unlisted)
             WHERE d.id = fresh.id RETURNING 1)
-        SELECT expect_rows(count(*), $4::bigint) FROM changed
+        SELECT expect_rows(count(*), $5::bigint) FROM changed
         """)
     package static let addDocuments = Statement(
         "add_documents",
         """
-        INSERT INTO document (id, kind, partition, context, weight)
-        SELECT * FROM unnest($1::bytea[], $2::smallint[], $3::smallint[], $4::bytea[], $5::bigint[])
+        INSERT INTO document (id, kind, partition, context, weight, unlisted_weight)
+        SELECT * FROM unnest($1::bytea[], $2::smallint[], $3::smallint[], $4::bytea[], $5::bigint[], $6::bigint[])
         """)
-    /// Updates exactly $5 entries, or fails with `rowsMissing`.
+    /// Updates exactly $6 entries, or fails with `rowsMissing`. In $5, -1 stands for NULL.
     package static let changeEntries = Statement(
         "change_entries",
         """
         WITH changed AS (
-            UPDATE entry e SET state = fresh.state
-            FROM (SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bytea[]), unnest($4::bytea[]))
-                AS fresh(document, collection, id, state)
+            UPDATE entry e SET state = fresh.state, left_at = nullif(fresh.left_at, -1)
+            FROM (SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bytea[]), unnest($4::bytea[]),
+                unnest($5::bigint[])) AS fresh(document, collection, id, state, left_at)
             WHERE e.document = fresh.document AND e.collection = fresh.collection AND e.id = fresh.id RETURNING 1)
-        SELECT expect_rows(count(*), $5::bigint) FROM changed
+        SELECT expect_rows(count(*), $6::bigint) FROM changed
         """)
     package static let addEntries = Statement(
         "add_entries",
         """
-        INSERT INTO entry (document, collection, id, state)
-        SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bytea[]), unnest($4::bytea[])
+        INSERT INTO entry (document, collection, id, state, left_at)
+        SELECT document, collection, id, state, nullif(left_at, -1)
+        FROM (SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bytea[]), unnest($4::bytea[]),
+            unnest($5::bigint[])) AS fresh(document, collection, id, state, left_at)
         """)
     package static let dropEntries = Statement(
         "drop_entries",

@@ -70,7 +70,8 @@ extension LarderStore {
     }
 
     /// Gives a row an amount such as “3” or “1.5 kg”, or none. A bare number keeps the row's unit. What
-    /// has been added to the row since it was read comes on top.
+    /// has been added to the row since it was read comes on top. Raising a row that was checked off opens it,
+    /// and lowering one to what is taken checks it off.
     public func setAmount(_ text: String?, of row: Row) async throws(LarderError) {
         let (typed, unit) = (Text(text ?? "").trimmed, row.seen.row.amounts.first?.said.unit ?? "")
         guard let amount = typed.isEmpty ? Amount(0, nil) : Amount(field: typed, unit: unit) else {

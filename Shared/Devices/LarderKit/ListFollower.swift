@@ -120,8 +120,8 @@ package struct ListFollower: Sendable {
     }
 
     private func join(_ delta: Delta, _ tell: Tell) async throws {
-        let repaired = try await store.join(delta, into: list)
-        if !repaired.isEmpty { try await sync(tell, and: repaired) }
+        let edited = try await store.join(delta, into: list)
+        if !edited.isEmpty { try await sync(tell, and: edited) }
     }
 
     @discardableResult

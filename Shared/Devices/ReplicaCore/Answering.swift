@@ -80,7 +80,9 @@ struct Answering {
         case .tryAgain: one.stored.standing.wasRefused = true
         case .setAside: one.setAside()
         case .note(let status): one.note(status)
-        case .returnLost: one.stored.standing.held = one.answer.context
+        case .returnLost:
+            one.stored.standing.held = one.answer.context
+            one.attempt.durableBeforeHeld = one.sent.standing.acknowledged
         }
     }
 

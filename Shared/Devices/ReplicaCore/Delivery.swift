@@ -23,13 +23,13 @@ struct Delivery {
         let births = Births(document)
         for operation in operations where operation.makesItem {
             guard let key = births.item(madeBy: operation), key != operation.key,
-                document.entries[key]?.hasTrace(of: operation, by: .time) == true
+                document.entry(key)?.hasTrace(of: operation, by: .time) == true
             else { continue }
             renamed[operation.key] = key
         }
         let certain = Self.lastCertain(operations, in: document)
         for (index, operation) in operations.enumerated() {
-            let entry = document.entries[renamed[operation.key] ?? operation.key]
+            let entry = document.entry(renamed[operation.key] ?? operation.key)
             if index <= certain[operation.dot.replica] ?? -1 || document.hasMoved(operation),
                 document.context.contains(operation.dot)
             {
@@ -53,7 +53,7 @@ struct Delivery {
         let standing = document.standing
         for (index, operation) in operations.enumerated()
         where document.context.contains(operation.dot) {
-            let entry = document.entries[operation.key]
+            let entry = document.entry(operation.key)
             // A clone has used this dot for something else, so it has made the later ones too.
             if standing.contains(operation.dot),
                 entry?.versions.contains(where: { $0 == operation.version }) != true
@@ -73,7 +73,7 @@ struct Delivery {
 }
 
 extension Document {
-    /// Whether the item that the operation made has gone to another list, by its id and name.
+    /// Whether the item that the operation made has gone to another list, by a `StoredRecord`.
     fileprivate func hasMoved(_ operation: PendingOperation) -> Bool {
         let name = entries[EntryKey(.moved, operation.key.id)]?.shown[.name]
         return operation.makesItem && name != nil && name == operation.version?.fields[.name]
@@ -94,7 +94,7 @@ private struct Births {
     private var items: [Mark: EntryKey] = [:]
 
     init(_ document: Document) {
-        for (key, entry) in document.entries
+        for (key, entry) in document.stored
         where document.kind == .list && key.collection == .items {
             for mark in Self.marks(entry.shown) { items[mark] = key }
         }
@@ -163,7 +163,7 @@ private enum Trace {
         case .adopt:
             self.init(.set(.adopted, .null), of: version, in: shown, by: likeness)
             return
-        case .add(.amendments, _):  // the amount beside it tells
+        case .add(.amendments, _), .settle, .countsNoEdit:  // the changes beside it tell
             self = .overwritten
             return
         case .add(let field, _):  // shares of two replicas cannot be compared

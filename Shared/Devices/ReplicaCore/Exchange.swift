@@ -158,6 +158,7 @@ package struct Exchange: Sendable {
         sent.returned = .made(lackedBy: held, isLast: returned.isLast)
         sent.pushedThrough = standing.counter
         sent.changes = ReturnedChanges(
-            in: returned.delta, lackedBy: held, durable: standing.acknowledged)
+            in: returned.delta, lackedBy: held,
+            durable: attempt.durableBeforeHeld ?? standing.acknowledged)
     }
 }

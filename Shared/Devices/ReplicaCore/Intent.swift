@@ -3,13 +3,17 @@ package import ListCRDT
 /// What an operation was meant to do to its entry. This is enough to do it again under another dot.
 package enum Intent: Hashable, Sendable {
     case change([FieldChange])
+    /// Deletes the entry. An item of a list leaves by `FieldChange.removal` instead.
     case remove
-    /// Removes the entry as it was earlier. What has reached it since stays.
+    /// Deletes the entry as it was earlier. What has reached it since stays.
     case removeAsOf(Entry)
 
-    package var removes: Bool { if case .change = self { false } else { true } }
+    package var removes: Bool {
+        guard case .change(let changes) = self else { return true }
+        return changes.contains { $0.removesItem }
+    }
 
-    var adopts: Bool {
+    package var adopts: Bool {
         guard case .change(let changes) = self else { return false }
         for case .adopt in changes { return true }
         return false
@@ -65,6 +69,10 @@ extension FieldChange {
             writer.byte(3)
             writer.varint(UInt64(Field.quantity.rawValue))
             writer.signed(target)
+        case .settle(let amount):
+            writer.byte(5)
+            writer.varint(UInt64(Field.quantity.rawValue))
+            writer.signed(amount)
         case .adopt(let adopted):
             writer.byte(4)
             writer.varint(UInt64(Field.adopted.rawValue))
@@ -73,6 +81,9 @@ extension FieldChange {
             }
             writer.bytes(Entry(versions: versions).encoded())
             writer.varint(0)
+        case .countsNoEdit:
+            writer.byte(6)
+            writer.varint(UInt64(Field.edits.rawValue))
         }
     }
 
@@ -94,6 +105,8 @@ extension FieldChange {
                     (Field(rawValue: UInt16(try reader.byte())), try Value(from: &reader)))
             }
             self.init(adopting: entry, but: values)
+        case 5: self = .settle(try reader.signed())
+        case 6: self = .countsNoEdit
         default: throw .malformed(.tag)
         }
     }

@@ -22,10 +22,10 @@ extension Document {
         -> Delta
     {
         switch intent {
-        case .change(let changes): edit(key, changes, dot: dot, stamp: stamp)
+        case .change(let changes): editCounting(key, changes, dot: dot, stamp: stamp)
         case .remove: remove(key, dot: dot)
         // A replay may have given it other dots and stamps.
-        case .removeAsOf(let earlier) where entries[key]?.repeats(earlier, by: dot) == true:
+        case .removeAsOf(let earlier) where entry(key)?.repeats(earlier, by: dot) == true:
             remove(key, dot: dot)
         case .removeAsOf(let earlier): remove(key, asOf: earlier, dot: dot)
         }

@@ -157,7 +157,7 @@ private struct Again {
     mutating func mint(_ operation: PendingOperation, _ clock: inout HybridClock, now: UInt64) {
         let dot = Dot(clock.replica, counter + 1)
         let key = key(of: operation, dot)
-        guard let intent = intent(of: operation, on: document.entries[key]) else { return }
+        guard let intent = intent(of: operation, on: document.entry(key)) else { return }
         minted.insert(dot)
         let kept = restamping && operation.stampTime >> 16 > now ? nil : operation.stampTime
         guard
@@ -196,6 +196,13 @@ private struct Again {
             return entry.versions.allSatisfy { seen.contains($0.dot) } ? .remove : nil
         case (.remove, nil), (.removeAsOf, nil):
             return nil
+        case (.change, let entry) where operation.intent.removes:
+            // What the server has beyond the removal's own version is an edit that it has not seen.
+            let seen = Entry(versions: operation.version.map { [$0] } ?? [])
+            let isOutlived = server.entry(operation.key)?.hasEdits(beyond: seen) == true
+            return entry == nil || isOutlived ? nil : operation.intent
+        case (.change(let changes), nil) where changes.contains(.countsNoEdit):
+            return nil
         case (.change(let changes), nil):
             if case .adopt = changes.first { return operation.intent }
             // The item is new, or somebody removed it who had not seen this edit. The edit outlives
@@ -214,7 +221,7 @@ private struct Again {
 extension Fields {
     /// The changes that produce these fields in an empty entry.
     var asChanges: [FieldChange] {
-        registers.map { .set($0.field, $0.content.value) }
+        registers.filter { $0.field != .removed }.map { .set($0.field, $0.content.value) }
             + toldCounters.flatMap { slot -> [FieldChange] in
                 let opened = FieldChange.setTarget(slot.field, slot.content.target)
                 return slot.content.acquired == 0

@@ -59,7 +59,7 @@ package struct StoredDocument: Sendable {
 
     package var mayEdit: Bool { isEditor && standing.trouble != .forbidden }
 
-    /// Whether this device may edit the list by itself, to mend it.
+    /// Whether this device may edit the list by itself, as to carry a late edit.
     package var isMendable: Bool { isEditor && !isTrashed && standing.trouble == nil }
 
     var isOffered: Bool { standing.isOffered && !isGuest }

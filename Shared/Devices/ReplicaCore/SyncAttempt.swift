@@ -29,6 +29,9 @@ struct SyncAttempt: Sendable {
     var idleRounds = 0
     /// The latest stamp that the server is sure to take, by its last answer.
     var stampTimeMax = UInt64.max
+    /// What was durable before the server told `Standing.held`. A live update that has come since may be a
+    /// new edit, which was never lost.
+    var durableBeforeHeld: Context?
     /// The last answer other than `ok`.
     var refusal = SyncStatus.ok
     /// A document without an answer counts as not confirmed.

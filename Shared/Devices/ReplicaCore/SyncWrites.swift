@@ -33,9 +33,4 @@ package struct DocumentWrites: Sendable {
     /// Whether the host is to ask for the `MoveEnding` of what is on its way here. Not while a server
     /// that refuses the list may yet take it back.
     package internal(set) var endsMoves = false
-
-    /// The operations that the server has taken as they were sent.
-    package var delivered: [Delta] {
-        redone == nil && setAside.isEmpty ? removed.map { $0.delta } : []
-    }
 }

@@ -2,13 +2,14 @@ internal import ListCRDT
 
 /// The binary form of sync: its media type, its version and its bounds.
 package enum SyncFormat {
-    package static let mediaType = "application/vnd.larder.sync"
+    /// Gateways up to 0.6.0 read no protocol number, but refuse this type.
+    package static let mediaType = "application/vnd.larder.sync.v2"
     /// The first byte of every request and answer.
     package static let version: UInt8 = 1
 
     /// Names the rules by which a client edits and merges lists. The gateway refuses the syncs of
     /// clients with a lower number, so raise it when those would get wrong results.
-    package static let protocolNumber = 2
+    package static let protocolNumber = 3
     /// The request header in which a client sends its `protocolNumber`.
     package static let protocolHeader = "Larder-Protocol"
 

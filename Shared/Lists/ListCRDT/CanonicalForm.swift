@@ -73,8 +73,7 @@ extension Delta {
 
 extension Document {
     package func encoded() -> [UInt8] {
-        var all = entries
-        all.insert(Array(hidden))
+        let all = stored
         let (keys, values) = (all.keys, all.values)
         var writer = CanonicalWriter(.document, reservingCapacity: 64 + keys.count * 64)
         writer.byte(kind.rawValue)
@@ -95,7 +94,11 @@ extension Document {
             guard !entry.isEmpty, entry.versions.allSatisfy({ context.contains($0.dot) }) else {
                 throw .malformed(.entry)
             }
-            if entry.isVisible { entries.append(key, entry) } else { hidden.append(key, entry) }
+            if entry.isShown(at: key) {
+                entries.append(key, entry)
+            } else {
+                hidden.append(key, entry)
+            }
         }
         try reader.finish()
         self.init(kind: kind, context: context, checked: entries, hidden: hidden)

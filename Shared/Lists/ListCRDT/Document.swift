@@ -7,10 +7,10 @@
 package struct Document: Hashable, Sendable {
     package let kind: DocumentKind
     package private(set) var context: Context
-    /// Entries with at least one current version. These are what people see.
+    /// What people see: the entries with a current version, but for items that have left the list.
     package private(set) var entries: EntryTable
-    /// Entries without a current version. They only remember which versions were replaced, until
-    /// the missing operations arrive.
+    /// Those items, and entries without a current version, which only remember which versions were
+    /// replaced until the missing operations arrive.
     package private(set) var hidden: EntryTable
 
     package init(kind: DocumentKind) {
@@ -26,7 +26,7 @@ package struct Document: Hashable, Sendable {
         let all = Array(entries)
         for index in EntryKey.order(of: all.map { $0.key }) {
             let (key, entry) = all[index]
-            if entry.isVisible {
+            if entry.isShown(at: key) {
                 self.entries.append(key, entry)
             } else if !entry.isEmpty {
                 hidden.append(key, entry)
@@ -46,7 +46,21 @@ package struct Document: Hashable, Sendable {
 
     /// The dots of all current versions, that is, of those that were neither replaced nor removed.
     package var standing: Context {
-        Context(entries.values.lazy.flatMap { $0.versions.lazy.map { $0.dot } })
+        let listed = Context(entries.values.lazy.flatMap { $0.versions.lazy.map { $0.dot } })
+        guard !hidden.isEmpty else { return listed }
+        return listed.union(Context(hidden.values.lazy.flatMap { $0.versions.lazy.map { $0.dot } }))
+    }
+
+    /// All entries, hidden ones included. Costs O(n) if there are such.
+    package var stored: EntryTable {
+        var all = entries
+        all.insert(Array(hidden))
+        return all
+    }
+
+    /// An entry with a current version, also that of an item which has left the list.
+    package func entry(_ key: EntryKey) -> Entry? {
+        entries[key] ?? hidden[key].flatMap { $0.isVisible ? $0 : nil }
     }
 
     /// Merges a delta of the same document. A delta of another kind of document changes nothing.
@@ -88,7 +102,7 @@ package struct Document: Hashable, Sendable {
         guard let index = hidden.isEmpty ? nil : hidden.index(of: key) else {
             var entry = Entry()
             let collisions = entry.merge(change, seen: context)
-            if entry.isVisible {
+            if entry.isShown(at: key) {
                 moves.shown.append((key, entry))
             } else if !entry.isEmpty {
                 moves.hidden.append((key, entry))
@@ -101,15 +115,16 @@ package struct Document: Hashable, Sendable {
     }
 
     private func noteWhetherShown(_ index: Int, _ moves: inout Moves) {
-        guard !entries.values[index].isVisible else { return }
+        guard !entries.values[index].isShown(at: entries.keys[index]) else { return }
         moves.noLongerShown.append(index)
         if !entries.values[index].isEmpty { moves.hidden.append(entries[index]) }
     }
 
     private func noteWhetherHidden(_ index: Int, _ moves: inout Moves) {
-        guard hidden.values[index].isVisible || hidden.values[index].isEmpty else { return }
+        let isShown = hidden.values[index].isShown(at: hidden.keys[index])
+        guard isShown || hidden.values[index].isEmpty else { return }
         moves.noLongerHidden.append(index)
-        if hidden.values[index].isVisible { moves.shown.append(hidden[index]) }
+        if isShown { moves.shown.append(hidden[index]) }
     }
 
     private mutating func carryOut(_ moves: Moves) {
@@ -142,11 +157,9 @@ package struct Document: Hashable, Sendable {
     package func delta(since: Context) -> Delta {
         guard !context.isSubset(of: since) else { return Delta(kind: kind) }
         var lacking: [(key: EntryKey, value: EntryDelta)] = []
-        for (key, entry) in hidden {
-            lacking.append((key, EntryDelta(covered: Context(), replaced: entry.replaced)))
-        }
-        for (key, entry) in entries {
+        for (key, entry) in stored {
             let versions = entry.versions.filter { !since.contains($0.dot) }
+            if versions.isEmpty, entry.replaced.isEmpty { continue }
             lacking.append(
                 (key, EntryDelta(covered: Context(), replaced: entry.replaced, versions: versions)))
         }
@@ -165,12 +178,26 @@ package struct Document: Hashable, Sendable {
     package mutating func edit(_ key: EntryKey, _ changes: [FieldChange], dot: Dot, stamp: Stamp)
         -> Delta
     {
-        let standing = entries[key]
+        edit(key, changes, dot: dot, stamp: stamp, isCounted: false)
+    }
+
+    /// The same, but an operation on an item of a list is also counted in `Field.edits`.
+    package mutating func editCounting(
+        _ key: EntryKey, _ changes: [FieldChange], dot: Dot, stamp: Stamp
+    ) -> Delta {
+        edit(key, changes, dot: dot, stamp: stamp, isCounted: Document.needsName(key, in: kind))
+    }
+
+    private mutating func edit(
+        _ key: EntryKey, _ changes: [FieldChange], dot: Dot, stamp: Stamp, isCounted: Bool
+    ) -> Delta {
+        let standing = entry(key)
         let before = standing?.shown ?? Fields()
         var fields = before
         fields.prepareAmount(for: changes)
         for change in changes { fields.apply(change.joining(standing), stamp: stamp) }
         fields.finishAmount(after: before)
+        if isCounted { fields.countEdit(changes, dot: dot, after: standing?.edits) }
         guard !Document.needsName(key, in: kind) || fields[.name]?.text?.isEmpty == false else {
             return Delta(kind: kind)
         }
@@ -181,13 +208,13 @@ package struct Document: Hashable, Sendable {
     /// that this copy has not seen yet survive the removal. If `dot` is not new, nothing happens
     /// and the delta is empty.
     package mutating func remove(_ key: EntryKey, dot: Dot) -> Delta {
-        replace(key, entries[key], with: [], dot: dot)
+        replace(key, entry(key), with: [], dot: dot)
     }
 
     /// Removes only the versions that the entry had `earlier`, as a removal would have done then.
     /// The delta is empty if none of them is left.
     package mutating func remove(_ key: EntryKey, asOf earlier: Entry, dot: Dot) -> Delta {
-        let left = (entries[key]?.versions ?? []).filter { version in
+        let left = (entry(key)?.versions ?? []).filter { version in
             earlier.versions.contains { $0.dot == version.dot }
         }
         return left.isEmpty
@@ -213,4 +240,8 @@ package struct Document: Hashable, Sendable {
     static func needsName(_ key: EntryKey, in kind: DocumentKind) -> Bool {
         kind == .list && key.collection == .items
     }
+}
+
+extension Entry {
+    func isShown(at key: EntryKey) -> Bool { key.collection == .items ? isListed : isVisible }
 }

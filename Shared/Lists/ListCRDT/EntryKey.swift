@@ -16,8 +16,8 @@ package struct DocumentCollection: RawRepresentable, Hashable, Comparable, Senda
     /// The shops in which a list is bought. The one with the zero id is the usual shop of a list
     /// that names none.
     package static let shops = DocumentCollection(rawValue: 3)
-    /// What a list remembers of items that have left it, under their ids: ticked ones that were
-    /// removed or replaced, and where moved ones went. See `Mending` in ItemRules.
+    /// Records of the items that had left a list, which releases up to 0.6.0 have stored. They are
+    /// only read and deleted, see `StoredRecord`.
     package static let retired = DocumentCollection(rawValue: 4)
     package static let moved = DocumentCollection(rawValue: 5)
     /// What was bought from a list. See `Products` in ItemRules.

@@ -5,13 +5,15 @@ package struct EntryNews: Sendable {
     /// The registers that the operations may have set. It lacks none that they did set.
     package let registers: [Fields.Slot<Register>]
 
-    /// Nil if the entry was removed.
+    /// Nil if the entry was removed, or is an item that is not listed.
     ///
     /// A version does not say which operation has set a field. But each has one stamp, so n
     /// operations have made at most the n latest.
     package init?(_ change: EntryDelta) {
-        fields = Entry(versions: change.versions).shown
-        if change.versions.isEmpty || fields.isDeparture { return nil }
+        let entry = Entry(versions: change.versions)
+        let fields = entry.shown
+        guard entry.isListed, !fields.isDeparture else { return nil }
+        self.fields = fields
         let all =
             fields.registers.map { $0.content.stamp } + fields.counters.map { $0.content.epoch }
         var fresh: [Stamp] = []
@@ -24,7 +26,9 @@ package struct EntryNews: Sendable {
         // What replaces nothing is new, or was returned without saying what it has replaced.
         let isAll =
             change.replaced.isEmpty
-            || fields.register(.adopted).map { fresh.contains($0.stamp) } == true
+            || [Field.adopted, .removed, .withdrawn].contains { field in
+                fields.register(field).map { fresh.contains($0.stamp) } == true
+            }
         registers = fields.registers.filter {
             (isAll || fresh.contains($0.content.stamp)) && !$0.field.isBookkeeping
         }

@@ -64,11 +64,21 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     package static let unticked = Field(rawValue: 40)
     /// Only its stamp matters: that of the amount to which an undo of the last change returns.
     package static let amendedBefore = Field(rawValue: 41)
-    // The number 28 is taken: unsent edits of releases up to 0.6.0 may have it.
-    /// Only the stamps of these two matter: that of the last `FieldChange.adopt`, and that of the
-    /// last move to another list.
+    /// Only its stamp matters: that of the last `FieldChange.adopt`.
     package static let adopted = Field(rawValue: 29)
-    package static let arrived = Field(rawValue: 30)
+    /// The text of the id of the list that has an item, or null for this one. An item has it once it
+    /// was moved. Listing/README.md explains it, and the next four.
+    package static let list = Field(rawValue: 30)
+    /// A counter: each replica's last edit of an item, and the last of them that a removal has seen.
+    /// Releases up to 0.6.0 report a counter of any unused number as an amount. Their unsent edits may
+    /// have a register of this one.
+    package static let edits = Field(rawValue: 28)
+    /// Its stamp is that of the last removal, or of its undo. See `FieldChange.removal`.
+    package static let removed = Field(rawValue: 113)
+    /// The ids of the lists that an item has been on, one after the other.
+    package static let visited = Field(rawValue: 114)
+    /// The `Entry.editDigest` that the list in `list` is known to have.
+    package static let carried = Field(rawValue: 115)
     /// Set in `DocumentCollection.moved`: the text of the other list's id.
     package static let movedTo = Field(rawValue: 31)
 
@@ -107,8 +117,14 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// What that recipe asked for, as a number of `Amount.parts` and a unit: “12000 g” for 2 g. It is
     /// written with the first change of the item's amount.
     package static let recipeAmount = Field(rawValue: 110)
-    /// Makes a retired entry a `TakeOffRecord` of ItemRules. An item has it once its recipe was taken off.
+    /// Set in `DocumentCollection.retired` for an item that was taken off with its recipe.
     package static let takenOff = Field(rawValue: 111)
+    /// True while the share of an item's recipe is taken off.
+    package static let withdrawn = Field(rawValue: 116)
+    /// The bytes of `ShareAmounts`.
+    package static let shareAmounts = Field(rawValue: 117)
+    /// Set once a person has made a recipe's item their own. See `Fields.isKept`.
+    package static let kept = Field(rawValue: 118)
     /// Set with a category that nobody has chosen. It holds until `category` is written again.
     package static let guessedCategory = Field(rawValue: 88)
     /// The guess after a rename, or empty for none. It is shown while `guessedCategory` holds, so it
@@ -130,9 +146,7 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// The kind of list, one with sections, on which an item was made or got its category. It holds
     /// until `category` is written again.
     package static let writtenFor = Field(rawValue: 97)
-    /// Set by an operation that only converts an item to another kind of list: a
-    /// `ConversionRecord` of ListCommands.
-    package static let converted = Field(rawValue: 98)
+    // The number 98 is taken: items that were stored with 0.6.0 may have it.
     /// The text of a `Recurrence`, if `repetition` and `weekdays` cannot say it.
     package static let rule = Field(rawValue: 99)
     /// The text of a `Series`.
@@ -267,9 +281,10 @@ extension Field {
         self == .series || self == .origin || self == .within || Field.author ... .movedTo ~= self
             || Field.tickedTarget ... .link ~= self
             || Field.guessedCategory ... .calendarProperties ~= self
-            || Field.section ... .converted ~= self || self == .progress || self == .scheduleMark
+            || Field.section ..< .rule ~= self || self == .progress || self == .scheduleMark
             || self == .concurrentTicks || self == .recipeID || self == .recipeAmount
-            || self == .takenOff || self == .closedLink || self == .formerGuests || isOfSentTask
+            || Field.takenOff ... .kept ~= self || self == .closedLink || self == .formerGuests
+            || isOfSentTask
     }
 
     package var isOfSentTask: Bool { Field.calendarState.rawValue...106 ~= rawValue }

@@ -16,8 +16,9 @@ package struct Fields: Hashable, Sendable {
 
     package init() {}
 
-    init(joining versions: [Fields]) {
+    init(joining given: [Fields]) {
         self.init()
+        let versions = Self.withComparableAmounts(given)
         for version in versions {
             if version.isDeparture {
                 self = version
@@ -27,6 +28,7 @@ package struct Fields: Hashable, Sendable {
         }
         reconcileAmounts(of: versions)
         reconcileOccurrences(of: versions)
+        uniteVisitedLists(of: versions)
     }
 
     package var isEmpty: Bool { registers.isEmpty && counters.isEmpty }
@@ -68,6 +70,9 @@ package struct Fields: Hashable, Sendable {
         switch change {
         case .set(let field, let value):
             let register = Register(stamp: stamp, value: value)
+            if field == .withdrawn, stamp >= self.register(field)?.stamp ?? .zero {
+                showAmount(withoutShare: value == .bool(true), by: [self])
+            }
             registers.put(Slot(field: field, content: register)) { $0.content.stamp == stamp }
             if field == .progress { endStoredSummary(before: stamp) }
         case .setTarget(let field, let target):
@@ -77,12 +82,17 @@ package struct Fields: Hashable, Sendable {
             var counter = counter(field) ?? .unset
             counter.add(amount, by: stamp.replica)
             counters.put(Slot(field: field, content: counter)) { _ in false }
+        case .settle(let amount):
+            var counter = quantity
+            counter.add(amount, by: Self.tickReplica)
+            counters.put(Slot(field: .quantity, content: counter)) { _ in false }
         case .moveTarget(let target): moveTarget(to: target, stamp: stamp)
         case .adopt(let versions):
             let adopted = versions.map { adopting($0, stamp: stamp) }
             let all = isEmpty ? adopted : [self] + adopted
             self = all.count == 1 ? all[0] : Fields(joining: all)
             apply(.set(.adopted, .null), stamp: stamp)
+        case .countsNoEdit: break
         }
     }
 
@@ -92,7 +102,17 @@ package struct Fields: Hashable, Sendable {
         registers[index].content.value = value
     }
 
-    mutating func overwrite(_ field: Field, with register: Register?) {
+    /// The same, but a field that is not set gets the oldest stamp.
+    mutating func restate(_ field: Field, as value: Value) {
+        guard self[field] ?? .null != value else { return }
+        overwrite(field, with: Register(stamp: register(field)?.stamp ?? .zero, value: value))
+    }
+
+    mutating func overwrite(_ field: Field, with counter: Counter) {
+        counters.put(Slot(field: field, content: counter)) { _ in true }
+    }
+
+    package mutating func overwrite(_ field: Field, with register: Register?) {
         if let register {
             registers.put(Slot(field: field, content: register)) { _ in true }
         } else if let index = registers.firstIndex(where: { $0.field == field }) {

@@ -9,8 +9,8 @@ package enum ListLimits {
     /// The weight of a usual item, for estimates.
     package static let usualWeight = 500
     /// Extra weight for changes of existing entries, so that the items of a full list can still be
-    /// ticked off.
-    package static let weightSpare = 2 << 20
+    /// ticked off and removed.
+    package static let weightSpare = 6 << 20
     /// Ranges of dots in a document's context. Each device that ever changed the document has at
     /// least one, and every sync carries all of them.
     package static let contextRanges = 20_000

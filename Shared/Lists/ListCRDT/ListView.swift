@@ -52,8 +52,10 @@ package struct ItemView: Hashable, Sendable {
     package let shops: ShopSet?
     package let photo: Identifier?
     package let origin, within, author, amendedBy: String?
-    /// The time of the stamp of `Field.arrived`, or 0.
-    package let arrived: UInt64
+    /// Whether it has come from another list.
+    package let wasMoved: Bool
+    /// As in `Fields`.
+    package let isWithdrawn, isKept: Bool
     package let position: [UInt8]
     /// The latest stamp of any of its fields.
     package let updated: Stamp
@@ -188,9 +190,8 @@ extension ItemView {
         shops = fields[.shops]?.text.flatMap { ShopSet($0) }
         origin = fields[.origin]?.text
         (within, author) = (fields[.within]?.text, fields[.author]?.text)
-        (amendedBy, arrived) = (
-            fields[.amendedBy]?.text, fields.register(.arrived)?.stamp.time ?? 0
-        )
+        (amendedBy, wasMoved) = (fields[.amendedBy]?.text, fields[.list] != nil)
+        (isWithdrawn, isKept) = (fields.isWithdrawn, fields.isKept)
         position = fields[.position]?.data ?? []
         updated = fields.latestStamp ?? .zero
         versions = entry.versions.count

@@ -11,26 +11,15 @@ package final class ListEditor<Store: ListStore> {
     /// What undoes the commands so far.
     package internal(set) var undoStep = UndoStep()
     package internal(set) var report = SyncFollowUp()
-    /// The items that the commands so far may have left in need of `repair`.
-    var repairCandidates: [ItemAddress] = []
+    /// The items that the commands so far may have left in need of `followUp`.
+    var candidates: [ItemAddress] = []
     private var loadedMoves: PendingMoves?
     private var lastKind: (list: DocumentID, kind: ListKind)?
 
     package init(_ store: Store, by author: Author) { (self.store, self.author) = (store, author) }
 
-    /// Trims what the edited lists remember of items that have left, and stores the pending moves.
+    /// Stores the pending moves.
     package func commit() {
-        for list in report.editedLists {
-            for collection in [DocumentCollection.retired, .moved]
-            where store.count(of: collection, in: list) > Mending.rememberedMax {
-                let all = entries(of: collection, in: list)
-                let ages = all.map {
-                    EntryKey(collection, EntryID(high: $0.fields.latestStamp?.time ?? 0, low: 0))
-                }
-                let oldestFirst = EntryKey.order(of: ages).map { all[$0].id }
-                apply(optional: Mending.forgetting(oldestFirst, in: collection), to: list)
-            }
-        }
         if let loadedMoves, loadedMoves.isChanged { store.pendingMoves = loadedMoves.all }
     }
 
@@ -42,9 +31,11 @@ package final class ListEditor<Store: ListStore> {
         return moves
     }
 
-    /// Nil also while the item is on its way to another list.
+    /// Nil unless it is listed, and also while it is on its way to another list.
     func item(_ id: EntryID, in list: DocumentID) -> Entry? {
-        guard let entry = store.entry(EntryKey(.items, id), in: list) else { return nil }
+        guard let entry = store.entry(EntryKey(.items, id), in: list), entry.isListed else {
+            return nil
+        }
         return moves.hide(entry, at: ItemAddress(list, id)) ? nil : entry
     }
 
@@ -89,7 +80,8 @@ package final class ListEditor<Store: ListStore> {
         if write.key == .head { lastKind = nil }
         let before = write.key.flatMap { store.entry($0, in: list) }
         if before == nil, write.intent.removes { return nil }
-        guard let made = store.perform(markingKind(write)) else { return nil }
+        guard let made = store.perform(markingKind(recordingShare(write, to: before)))
+        else { return nil }
         if !report.editedLists.contains(list) { report.editedLists.append(list) }
         if isUndoable {
             undoStep.record(
@@ -128,6 +120,9 @@ extension EntryEdit {
 
 extension Entry {
     @inline(never) func wish(_ id: EntryID) -> Wish { Wish(ItemView(id, self)) }
+
+    /// Nil unless it is listed.
+    func listedWish(_ id: EntryID) -> Wish? { isListed ? wish(id) : nil }
 
     var position: [UInt8]? { shown[.position]?.data }
 }

@@ -55,13 +55,15 @@ struct CheckerTests {
         #expect(found == [.vanished(milk, holder: "a list on home s1")])
     }
 
-    @Test("An item comes back: whoever removed it had seen all of it, and a copy shows it")
-    func cameBack() {
+    @Test(
+        "An item comes back: whoever removed it had seen all of it, and a copy shows it",
+        arguments: [Act.remove, .delete])
+    func cameBack(removal: Act) {
         var story = Story()
         let milk = story.add("milk", by: 1)
         story.exchange()
         let before = story.document(1)
-        story.act(.remove, on: milk, by: 2)
+        story.act(removal, on: milk, by: 2)
         story.exchange()
         let found = story.check(homes: [("s1", before)])
         #expect(found.contains(.cameBack(milk, holder: "a list on home s1")))
@@ -82,6 +84,22 @@ struct CheckerTests {
         let found = story.check(homes: [("s1", deaf)])
         #expect(found.contains(.vanished(milk, holder: "a list on home s1")))
         #expect(found.contains(.differs(holder: "a list on home s1")))
+    }
+
+    @Test("An item that a late edit brings back has what its remover had done to it")
+    func lateEdit() {
+        var story = Story()
+        let milk = story.add("milk", by: 1)
+        story.exchange()
+        story.act(.check(true), on: milk, by: 1)
+        let late = story.document(1)
+        story.act(.rename("oat milk"), on: milk, by: 2)
+        story.act(.remove, on: milk, by: 2)
+        story.exchange()
+        #expect(story.check(["s1", "s2", "s3"]).isEmpty)
+        #expect(
+            story.check(homes: [("s1", late)])
+                .contains(.wrongValue(milk, "named milk", holder: "a list on home s1")))
     }
 
     @Test("Of two values the one that was seen and replaced must not stand")

@@ -33,21 +33,19 @@ struct Story {
         let dot = Dot(holder.replica, holder.counter)
         let stamp = Stamp(time: time, replica: holder.replica)
         let seen = holder.document.context
-        let delta: Delta
-        switch act {
-        case .add(let name):
-            delta = holder.document.edit(
-                key, [.set(.name, .string(name)), .setTarget(.quantity, 5)], dot: dot, stamp: stamp)
-        case .rename(let name):
-            delta = holder.document.edit(key, [.set(.name, .string(name))], dot: dot, stamp: stamp)
-        case .check(let isChecked):
-            delta = holder.document.edit(
-                key, [.set(.checked, .bool(isChecked))], dot: dot, stamp: stamp)
-        case .acquire(let amount):
-            delta = holder.document.edit(key, [.add(.quantity, amount)], dot: dot, stamp: stamp)
-        case .move: delta = holder.document.edit(key, [], dot: dot, stamp: stamp)
-        case .remove: delta = holder.document.remove(key, dot: dot)
-        }
+        let changes: [FieldChange] =
+            switch act {
+            case .add(let name): [.set(.name, .string(name)), .setTarget(.quantity, 5)]
+            case .rename(let name): [.set(.name, .string(name))]
+            case .check(let isChecked): [.set(.checked, .bool(isChecked))]
+            case .acquire(let amount): [.add(.quantity, amount)]
+            case .remove: [.removal]
+            case .move, .delete: []
+            }
+        let delta =
+            act == .delete
+            ? holder.document.remove(key, dot: dot)
+            : holder.document.editCounting(key, changes, dot: dot, stamp: stamp)
         operations.append(
             Operation(
                 dot: dot, key: key, act: act, seen: seen, acknowledgedAt: acknowledged ? 1 : nil,

@@ -33,10 +33,14 @@ package struct Campaign: Sendable {
     package private(set) var findings: [(violation: Violation, story: Story, count: Int)] = []
     /// In how many long histories each was needed.
     package private(set) var exemptions: [Exemption: Int] = [:]
+    /// Those that have written something in long histories.
+    package private(set) var commandsRun: Set<RowCommand> = []
+    /// How many entries the gateway has deleted.
+    package private(set) var compactedCount = 0
     private var longCount = 0
     /// That of the first list, until somebody changes it.
-    private let kind: Kind
-    private let fault: Fault?
+    let kind: Kind
+    let fault: Fault?
 
     /// What the third person of a long history uses.
     package enum Client: String, CaseIterable, Sendable { case device, caldav, api }
@@ -54,7 +58,7 @@ package struct Campaign: Sendable {
     }
 
     /// A list without a kind has another such beside it. The others have one of each kind in turn.
-    private func kinds(_ choice: Int) -> [Kind] {
+    func kinds(_ choice: Int) -> [Kind] {
         kind == .none ? [.none, .none] : [kind, Kind.chosen[choice]]
     }
 
@@ -69,7 +73,7 @@ package struct Campaign: Sendable {
             .joined(separator: "\n")
     }
 
-    private mutating func note(_ violation: Violation, in story: Story) {
+    mutating func note(_ violation: Violation, in story: Story) {
         guard let known = findings.firstIndex(where: { $0.violation == violation }) else {
             return findings.append((violation, story.shrunk(for: violation), 1))
         }
@@ -159,8 +163,7 @@ package struct Campaign: Sendable {
                 + (client == .device ? [] : [.fetch]),
             clocks: (0..<3).map { _ in UInt64(1_000 + below(60)) },
             kinds: kinds(kind == .none ? 0 : below(Kind.chosen.count)), fault: fault)
-        count += 1
-        longCount += 1
+        beginLongHistory()
         do {
             var (household, left, syncs) = (try story.played(), 8 + below(9), 2 + below(5))
             while left >= 0 {
@@ -181,10 +184,21 @@ package struct Campaign: Sendable {
                 story.moves.append(move)
                 try household.play(move)
             }
-            for needed in household.history.exemptions { exemptions[needed, default: 0] += 1 }
+            finish(household)
         } catch {
             note(error, in: story)
         }
+    }
+
+    mutating func beginLongHistory() {
+        count += 1
+        longCount += 1
+    }
+
+    mutating func finish(_ household: Household) {
+        for needed in household.history.exemptions { exemptions[needed, default: 0] += 1 }
+        for person in household.people { commandsRun.formUnion(person.device.commandsRun) }
+        compactedCount += household.compactedCount
     }
 
     // MARK: Week after week

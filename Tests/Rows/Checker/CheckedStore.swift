@@ -43,13 +43,13 @@ struct CheckedStore: InMemoryListStore {
         if fault == .undoesBlindly, let change = undone.changes.first(where: { $0.key == key }) {
             return change.after
         }
-        return document(list).entries[key]
+        return document(list).entry(key)
     }
 
     mutating func perform(_ given: EntryWrite) -> (key: EntryKey, dot: Dot)? {
         var write = given
         switch (fault, write.intent) {
-        case (.forgetsMoves, _) where write.key?.collection == .moved: return nil
+        case (.forgetsMoves, .change(let changes)) where changes.contains(.countsNoEdit): return nil
         case (.keepsTickedCopies, _) where action == .copy && write.key != nil: return nil
         case (.copiesWithoutRule, .change(let changes)) where memory.index(of: write.list) == 1:
             write.intent = .change(changes.filter { $0.field != .rule })

@@ -170,7 +170,7 @@ package struct ChoreHistory {
             record(.completion(through: through...latest), by: who)
             guard step == .tickAndUndo else { return }
             let editor = devices[who].editor()
-            editor.undo(undoStep, isRedo: false, repairing: [])
+            editor.undo(undoStep, isRedo: false)
             devices[who].commit(editor)
             record(.reopening, by: who)
         case .untick where isResting:

@@ -1,35 +1,9 @@
-import MemoryStorage
-package import ListCommands
 import ItemRules
 import ListCRDT
+import ListCommands
+import MemoryStorage
 import PlainText
-package import RowLaws
-
-extension ListCommand {
-    /// An action of the checker that runs it, or nil if it changes no row. A new case does not compile
-    /// without an answer.
-    package var checkedBy: Action? {
-        switch self {
-        case .add: .addSix
-        case .addTemplate: .useTemplate
-        case .tick, .skip: .tick
-        case .untick: .untick
-        case .startAgain: .startAgain
-        case .take: .take
-        case .step: .plus
-        case .edit, .resolveConflict: .typeFour
-        case .remove, .takeOffRecipe: .remove
-        case .clearTicked: .clear
-        case .transfer: .move
-        case .changeSettings, .convertItems: .changeKind
-        case .renameProduct, .editProduct: .merge
-        case .forgetProduct: .forget
-        case .reorder, .createList, .renameList, .addShop, .renameShop, .hideProduct,
-            .importProducts, .write:
-            nil
-        }
-    }
-}
+import RowLaws
 
 extension Action {
     /// What is typed for it.
@@ -52,14 +26,28 @@ extension Device {
         let editor = editor()
         editor.store.action = action
         if let (list, row) = row, let command = command(for: action, on: row, of: list) {
-            try editor.run(command, on: id(list))
+            try run(command, on: list, with: editor)
         }
         for (list, command) in commands(for: action, choice: choice) {
-            let result = try editor.run(command, on: id(list))
+            let result = try run(command, on: list, with: editor)
             if fault == .addsOnce, result.added.first?.outcome == .there { return UndoStep() }
         }
         commit(editor)
         return editor.undoStep
+    }
+
+    @discardableResult
+    private mutating func run(
+        _ command: ListCommand, on list: Int, with editor: ListEditor<CheckedStore>
+    )
+        throws(CommandError) -> ListCommandResult
+    {
+        let context = editor.store.document(id(list)).context
+        let result = try editor.run(command, on: id(list))
+        let hasWritten =
+            editor.store.document(id(list)).context != context || !result.created.isEmpty
+        if hasWritten, let kind = RowCommand(command) { commandsRun.insert(kind) }
+        return result
     }
 
     private func commands(for action: Action, choice: Int) -> [(list: Int, ListCommand)] {
@@ -74,9 +62,15 @@ extension Device {
             return [(list, .startAgain(rows.filter { $0.list == list }.map { ShownRow($0.row) }))]
         case .changeKind:
             let others = Kind.chosen.filter { $0 != kinds[list] }
-            return [
-                (list, .changeSettings([.text(.kind, others[choice / 2 % others.count].rawValue)]))
-            ]
+            let name = others[choice / 2 % others.count].rawValue
+            // The gateway converts a long list ahead of the change.
+            let ahead =
+                person == 2 ? [(list, ListCommand.convertItems(to: ListKind(named: name)))] : []
+            return ahead + [(list, .changeSettings([.text(.kind, name)]))]
+        case .editProduct:
+            guard var details = Products(of: lists[0]).named("eggs")?.details else { return [] }
+            details.photo = Identifier(high: 0, low: UInt64(person))
+            return [(0, .editProduct(Text(details.name), to: details, isHidden: false))]
         default: return []
         }
     }
@@ -87,9 +81,19 @@ extension Device {
         case .plus, .minus: return .step(shown, up: action == .plus)
         case .take: return .take(shown, count: 1)
         case .putBack: return .take(shown, count: -1)
-        case .tick: return .tick(shown)
+        case .tick:
+            return person == 1 && row.details.repetition != nil && row.wishes.count == 1
+                ? .skip(shown) : .tick(shown)
         case .untick: return .untick(shown)
         case .remove: return .remove(shown)
+        case .resolve:
+            let choice = RowEdit(amount: .typed(Amount(4, nil)))
+            return .resolveConflict(shown[0], disputed: row.ids, choice: choice)
+        case .takeOff:
+            let recipe = row.wishes.compactMap(\.draft.recipeKey).first
+            return .takeOffRecipe([
+                ShownRow(row.wishes.filter { $0.draft.recipeKey == recipe }.map(\.id))
+            ])
         case .move, .copy: return .transfer(shown, to: id(1 - list), isCopy: action == .copy)
         default: return edit(for: action, on: row).map { .edit(shown, $0) }
         }

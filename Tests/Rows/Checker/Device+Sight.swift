@@ -44,7 +44,7 @@ extension Device {
                     key: key($0.id) | UInt64(list), identity: key($0.draft.origin ?? $0.id),
                     author: Int($0.author.rawValue >> 32) - 1,
                     Self.line($0.draft, list, state))
-                wish.isForRecipe = $0.draft.recipe != nil
+                wish.recipe = $0.draft.recipeKey?.string
                 return wish
             }
             return SeenRow(whole, wishes, on: kinds[list])

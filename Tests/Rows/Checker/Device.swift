@@ -13,8 +13,8 @@ package struct Device {
     let fault: Fault?
     var day = 0
     package var store: MemoryStore
-    /// For each list, what the exchanges since the last `finishSync` have delivered.
-    private var delivered: [[Delta]] = [[], []]
+    /// Those that have written something.
+    var commandsRun: Set<RowCommand> = []
 
     init(_ person: Int, milliseconds: UInt64, fault: Fault?) {
         (self.person, self.fault) = (person, fault)
@@ -57,10 +57,9 @@ package struct Device {
             if server[list].context.isSubset(of: own.context) {
                 server[list] = own
             } else {
-                delivered[list] += store.lists[list].outbox.map(\.delta)
                 server[list].merge(own.delta(since: server[list].context))
                 (store.lists[list].document, hasNews) = (server[list], true)
-                for version in server[list].entries.values.flatMap(\.versions) {
+                for version in server[list].stored.values.flatMap(\.versions) {
                     store.device.stamp = max(
                         store.device.stamp, version.fields.latestStamp?.time ?? 0)
                 }
@@ -74,10 +73,6 @@ package struct Device {
 
     mutating func finishSync() {
         let editor = editor()
-        for list in delivered.indices {
-            editor.repeatRemovals(among: delivered[list], in: id(list))
-            delivered[list] = []
-        }
         store.finishSync(of: store.ids, with: editor)
         commit(editor)
     }

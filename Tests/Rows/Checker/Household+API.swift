@@ -64,7 +64,13 @@ extension Device {
             let body: NewItemBody = try decode([("text", .string(action.text ?? ""))])
             return [try body.command(in: list, mayDescribe: true)]
         }
-        if action == .remove { return row.ids.map { .remove([ShownRow([$0])]) } }
+        if action == .remove {
+            return row.ids.map { id in
+                var item = ShownRow([id])
+                item.isSingleItem = true
+                return .remove([item])
+            }
+        }
         let amounts = row.amounts.map {
             JSON(members: [("number", .string($0.said.number)), ("unit", .string($0.said.unit))])
         }

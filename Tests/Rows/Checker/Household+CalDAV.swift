@@ -37,7 +37,9 @@ struct CalDAVClient {
             default: ["SUMMARY:\(action.typed ?? 0)"]
             }
         let lines = new.map { Text($0) }
-        return text.lines.filter { $0.after(any: lines.map { $0.split(":")[0] + ":" }) == nil }
+        let replaced =
+            lines.map { $0.split(":")[0] + ":" } + (action == .untick ? ["COMPLETED:"] : [])
+        return text.lines.filter { $0.after(any: replaced) == nil }
             .joined("\r\n")
             .replacing("END:VTODO", with: (lines + ["END:VTODO"]).joined("\r\n"))
     }
@@ -165,7 +167,7 @@ extension Device {
             let adapter = TaskEditor(tasks(list), editor, request)
             if let body {
                 let result = try adapter.put(Todo(parsing: body, in: nil))
-                // The edit of a row that is gone adds it again, as Tests/CalDAV checks.
+                // The edit of a row that is gone brings it back, as Tests/CalDAV checks.
                 if result.isNew, body.contains("X-LARDER-SEEN") { return nil }
             } else {
                 try adapter.delete()

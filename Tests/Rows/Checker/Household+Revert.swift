@@ -64,14 +64,10 @@ extension Device {
         var plan = RevertPlan(
             reverting: { $0.atMilliseconds >= time }, in: log, of: lists[list],
             by: Author(store.device.replica, on: today))
-        plan.leaveMovedItems(of: id(list), in: [id(0): lists[0], id(1): lists[1]])
+        plan.leaveItems(movedTo: [id(0), id(1)])
         store.wallClock += 10
         for step in plan.steps {
-            let intent = step.intent(with: store.nextDot(list))
-            _ = store.perform(intent, on: step.key, in: list, wallClock: store.wallClock)
-            for record in step.outdatedRecords where lists[list].entries[record] != nil {
-                _ = store.perform(.remove, on: record, in: list, wallClock: store.wallClock)
-            }
+            _ = store.perform(step.intent, on: step.key, in: list, wallClock: store.wallClock)
         }
     }
 }

@@ -3,6 +3,7 @@ import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
+import ReplicaCore
 package import RowLaws
 
 package enum Move: Equatable, Sendable {
@@ -12,6 +13,8 @@ package enum Move: Equatable, Sendable {
     case sync(Int)
     /// All are online, and mend at the same time.
     case meet
+    /// So many days pass for the clocks, and the gateway compacts both lists.
+    case wait(days: Int)
     /// These three are those of the last person, if they have a CalDAV client or use the JSON API.
     case fetch
     case request(Action, row: Int = 0, sendsETag: Bool = false)
@@ -42,7 +45,7 @@ package struct Household {
             case .undo: !undos.isEmpty
             case .redo: !redos.isEmpty
             case .clear: sight.contains { $0.line.state == .done }
-            case .forget, .merge: Products(of: device.lists[0]).named("eggs") != nil
+            case .forget, .merge, .editProduct: Products(of: device.lists[0]).named("eggs") != nil
             case .nextDay: sight.contains { $0.line.repeats }
             case .addSix, .paste: device.kinds[0].hasAmounts
             case .startAgain:
@@ -61,6 +64,7 @@ package struct Household {
     var history = History()
     var client = CalDAVClient()
     var log = ServerLog()
+    private(set) var compactedCount = 0
 
     /// - Parameter clocks: what each device's clock says at first. An action takes 10 ms of it.
     package init(clocks: [UInt64], kinds: [Kind] = [.none, .none], fault: Fault? = nil) {
@@ -107,6 +111,7 @@ package struct Household {
             }
         case .sync(let who): try sync(who..<who + 1)
         case .meet: try sync(people.indices)
+        case .wait(let days): wait(days)
         case .fetch: try fetch()
         case .request(let action, let row, let sendsETag):
             try request(action, row: row, sendsETag: sendsETag)
@@ -126,9 +131,8 @@ package struct Household {
         let editor = person.device.editor()
         var undo = UndoStep()
         if let turned {
-            // The laws judge an undo apart from the repairs that follow it.
             editor.store.undone = turned.undo
-            editor.revert(turned.undo, isRedo: action == .redo)
+            editor.undo(turned.undo, isRedo: action == .redo)
             person.device.commit(editor)
             (undo, editor.store.undone) = (editor.undoStep, UndoStep())
         } else {
@@ -150,10 +154,24 @@ package struct Household {
         person.known |= made.bit
         guard !undo.isEmpty else { return }
         if action == .undo { person.redos.append(made) } else { person.undos.append(made) }
-        guard turned != nil else { return person.redos = [] }
-        editor.repair(person.device.store.repairCandidates)
-        person.device.commit(editor)
-        person.look()
+        if turned == nil { person.redos = [] }
+    }
+
+    /// Nobody undoes what they did weeks ago.
+    private mutating func wait(_ days: Int) {
+        for who in people.indices {
+            people[who].device.store.wallClock += UInt64(days) * 86_400_000
+            (people[who].undos, people[who].redos) = ([], [])
+        }
+        let (now, gateway) = (people[0].device.store.wallClock, ReplicaID(rawValue: 1 << 63))
+        for list in server.indices {
+            for (key, intent) in Compaction(of: server[list], at: now).steps {
+                let dot = Dot(gateway, server[list].context.highest(of: gateway) + 1)
+                _ = server[list].perform(
+                    intent, on: key, dot: dot, stamp: Stamp(time: now << 16, replica: gateway))
+                compactedCount += 1
+            }
+        }
     }
 
     private mutating func sync(_ online: Range<Int>) throws(Violation) {

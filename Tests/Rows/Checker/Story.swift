@@ -6,6 +6,8 @@ package struct Story: Sendable {
     var moves: [Move]
     var kinds: [Kind]
     var fault: Fault?
+    /// See `History.absent`.
+    var absent: Int?
 
     package init(
         _ moves: [Move], clocks: [UInt64], kinds: [Kind] = [.none, .none], fault: Fault? = nil
@@ -14,8 +16,14 @@ package struct Story: Sendable {
         (self.moves, self.clocks, self.fault) = (moves, clocks, fault)
     }
 
-    func played() throws(Violation) -> Household {
+    private var household: Household {
         var household = Household(clocks: clocks, kinds: kinds, fault: fault)
+        household.history.absent = absent
+        return household
+    }
+
+    func played() throws(Violation) -> Household {
+        var household = household
         for move in moves { try household.play(move) }
         return household
     }
@@ -45,7 +53,7 @@ package struct Story: Sendable {
 
     /// A line for each move, with what its person sees afterwards.
     package var steps: String {
-        var household = Household(clocks: clocks, kinds: kinds, fault: fault)
+        var household = household
         var lines = ["  clocks: \(clocks), kinds: \(kinds.map(\.rawValue))"]
         for move in moves {
             let (who, words): (Int, String) =
@@ -60,6 +68,7 @@ package struct Story: Sendable {
                     (clocks.count - 1, "calls the API: \(action) row \(row + 1)")
                 case .sync(let who): (who, "syncs")
                 case .meet: (0, "syncs with all")
+                case .wait(let days): (0, "waits \(days) days")
                 case .fetch: (clocks.count - 1, "fetches")
                 case .request(let action, let row, let sendsETag):
                     (

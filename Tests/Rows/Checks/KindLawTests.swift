@@ -81,10 +81,31 @@ struct KindLawTests {
         #expect(try story.ending().count { $0.contains("eggs") } == 1, "\(story.steps)")
     }
 
-    @Test("An exemption's bound leaves room for chance, but not for a tenth more")
+    @Test("The histories run every command that changes rows")
+    func commands() {
+        var run: Set<RowCommand> = []
+        for kind in [Kind.shopping, .packing] {
+            var (campaign, random) = (Campaign(kind: kind), SeededRandom(seed: 1))
+            for _ in 1...400 { campaign.draw(using: &random) }
+            run.formUnion(campaign.commandsRun)
+        }
+        #expect(Set(RowCommand.allCases).subtracting(run).isEmpty)
+    }
+
+    @Test(
+        "They hold while months pass, and a device that was away for a year loses no edit",
+        arguments: [false, true])
+    func months(isOneAway: Bool) {
+        var campaign = Campaign(kind: .shopping)
+        var random = SeededRandom(seed: SeededRandom.testSeed)
+        for _ in 1...400 { campaign.drawMonths(using: &random, isOneAway: isOneAway) }
+        #expect(campaign.passes && campaign.compactedCount > 100, "\(campaign.report)")
+    }
+
+    @Test("An exemption's bound leaves room for chance, but not for twice as many")
     func bounds() {
-        let exemption = Exemption.editRacesRemoval
+        let exemption = Exemption.lostConflict
         #expect(exemption.limit(among: 100_000) > exemption.bound)
-        #expect(exemption.limit(among: 100_000) < exemption.bound * 11 / 10)
+        #expect(exemption.limit(among: 100_000) < exemption.bound * 2)
     }
 }

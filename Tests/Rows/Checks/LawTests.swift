@@ -271,7 +271,7 @@ struct LawTests {
 
     @Test("What was taken beyond a lowered amount does not count against the next add")
     func surplus() throws {
-        let takes = [Move](repeating: .act(0, .take), count: 5)
+        let takes = [Move](repeating: .act(1, .take), count: 5)
         let moves = Self.six + takes + [.act(0, .typeFour), .meet, .act(1, .addSix), .meet]
         let story = Story(moves, clocks: [1_000, 9_000])
         #expect(try story.ending() == ["10 eggs (4 taken)"], "\(story.steps)")

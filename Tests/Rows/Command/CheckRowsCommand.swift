@@ -21,7 +21,11 @@ struct CheckRowsCommand: ParsableCommand {
     @Option(help: "That of the first long history. The others count on.") var seed: UInt64 = 1
     @Option(help: "A mistake for devices to make, to see it found.") var broken: Fault?
     @Flag(help: "Long histories have no photos, and change no products.") var basic = false
-    @Flag(help: "The same as --client caldav.") var caldav = false
+    @Flag(help: "Long histories take no recipe off, end no conflict and edit no product.")
+    var common = false
+    @Flag(help: "Months pass in long histories, and the gateway compacts.") var compacting = false
+    @Flag(help: "The same, and one person is offline for a year.") var away = false
+    @Flag(inversion: .prefixedNo, help: "Plays routines week after week.") var weeks = true
 
     func validate() throws {
         guard 0...Campaign.actionsMax ~= actions else {
@@ -40,15 +44,18 @@ struct CheckRowsCommand: ParsableCommand {
             campaign.enumerate(actions: actions, from: moves)
             print("\(name): \(campaign.count) histories so far")
         }
-        let clients = caldav ? [.caldav] : client
+        let among = basic ? Action.basic : common ? Action.common : Action.allCases
         for number in 0..<UInt64(histories) {
             let own = seed &+ number
             var random = SeededRandom(seed: own)
-            campaign.draw(
-                using: &random, among: basic ? Action.basic : Action.allCases,
-                client: clients[Int(own % UInt64(clients.count))])
+            if compacting || away {
+                campaign.drawMonths(using: &random, among: among, isOneAway: away)
+            } else {
+                campaign.draw(
+                    using: &random, among: among, client: client[Int(own % UInt64(client.count))])
+            }
         }
-        campaign.repeatRoutines()
+        if weeks { campaign.repeatRoutines() }
         print(campaign.report)
         return campaign.passes
     }

@@ -1,14 +1,10 @@
 /// A stated limit under which a law is not held against a wish. README.md has each with its count.
 package enum Exemption: Int, CaseIterable, Sendable {
-    case removalIsAmbiguous, removalRacesRepair, editRacesRemoval
     case lostConflict, undoUncoversAmount, tickLosesToUntick
 
     /// How many of 100,000 long histories may need it. A run with more fails.
     package var bound: Int {
         switch self {
-        case .editRacesRemoval: 8_000
-        case .removalIsAmbiguous: 2_000
-        case .removalRacesRepair: 60
         case .lostConflict, .undoUncoversAmount: 40
         case .tickLosesToUntick: 5
         }

@@ -14,6 +14,7 @@ extension History {
         guard let row = step.row else {
             return try checkListEffect(step, made, before, after)
         }
+        if step.action == .takeOff { return try checkTakeOff(of: row, done, after) }
         let now = after.flatMap { $0.wishes }.filter { reached.contains(number($0) ?? -1) }
         var wanted = row.line.amount
         switch step.action {
@@ -36,7 +37,7 @@ extension History {
         default: wanted = step.action.typed.map { Measure($0) } ?? wanted
         }
         try expect(total(now), wanted)
-        if step.action.ticks { try checkTickedRows(of: row, step, before, after) }
+        if step.action.ticks || step.ticks { try checkTickedRows(of: row, step, before, after) }
         for wish in row.wishes {
             let line = now.first { number($0) == number(wish) }?.line
             try checkWish(wish.line, becoming: line, in: row.line, step)
@@ -59,11 +60,11 @@ extension History {
     private func checkWish(_ was: Line, becoming now: Line?, in row: Line, _ step: Step)
         throws(Violation)
     {
-        let ticks =
-            step.action == .tick || step.action == .take && row.taken + 1 == row.amount.count
+        let ticks = step.ticks
         guard let now else {
             return try Law.nothingDisappears.require(
-                ticks && row.repeats, "an edit has removed a wish")
+                ticks && row.repeats || was.isOnlyProgress && step.action.takesBackProgress,
+                "an edit has removed a wish")
         }
         var (wanted, law) = (was, Law.nothingIsInvented)
         switch step.action {
@@ -71,6 +72,7 @@ extension History {
             (wanted.state, wanted.taken, law) = (
                 was.repeats ? .resting : .done, now.taken, .tickSettlesWhatWasSeen
             )
+            if step.action.amends { wanted.amount = now.amount }
             if was.repeats { wanted.due = max(step.day, was.due ?? 0) + 1 }
             let isLateChore =
                 was.repeats && step.kinds[was.list] == .tasks && was.due ?? step.day < step.day
@@ -81,11 +83,12 @@ extension History {
         case .untick:
             (wanted.state, wanted.due, law) = (.open, now.due, .tickSettlesWhatWasSeen)
             let wasComplete = row.taken >= row.amount.count && row.taken > 0 && row.state == .done
-            if wasComplete { wanted.taken = 0 }
+            // The row does not say how much was taken of each of several amounts.
+            if wasComplete || row.amount.isMixed && now.taken == 0 { wanted.taken = 0 }
             if was.repeats, was.state == .done {
                 wanted.state = now.state == .resting ? .resting : .open
             }
-        case .plus, .minus, .typeFour, .typeTwenty:
+        case .plus, .minus, .typeFour, .typeTwenty, .resolve:
             wanted.amount = now.amount
             if was.amount.pieces == 0 || now.amount.pieces == 0 { wanted.taken = now.taken }
         case .take, .putBack: wanted.taken = now.taken
@@ -119,7 +122,7 @@ extension History {
             }
             let kind = step.kinds[was.list]
             let givesWay =
-                (action.bringsWishes || action.ticks) && kind.replacesTicked
+                (action.bringsWishes || action.ticks || step.ticks) && kind.replacesTicked
                 && was.thing == step.row?.line.thing ?? .eggs
             let isCleared = action == .clear && !kind.keepsTicked
             return try Law.nothingDisappears.require(
@@ -137,6 +140,11 @@ extension History {
             was.thing = .pepper
             return try Law.nothingIsInvented.require(
                 now == was, "a merge has done more than rename")
+        }
+        if action == .editProduct, was.thing != .peppers, was.list == 0 {
+            was.photo = step.person
+            return try Law.nothingIsInvented.require(
+                now == was, "a product has passed on more than its photo")
         }
         if action.bringsWishes, isSurplusPutBack(from: was, to: now, among: sight) { return }
         if action == .addPlain, step.kinds[0] == .packing, isUnticked(was, to: now) { return }
@@ -219,8 +227,11 @@ extension History {
             // A wish that was restored on one list may have been on the other too, until it followed.
             let reached = own.filter { $0.wish == deed.wish }
             guard let made = reached.first(where: { $0.before == nil }) ?? reached.first else {
-                return try law.require(false, "an undo has reached another wish")
+                let concernsShare = own.contains { $0.effect != .edit && $0.effect != .conversion }
+                try law.require(concernsShare, "an undo has reached another wish")
+                continue
             }
+            if made.effect == .withdrawal || made.effect == .returnOfShare { continue }
             // What was removed comes back with all that was done to it.
             guard let was = deed.before, let left = made.after else { continue }
             try law.require(

@@ -8,9 +8,15 @@ extension History {
         guard step.kinds[seen.line.list].replacesTicked else { return }
         let keys = Set(seen.wishes.map(\.key))
         for row in after where row.line.state == .done {
-            let own = row.wishes.count { keys.contains($0.key) }
+            // A row's amounts in units that do not convert are taken one after the other.
+            let joined = row.wishes.filter { wish in
+                let (amount, taken) = (wish.line.amount, seen.line.amount)
+                let converts = amount.pieces > 0 ? taken.pieces > 0 : taken.spoons > 0
+                return amount.isPlain || wish.line.taken < amount.count || converts
+            }
+            let own = joined.count { keys.contains($0.key) }
             try Law.tickSettlesWhatWasSeen.require(
-                own == 0 || own == row.wishes.count, "a tick has joined an earlier one")
+                own == 0 || own == joined.count, "a tick has joined an earlier one")
         }
     }
 
@@ -31,8 +37,8 @@ extension History {
         return was.state == .done && now.state != .done && now == wanted
     }
 
-    /// A packing list unticks a thing that is added again, and a template leaves out what is
-    /// ticked there. It also leaves out a task or an ingredient that is listed.
+    /// A packing list unticks a thing that is added again. A template leaves out what the list has
+    /// enough of, what is packed, and a task or an ingredient that is listed.
     func isAnsweredWithoutWish(_ step: Step, _ before: Sight, _ after: Sight) -> Bool {
         func eggs(in sight: Sight) -> [Line] {
             sight.map(\.line).filter { $0.list == 0 && $0.thing == .eggs }
@@ -42,18 +48,21 @@ extension History {
         case .addPlain:
             let ticked = { (sight: Sight) in eggs(in: sight).count { $0.state == .done } }
             return kind == .packing && ticked(after) < ticked(before)
-        case .useTemplate where kind == .packing:
-            return eggs(in: before).contains {
-                $0.state == .done && $0.amount.covers(Action.template)
-            }
         case .useTemplate:
-            return !kind.addsUp && eggs(in: before).contains { $0.state != .done }
+            return eggs(in: before).contains { line in
+                guard kind.addsUp else { return line.state != .done }
+                var left = line.amount
+                if line.state == .open { left.pieces -= max(0, line.taken) }
+                let counts = line.state == .open || line.state == .done && kind == .packing
+                return counts && left.covers(Action.template)
+            }
         default: return false
         }
     }
 
     func checkStartAgain(_ step: Step, _ done: ArraySlice<Deed>, _ after: Sight) throws(Violation) {
         for deed in done {
+            if deed.after == nil, deed.before?.isOnlyProgress == true { continue }
             guard var wanted = deed.before, let now = deed.after else {
                 return try Law.nothingDisappears.require(
                     false, "starting again has made or removed a wish")

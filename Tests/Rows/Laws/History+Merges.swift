@@ -2,25 +2,52 @@
 extension History {
     package mutating func check(_ sight: Sight, knowing known: Knowledge) throws(Violation) {
         merges.append(known)
-        var lines = [Line?](repeating: nil, count: wishes.count)
-        for row in sight {
-            for wish in row.wishes {
-                guard let number = number(wish) else {
-                    return try Law.nothingIsInvented.require(false, "a sync has made a wish")
-                }
-                try Law.nothingIsInvented.require(
-                    lines[number]?.list != wish.line.list, "a wish is there twice")
-                try Law.movedIsOnOneList.require(lines[number] == nil, "a wish is on both lists")
-                lines[number] = wish.line
+        guard absent == nil else { return try checkEditsOfAbsent(sight, known) }
+        var shown = [SeenWish?](repeating: nil, count: wishes.count)
+        for wish in sight.flatMap(\.wishes) {
+            guard let number = number(wish) else {
+                return try Law.nothingIsInvented.require(false, "a sync has made a wish")
             }
+            try Law.nothingIsInvented.require(
+                shown[number]?.line.list != wish.line.list, "a wish is there twice")
+            try Law.movedIsOnOneList.require(shown[number] == nil, "a wish is on both lists")
+            shown[number] = wish
         }
-        for (wish, line) in lines.enumerated() {
-            let life = Life(
-                deeds: deeds.filter { $0.wish == wish && $0.bit & known != 0 }, merges: merges)
-            exemptions.formUnion(try life.neededExemptions(for: line))
+        for (number, wish) in shown.enumerated() {
+            let own = deeds.filter { $0.wish == number && $0.bit & known != 0 }
+            if own.contains(where: { $0.effect == .withdrawal }) {
+                try ShareLife(deeds: own).check(wish)
+            } else {
+                let life = Life(deeds: own, merges: merges)
+                exemptions.formUnion(try life.neededExemptions(for: wish?.line))
+            }
         }
         try checkRows(sight)
         try checkTypings(sight, known)
+    }
+
+    /// What they have edited last is on some list, with their note and photo unless another has changed that too.
+    private func checkEditsOfAbsent(_ sight: Sight, _ known: Knowledge) throws(Violation) {
+        let own = deeds.filter { $0.person == absent && $0.bit & known != 0 && $0.effect == .edit }
+        for deed in own where deed.before != deed.after {
+            let all = deeds.filter { $0.wish == deed.wish && $0.bit & known != 0 }
+            guard let left = deed.after, !all.contains(where: { $0.follows(deed) }),
+                !all.contains(where: { $0.effect == .withdrawal })
+            else { continue }
+            let unseen = all.filter { $0.bit != deed.bit && !deed.follows($0) }
+            func written(_ field: KeyPath<Line, Int?>) -> [Int?] {
+                let changing = unseen.filter {
+                    $0.before?[keyPath: field] != $0.after?[keyPath: field]
+                }
+                return ([left] + changing.compactMap(\.after)).map { $0[keyPath: field] }
+            }
+            let (notes, photos) = (written(\.note), written(\.photo))
+            let isKept = sight.flatMap(\.wishes).contains {
+                number($0) == deed.wish && (left.note != absent || notes.contains($0.line.note))
+                    && (left.photo != absent || photos.contains($0.line.photo))
+            }
+            try Law.nothingDisappears.require(isKept, "an edit of somebody who was away is lost")
+        }
     }
 
     /// Two amounts that were typed into the same row end at one of them, or between.
@@ -42,6 +69,16 @@ extension History {
                     min(one.count, other.count)...max(one.count, other.count) ~= sum.count,
                     "two typed amounts end beyond both")
             }
+        }
+    }
+}
+
+extension [History.Deed] {
+    /// The edits of one wish that no removal has seen.
+    var uncovered: [History.Deed] {
+        filter { edit in
+            edit.after != nil && (edit.effect == .edit || edit.effect == .returnOfShare)
+                && !contains { $0.after == nil && $0.effect != .withdrawal && $0.follows(edit) }
         }
     }
 }
@@ -68,53 +105,15 @@ private struct Life {
     }
 
     private func check(_ line: Line?) throws(Violation) {
-        let keeping = deeds.filter { edit in
-            edit.after != nil && !deeds.contains { $0.after == nil && $0.follows(edit) }
-        }
         guard let line else {
             return try Law.nothingDisappears.require(
-                keeping.allSatisfy { $0.before == $0.after }, "a wish has disappeared")
+                deeds.uncovered.allSatisfy { $0.before == $0.after }, "a wish has disappeared")
         }
-        // A wish that was put away ticked is merged with a late edit, which is an edit too.
-        let isMended = deeds.contains { away in
-            away.retires && deeds.contains { $0.removes && !$0.follows(away) }
-                && deeds.contains { $0.after != nil && !away.follows($0) }
-        }
-        try Law.nothingIsInvented.require(
-            !keeping.isEmpty || isMended || line.state == .done, "a removed wish is back")
+        try Law.nothingIsInvented.require(!deeds.uncovered.isEmpty, "a removed wish is back")
         try Law.nothingIsInvented.require(
             deeds.contains { $0.after?.amount == line.amount },
             "a wish has an amount that nobody gave it")
-        let removals = deeds.filter { $0.removes && !isUndone($0) }
-        guard exempt.contains(.editRacesRemoval), !removals.isEmpty else {
-            return try checkFields(line)
-        }
-        // An edit that races a removal keeps the wish as its author saw it, and only that is checked.
-        let seen = keeping.reduce(0) { $0 | $1.bit | $1.saw }
-        func check(knowing known: History.Knowledge) throws(Violation) {
-            try Life(deeds: deeds.filter { $0.bit & known != 0 }, merges: merges, exempt: exempt)
-                .checkFields(line)
-        }
-        if exempt.contains(.removalRacesRepair) {
-            // A repair is an edit too, by a device that has seen what a sync has merged.
-            let states = Set(merges + [0])
-            for one in states {
-                for other in states
-                where other <= one && (try? check(knowing: seen | one | other)) != nil { return }
-            }
-        }
-        // What is put away ticked is remembered, and merged with the edit.
-        let clearings = deeds.filter(\.retires).map { $0.bit | $0.saw }
-        let withClearings = clearings.reduce([seen]) { known, clearing in
-            known + known.map { $0 | clearing }
-        }
-        for known in withClearings.dropFirst() where (try? check(knowing: known)) != nil { return }
-        // Here, having seen a step does not tell whether a removal had already taken it away.
-        let seenByAny = clearings.reduce(seen, |)
-        let isAmbiguous = deeds.contains {
-            $0.removes && $0.bit & seenByAny != 0 || $0.action == .move || $0.before == $0.after
-        }
-        if !isAmbiguous || !exempt.contains(.removalIsAmbiguous) { try check(knowing: seen) }
+        try checkFields(line)
     }
 
     private func checkFields(_ line: Line) throws(Violation) {
@@ -153,6 +152,8 @@ private struct Life {
             amounts.contains { line.amount.covers($0) }, "a raised amount is lost")
         guard last.count == 2, let undo = last.first(where: { $0.action == .undo }),
             let other = last.first(where: { !$0.action.turnsBack }),
+            // A revert that brings a wish back chooses no amount.
+            other.action != .revert || other.before != nil,
             // An amount that has lost a conflict need not come back.
             !exempt.contains(.lostConflict)
                 || !merges.contains(where: {
@@ -202,7 +203,11 @@ private struct Life {
         let isCounted = amended.allSatisfy { saw($0).pieces > 0 }
         if ticks.isEmpty, isCounted {
             // Starting again begins a new count, without what others take or put back meanwhile.
-            let restarts = deeds.filter { $0.action == .startAgain && $0.before?.taken != 0 }
+            // A revert that brings a wish back gives it the count of an earlier time.
+            let restarts = deeds.filter {
+                $0.action == .startAgain && $0.before?.taken != 0
+                    || $0.action == .revert && $0.before == nil
+            }
             let later = deeds.filter { deed in restarts.allSatisfy(deed.follows) }
             let sum = Self.counts(of: later).reduce(0, +)
             let holds = restarts.isEmpty ? line.taken == sum : line.taken >= sum
@@ -232,14 +237,6 @@ private struct Life {
             deed.before == nil && deed.action.turnsBack
                 ? nil : deed.after.map { $0.taken - (deed.before?.taken ?? 0) }
         }
-    }
-
-    /// Whether it was taken back before anybody acted on it.
-    private func isUndone(_ removal: Deed) -> Bool {
-        guard let undo = deeds.first(where: { $0.turned == removal.bit && $0.before == nil }) else {
-            return false
-        }
-        return !deeds.contains { $0.bit != undo.bit && $0.follows(removal) && !$0.follows(undo) }
     }
 
     /// Those that have set this part. Bringing a wish back sets none.

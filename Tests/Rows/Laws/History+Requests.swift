@@ -9,12 +9,13 @@ extension History {
             }
         }
         let (old, new) = (seen(in: before), seen(in: after))
+        let mayTick = step.action == .tick || step.action == .typeFour
         for deed in done {
             guard let was = deed.before else {
                 return try Law.nothingIsInvented.require(false, "a request has made a wish")
             }
             let isReplacedByTick =
-                step.action == .tick && was.state == .done && deed.after == nil
+                mayTick && was.state == .done && deed.after == nil
                 && step.kinds[was.list].replacesTicked
             try Law.nothingDisappears.require(
                 old.contains { number($0) == deed.wish } || isReplacedByTick
@@ -25,7 +26,7 @@ extension History {
                     step.action == .remove
                         ? was.state != .resting || step.isByAPI
                         : isReplacedByTick
-                            || step.action == .tick && old.contains { $0.line.repeats },
+                            || mayTick && old.contains { $0.line.repeats },
                     "a request has removed a wish")
                 continue
             }
@@ -74,6 +75,7 @@ extension Line {
             )
         case .typeFour, .typeTwenty:
             (line.amount, line.state, line.taken) = (other.amount, other.state, other.taken)
+            if repeats { line.due = other.due }
         case .rename: line.thing = other.thing
         case .note: line.note = other.note
         case .repeatDaily:

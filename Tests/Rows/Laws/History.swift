@@ -11,14 +11,26 @@ package struct History: Sendable {
         let before, after: Line?
         /// The action that it has undone or redone.
         let turned: Knowledge
+        let effect: Effect
+        let wasForRecipe: Bool
 
         func follows(_ other: Deed) -> Bool { saw & other.bit != 0 }
         /// A ticked wish is put away, or ends with the occurrence that it asked for.
         var retires: Bool {
             let isPutAway = before?.state == .done && !action.turnsBack && action != .revert
-            return after == nil && (isPutAway || action.ticks)
+            return after == nil && (isPutAway || action.ticks || action.amends)
         }
-        var removes: Bool { after == nil && !retires }
+    }
+
+    /// What a deed is beside a removal that it has not seen. Only an edit outlives that.
+    enum Effect {
+        case edit, conversion, withdrawal
+        /// The undo of a withdrawal, which is an edit too.
+        case returnOfShare
+
+        var reversed: Effect {
+            self == .withdrawal ? .returnOfShare : self == .returnOfShare ? .withdrawal : self
+        }
     }
 
     struct Known {
@@ -45,6 +57,8 @@ package struct History: Sendable {
     var typings: [Typed] = []
     /// Those without which a law would have been broken.
     package internal(set) var exemptions: Set<Exemption> = []
+    /// Somebody who has been offline for longer than lists remember. Only their own edits are judged then.
+    package var absent: Int?
     private var numbers: [(key: UInt64, wish: Int)] = []
     private var next: Knowledge = 1
 
@@ -68,6 +82,19 @@ package struct History: Sendable {
         /// What a revert returns to: the rows then, and what had been done until then.
         package var earlier: (sight: Sight, known: Knowledge) = ([], 0)
 
+        /// Whether it ticks its row, as taking the last piece does, and lowering it to what is taken.
+        var ticks: Bool {
+            guard let row, case let line = row.line, line.state == .open else { return false }
+            if action.ticks { return action == .tick || line.taken + 1 >= line.amount.count }
+            if action == .minus {
+                return 1...max(1, line.taken) ~= line.amount.count - 1 && line.taken > 0
+            }
+            // A row with two amounts does not say how much is taken.
+            let pieces = row.wishes.filter { $0.line.amount.spoons == 0 }.map(\.line.taken)
+            let taken = line.amount.isMixed ? pieces.reduce(0, +) : line.taken
+            return action.typed.map { $0 < line.amount.pieces && $0 <= taken } ?? false
+        }
+
         package init(
             _ action: Action, on row: SeenRow?, by person: Int, day: Int, saw: Knowledge,
             turned: Knowledge
@@ -88,7 +115,9 @@ package struct History: Sendable {
         func deed(_ wish: Int, _ before: Line?, _ after: Line?) -> Deed {
             Deed(
                 wish: wish, person: step.person, action: step.action, bit: bit, saw: step.saw,
-                before: before, after: after, turned: step.turned)
+                before: before, after: after, turned: step.turned,
+                effect: effect(of: step, on: wish),
+                wasForRecipe: old.contains { self.number($0) == wish && $0.isForRecipe })
         }
         for wish in new {
             var was = old.first { $0.key == wish.key }
@@ -105,23 +134,12 @@ package struct History: Sendable {
                 if let known { known } else {
                     try learn(wish, movedFrom: was, step, replacing: vanished, among: old)
                 }
-            // These may edit a wish that looks the same afterwards.
-            let isReached =
-                wish.line.amount.isPlain && step.action.amends
-                && was == wish && step.row?.wishes.contains { $0.key == wish.key } == true
-                || wish.key == step.keeper
-                || deeds.contains { $0.bit == step.turned && $0.wish == number }
-                || step.action == .changeKind && wish.line.list == step.list
-                || step.action == .revert && wish.line.list == step.list
-                    && deeds.contains {
-                        $0.wish == number && $0.bit & step.saw & ~step.earlier.known != 0
-                    }
-            if was?.line != wish.line || isReached {
+            if was?.line != wish.line || mayReach(wish, number, by: step) {
                 deeds.append(deed(number, was?.line, wish.line))
             }
         }
         for wish in gone { deeds.append(deed(number(wish) ?? 0, wish.line, nil)) }
-        if let row = step.row, step.action.amends {
+        if let row = step.row, step.action.amends || step.action == .takeOff {
             for wish in row.wishes.compactMap(number) { wishes[wish].isCovered = true }
             if let count = step.action.typed {
                 let reached = old.filter { wish in row.wishes.contains { $0.key == wish.key } }
@@ -136,6 +154,28 @@ package struct History: Sendable {
         if step.action == .nextDay { deeds.removeSubrange(start...) }
         try checkRows(after)
         return bit
+    }
+
+    /// Whether a step may edit a wish that looks the same afterwards.
+    private func mayReach(_ wish: SeenWish, _ number: Int, by step: Step) -> Bool {
+        let isInRow = step.row?.wishes.contains { $0.key == wish.key } == true
+        let reachesRow =
+            step.action == .resolve || step.action == .takeOff
+            || step.action.amends && (wish.line.amount.isPlain || wish.isForRecipe)
+        let isReverted =
+            step.action == .revert && wish.line.list == step.list
+            && deeds.contains { $0.wish == number && $0.bit & step.saw & ~step.earlier.known != 0 }
+        return isInRow && reachesRow || isReverted || wish.key == step.keeper
+            || deeds.contains { $0.bit == step.turned && $0.wish == number }
+    }
+
+    private func effect(of step: Step, on wish: Int) -> Effect {
+        if step.action == .changeKind { return .conversion }
+        if step.action == .takeOff {
+            return step.row?.ofFirstRecipe.contains { number($0) == wish } == true
+                ? .withdrawal : .edit
+        }
+        return deeds.first { $0.bit == step.turned && $0.wish == wish }?.effect.reversed ?? .edit
     }
 
     func number(_ wish: SeenWish) -> Int? { numbers.first { $0.key == wish.key }?.wish }
@@ -168,11 +208,16 @@ package struct History: Sendable {
             let source = gone.first {
                 $0.line.amount == amount && ($0.line.state != .done || listed.isEmpty)
             }
-            if let source = source.flatMap(self.number) { known = wishes[source] }
+            if let source, source.line.state == .done, amount.isPlain {
+                // It repeats no amount, so one that it gets later is its own.
+                known = wishes.first { $0.identity == wish.identity } ?? known
+            } else if let source = source.flatMap(self.number) {
+                known = wishes[source]
+            }
             // What a list remembers counts once too, if it is what somebody has put away.
             let bought = putAway(by: step).first { wishes[$0.wish].identity == wish.identity }
             let isRemembered =
-                gone.isEmpty && listed.isEmpty && (!amount.isPlain || wish.line.note != nil)
+                source == nil && listed.isEmpty && (!amount.isPlain || wish.line.note != nil)
             if isRemembered, let bought { known = wishes[bought.wish] }
             if isRemembered, bought == nil,
                 let twin = wishes.first(where: { $0.identity == wish.identity })

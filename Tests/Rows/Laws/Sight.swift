@@ -55,6 +55,9 @@ package struct Line: Equatable, Sendable, CustomStringConvertible {
 
     package var hasProgress: Bool { state != .open || taken != 0 }
 
+    /// Such is what a recipe may leave behind, which goes with its count or its tick.
+    var isOnlyProgress: Bool { amount.isPlain && hasProgress }
+
     func hasDetails(of other: Line) -> Bool {
         (note, due, repeats) == (other.note, other.due, other.repeats)
     }
@@ -67,7 +70,10 @@ package struct SeenWish: Equatable, Sendable {
     /// The key of the wish that it claims to ask for again, or its own, without the last bit.
     package let identity: UInt64
     package var line: Line
-    package var isForRecipe = false
+    /// Tells the recipes apart.
+    package var recipe: String?
+
+    var isForRecipe: Bool { recipe != nil }
 
     package init(key: UInt64, identity: UInt64, author: Int, _ line: Line) {
         (self.key, self.identity, self.author, self.line) = (key, identity, author, line)
@@ -80,6 +86,12 @@ package struct SeenRow: Equatable, Sendable, CustomStringConvertible {
 
     /// That of its list.
     package let kind: Kind
+
+    /// The wishes that `Action.takeOff` reaches.
+    package var ofFirstRecipe: [SeenWish] {
+        let recipe = wishes.compactMap(\.recipe).first
+        return wishes.filter { $0.recipe != nil && $0.recipe == recipe }
+    }
 
     package init(_ line: Line, _ wishes: [SeenWish], on kind: Kind) {
         self.line = line

@@ -9,7 +9,7 @@ package struct Statements {
 
     private var all: [(wishes: [String], details: Details)] = []
 
-    /// An edit that races their removal keeps only what its author saw, as in `Exemption.editRacesRemoval`.
+    /// The wishes whose place an add has taken.
     private var replaced: Set<String> = []
 
     package init() {}
@@ -33,7 +33,7 @@ package struct Statements {
     /// - Parameter known: the statements that have reached the device.
     package func check(row shown: Details, of wishes: [String], known: Set<Int>) throws(Violation) {
         try Law.whatWasSaidWins.require(shown[.category] != Self.section, "a section is an aisle")
-        for wish in wishes where !replaced.contains(wish) {
+        for wish in wishes {
             for subject in [Subject.category, .shop] {
                 let said = known.filter { all[$0].wishes.contains(wish) }.compactMap {
                     all[$0].details[subject]

@@ -59,11 +59,10 @@ struct DeviceTests {
         #expect(DeviceCampaign([seed]).findings.map(\.kind) == ["count lost"])
     }
 
-    @Test(
-        "An add that is made again after a clone or a restore is there twice, as README.md states",
-        arguments: [2_027_010_292_402, 2_027_010_292_691] as [UInt64])
-    func addedAgain(seed: UInt64) {
-        #expect(DeviceCampaign([seed]).findings.map(\.kind) == ["doubled"])
+    @Test("After a clone or a restore, an add is recognised by the entry of its item that has left")
+    func addedAgain() {
+        let campaign = DeviceCampaign([2_027_010_292_402, 2_027_010_292_691])
+        #expect(campaign.findings.isEmpty, "\(campaign.report)")
     }
 
     @Test("The tick of a repeating sum keeps the laws when it takes several pushes")
@@ -133,8 +132,12 @@ struct DeviceTests {
 
     @Test(
         "Each known issue of clones breaks the promise that README.md states",
-        arguments: [(4_370, "lost"), (7_802, "lost"), (3_211, "on both lists")]
-            as [(UInt64, String)])
+        arguments: [
+            // With a restored server.
+            (291_666, "lost"), (4_370, "differs"),
+            // With a move.
+            (293_122, "lost"), (3_211, "on both lists"),
+        ] as [(UInt64, String)])
     func allPairs(seed: UInt64, stated: String) {
         let campaign = DeviceCampaign([seed], hasAllPairs: true)
         #expect(campaign.findings.map(\.kind) == [stated], "\(campaign.report)")

@@ -14,7 +14,7 @@ final class ItemHistory {
         case sync, pull, steps(Int, World.Mishap?), deliverLate
         case backUp, rollBack, clone, skewClock
         case role(Role?, list: Int)
-        case wait(minutes: UInt64)
+        case wait(minutes: UInt64), compact
         case backUpServer, restoreServer
     }
 
@@ -26,7 +26,8 @@ final class ItemHistory {
             return switch self {
             case .twins: [[(phone, .backUp)], [(phone, .rollBack)], [(phone, .clone)]]
             case .wrongClocks: [[(phone, .skewClock)]]
-            case .months: [[(0, .wait(minutes: 100 * 24 * 60))]]
+            case .months:
+                [[(0, .wait(minutes: 100 * 24 * 60))] + (phone < 2 ? [] : [(0, .compact)])]
             case .roles: [[(phone, .role(role, list: list))]]
             case .trash:
                 [
@@ -135,6 +136,7 @@ final class ItemHistory {
             try world.deliverLate()
             try world.server.wait(minutes * 60_000, with: world.lists)
             ledger.hasWaited = true
+        case .compact: ledger.noteCompacted(try world.server.compact(world.lists))
         case .backUpServer: serverBackup = world.server.shard.backup
         case .restoreServer:
             ledger.isRestored = true

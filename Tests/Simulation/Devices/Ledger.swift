@@ -23,6 +23,8 @@ struct Ledger {
         var mayCountOnce = false
         /// Whether an edit of it was in an outbox that was copied.
         var hasTwin = false
+        /// Whether compaction has deleted an entry of it. A later edit brings it back as its author saw it.
+        var isCompacted = false
     }
 
     /// Whether roles have changed, or a list was in the trash.
@@ -60,6 +62,10 @@ struct Ledger {
         for name in stored.stayed { items[name]?.mayStay = true }
     }
 
+    mutating func noteCompacted(_ names: [String]) {
+        for name in names { items[name]?.isCompacted = true }
+    }
+
     /// The phone is put back to a backup.
     mutating func lose(_ phone: Phone) {
         hasLostPhone = true
@@ -72,16 +78,18 @@ struct Ledger {
     /// The phone has a second life: as a clone, or as a backup that is in use again.
     mutating func twin(_ phone: Phone) {
         hasTwins = true
-        for name in phone.store.lists.flatMap(\.outbox).compactMap(\.itemName) {
+        for name in phone.store.lists.flatMap(\.outbox).filter({ !$0.takesAway }).compactMap(
+            \.itemName)
+        {
             items[name]?.hasTwin = true
         }
     }
 
     private mutating func excuse(_ operations: [PendingOperation]) {
         for operation in operations {
-            guard let name = operation.itemName else {
-                // A removal, which may be the second half of a move.
-                for name in items.keys { items[name]?.mayStay = true }
+            guard let name = operation.itemName else { continue }
+            guard !operation.takesAway else {
+                items[name]?.mayStay = true
                 continue
             }
             items[name]?.lacksEdit = true
@@ -138,14 +146,15 @@ struct Ledger {
         }
         if all.count > 1,
             !item.isMoved
-                || !(item.mayStay || item.lacksEdit || hasRefusals || mayHaveLost)
+                || !(item.mayStay || item.lacksEdit || item.isCompacted || hasRefusals
+                    || mayHaveLost)
         {
             throw Broken("on both lists", name)
         }
         if all.isEmpty, !item.isRemoved, !item.mayLack, !mayHaveLost { throw Broken("lost", name) }
         for taken in all.map({ $0.quantity?.acquired ?? 0 }) where taken != item.taken {
             let mayLack =
-                item.lacksEdit || item.mayCountOnce || item.isRemoved || mayHaveLost
+                item.lacksEdit || item.mayCountOnce || item.isCompacted || mayHaveLost
                 || item.isMoved && (hasRefusals || item.mayStay)
             guard taken < item.taken, mayLack else {
                 throw Broken(
@@ -157,7 +166,11 @@ struct Ledger {
 }
 
 extension PendingOperation {
-    /// Nil for a removal.
+    /// Whether it is a removal, or the second half of a move.
+    fileprivate var takesAway: Bool {
+        !Entry(versions: delta.entries.first?.value.versions ?? []).isListed
+    }
+
     fileprivate var itemName: String? {
         delta.entries.first?.value.versions.first?.fields[.name]?.text
     }

@@ -1,6 +1,7 @@
 internal import Accounts
 internal import GatewayDocuments
 internal import GatewayHTTP
+internal import GatewayLists
 internal import GatewaySync
 internal import JobQueue
 internal import ListCRDT
@@ -140,6 +141,18 @@ final class SimulatedServer {
             }
         }
         gateway.access.forgetAll()
+    }
+
+    /// As the daily upkeep. Returns the names of the items whose entries it has deleted or listed again.
+    func compact(_ lists: [DocumentID]) throws -> [String] {
+        let compactor = ListCompactor(library: gateway.library)
+        return try lists.flatMap { list -> [String] in
+            let before = shard.document(list).hidden
+            _ = try atOnceThrowing { try await compactor.compact(list) }
+            gateway.access.forgetAll()
+            let after = shard.document(list).hidden
+            return before.filter { after[$0.key] == nil }.compactMap { $0.value.shown[.name]?.text }
+        }
     }
 
     /// As `larder restore`, after which the services start again.

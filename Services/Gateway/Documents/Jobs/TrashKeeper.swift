@@ -38,8 +38,6 @@ package final class TrashKeeper: Sendable {
     private static let options = JobOptions(
         attempts: 1_000, backoff: Backoff(.exponential, milliseconds: 60_000, jitter: 0.5),
         removeOnComplete: .none, removeOnFail: .none)
-    /// Of the author, if the list has no owner.
-    private static let name = "upkeep"
 
     private struct Deletion: Codable, Hashable {
         /// The list, and the stamp with which it was put into the trash.
@@ -52,7 +50,8 @@ package final class TrashKeeper: Sendable {
             guard let stamp = document.trashed else { return nil }
             let owner = document.list.members.first { $0.role == .owner }
             (list, trashed) = (id.hex, stamp.time)
-            (user, username) = ((owner?.user ?? .operators).hex, owner?.name ?? TrashKeeper.name)
+            user = (owner?.user ?? Caller.upkeep.user).hex
+            username = owner?.name ?? Caller.upkeep.username
         }
 
         /// For a list that has the deletion mark, whose job needs no stamp.
@@ -112,7 +111,7 @@ package final class TrashKeeper: Sendable {
     package func look(at list: DocumentID) async throws {
         let reading = try await library.read(list, .list, .access, trace: 0)
         let document = reading.document
-        let upkeep = Caller(user: .operators, username: Self.name, trace: 0)
+        let upkeep = Caller.upkeep
         if reading.context.hasDeletionMark { return try await erase(list, by: upkeep) }
         if document.isAbandoned(now: library.now()) {
             if try await !takesReturns(of: list, upkeep) {
@@ -272,12 +271,17 @@ package final class TrashKeeper: Sendable {
         _ = try await library.edit(
             list, at: .head, reading: .whole, by: owner
         ) { edit in
-            keys = edit.document.entries.keys.sorted { $0.removalRank > $1.removalRank }
-                .prefix(Self.removalsMax)
+            keys = edit.document.stored.filter(\.value.isVisible).map(\.key)
+                .sorted { $0.removalRank > $1.removalRank }.prefix(Self.removalsMax)
             for key in keys { edit.remove(key) }
         }
         return !keys.isEmpty
     }
+}
+
+extension Caller {
+    /// The author of what the servers do to a list by themselves.
+    package static let upkeep = Caller(user: .operators, username: "upkeep")
 }
 
 extension Document {

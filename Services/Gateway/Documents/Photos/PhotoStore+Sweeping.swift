@@ -88,7 +88,7 @@ extension PhotoStore {
 }
 
 extension Document {
-    /// What a late edit may bring back does not count: its device has the photo.
+    /// Unlisted items do not count. The device whose late edit brings one back has its photo.
     package var usedPhotos: Set<Identifier> {
         Set(
             entries.compactMap {

@@ -1,6 +1,7 @@
 internal import Accounts
 internal import Bus
 internal import GatewayHTTP
+internal import ItemRules
 internal import ListCRDT
 internal import Ring
 
@@ -30,8 +31,14 @@ struct ChangeHistory {
         /// False if nobody knows any more what was there before. Then `from` is null.
         var fromKnown = true
         @Nullable var to: Scalar?
-        /// Set on a change of `due` that concerns one occurrence of what repeats.
+        /// What the change stands for, where `field` does not say it. `openapi.json` has the words.
         var action: String?
+        /// The items of a row that have left together.
+        var wishes: [String]?
+        /// Where they have moved, if the reader may know it.
+        var list: Subject?
+        /// The name of the recipe that was taken off.
+        var recipe: String?
     }
 
     /// A field's value in JSON.
@@ -53,10 +60,14 @@ struct ChangeHistory {
         .createdMilliseconds, .memberName, .expiresMilliseconds, .invitedBy, .aisles,
     ]
 
-    private let operations: [LoggedOperation]
+    let operations: [LoggedOperation]
+    let listKind: ListKind
+    let view: GuestView?
     private let people: LoggedPeople
     private var fields: [Dot: Fields]
-    /// The items that were put away ticked. Devices merge late edits with those ticks (`Mending`).
+    /// The versions of which a guest may not read the values.
+    private var concealed = Context()
+    /// The items that releases up to 0.6.0 have put away ticked. Devices merge late edits with those ticks.
     private let retired: Set<EntryID>
 
     /// - Parameter operations: newest first, but for those that were returned later.
@@ -65,23 +76,33 @@ struct ChangeHistory {
     init(_ operations: [LoggedOperation], _ document: Document, view: GuestView?) {
         let people = LoggedPeople(operations, document)
         self.people = people
+        self.view = view
+        listKind = document.listKind
         let made = { (each: LoggedOperation) in each.asMade(among: people).atMilliseconds }
         let hasReturned = operations.contains(where: \.isReturned)
         var told = hasReturned ? operations.sorted { made($0) > made($1) } : operations
-        var versions = operations.flatMap(\.delta.versions)
         if let view {
             let link = told.last { $0.key == view.linkKey && $0.delta.replaced.isEmpty }
             let start = link.map(made) ?? view.linkMilliseconds
-            // An offline edit may replace a version that had left the list, and would tell of it.
-            var ended = Context()
+            var movedAway: [EntryKey: Stamp] = [:]
             for earlier in told where made(earlier) <= start {
-                ended.formUnion(earlier.delta.replaced)
+                // An offline edit may replace a version that had left the list, and would tell of it.
+                concealed.formUnion(earlier.delta.replaced)
+                guard let left = earlier.unlistedItem?.shown else { continue }
+                concealed.insert(earlier.dot)
+                if left.movedTo != nil, movedAway[earlier.key] == nil {
+                    movedAway[earlier.key] = left.moveStamp
+                }
             }
-            versions.removeAll { ended.contains($0.dot) }
-            // Nobody knows when a returned removal was made.
-            told.removeAll { made($0) <= start || $0.isReturned && $0.delta.versions.isEmpty }
+            told.removeAll { each in
+                // Nobody knows when a returned removal was made.
+                let isRemoval = each.delta.versions.isEmpty || each.unlistedItem != nil
+                let isElsewhere = movedAway[each.key].map { $0 >= each.fields?.moveStamp ?? .zero }
+                return made(each) <= start || each.isReturned && isRemoval || isElsewhere == true
+            }
         }
-        self.operations = told
+        self.operations = told.filter { !$0.isUpkeep }
+        let versions = operations.flatMap(\.delta.versions)
         fields = Dictionary(versions.map { ($0.dot, $0.fields) }) { first, _ in first }
         retired = Set(operations.filter { $0.key.collection == .retired }.map(\.key.id))
     }
@@ -90,43 +111,73 @@ struct ChangeHistory {
     var unreadDots: Context {
         let replaced = operations.reduce(into: Context()) { $0.formUnion($1.delta.replaced) }
         return replaced.subtracting(WritePayload(kind: .list, operations: operations).dots)
+            .subtracting(Context(fields.keys))
     }
 
     /// Takes what was there before from operations that are not told themselves.
     mutating func noteReplaced(_ older: [LoggedOperation]) {
-        for version in older.flatMap(\.delta.versions) { fields[version.dot] = version.fields }
+        for version in older.flatMap(\.delta.versions) {
+            fields[version.dot] = version.fields
+            // It may have left the list before a guest's link was made.
+            if view != nil { concealed.insert(version.dot) }
+        }
     }
 
     /// The changes, newest first. Shops are left out, because devices learn their order from every
     /// trip, and that is nothing that somebody did.
     ///
     /// - Parameter subject: only changes of this item or member. Nil for all changes.
-    func changes(of subject: EntryID? = nil) -> [Change] {
-        operations.filter { operation in
+    /// - Parameter lists: the names of those `destinations` that the reader may read.
+    func changes(of subject: EntryID?, naming lists: [DocumentID: String], today: CivilDate)
+        -> [Change]
+    {
+        let chosen = operations.filter { operation in
             operation.key.collection != .shops && !operation.key.collection.isBookkeeping
                 && (subject == nil || (operation.key != .head && operation.key.id == subject))
-        }.flatMap { changes(by: $0) }
+        }
+        let rows = leavingRows(among: chosen, naming: lists, today: today)
+        return chosen.flatMap { operation -> [Change] in
+            guard let item = operation.unlistedItem else { return changes(by: operation) }
+            let edits = editsBeforeLeaving(by: operation, item.shown, isOfOneItem: subject != nil)
+            return (rows[operation.dot].map { [$0] } ?? []) + edits
+        }
     }
 
     private func changes(by operation: LoggedOperation) -> [Change] {
-        let replaced = replaced(by: operation)
-        let before = replaced.known
-        let isForgotten = replaced.any && before.isEmpty
-        let after = operation.delta.versions.first { $0.dot == operation.dot }?.fields
-        guard let after, !after.isDeparture else {
+        let earlier = replaced(by: operation)
+        let before = earlier.fields
+        guard let after = operation.fields, !after.isDeparture else {
             // The operation left nothing and replaced nothing: its author overwrote it before
-            // anyone saw it.
-            guard replaced.any || after != nil, !before.isDeparture else { return [] }
+            // anyone saw it. Or it has deleted an item that had left already.
+            guard earlier.exists || operation.fields != nil, !before.isDeparture,
+                earlier.unlisted == nil
+            else { return [] }
             let name = before[.name]?.text
             var removal = change(operation, before, "removed", name.map { .text($0) }, nil)
-            removal.fromKnown = !isForgotten
+            removal.fromKnown = !earlier.isForgotten
             return [removal]
         }
+        guard !operation.isCarrying else { return [] }
+        let edits = edits(by: operation, from: earlier, to: after)
+        guard let left = earlier.unlisted else { return edits }
+        // If an edit cannot be carried, its item is listed again without anybody's doing.
+        let isStranded =
+            left.movedTo != nil
+            && [Field.adopted, .removed].allSatisfy { left.register($0) == after.register($0) }
+        guard !isStranded else { return edits }
+        var restored = change(operation, after, Field.name.word, nil, Scalar(after[.name]))
+        restored.action = "restored"
+        return [restored] + edits
+    }
+
+    func edits(by operation: LoggedOperation, from earlier: Replaced, to after: Fields) -> [Change]
+    {
+        let before = earlier.fields
         // What was returned does not tell what it replaced.
-        let isCut = isForgotten || operation.isReturned
+        let isCut = earlier.isForgotten || operation.isReturned
         let latest = after.latestStamp
         let isMerge =
-            retired.contains(operation.key.id) && !before.isEmpty
+            (retired.contains(operation.key.id) || after.counter(.edits) != nil) && !before.isEmpty
             && after.register(.adopted) != before.register(.adopted)
         func isOwn(_ stamp: Stamp?) -> Bool { !isMerge || stamp?.replica == operation.dot.replica }
         let registers = after.registers.compactMap { slot -> Change? in
@@ -141,9 +192,11 @@ struct ChangeHistory {
                 operation, after, slot.field.word,
                 Scalar(old.map { slot.field.readable($0.value) }),
                 Scalar(slot.field.readable(slot.content.value)))
-            change.fromKnown = !isForgotten
+            change.fromKnown = !earlier.isForgotten
             if slot.field == .due {
                 change.action = ItemDates(after).action(since: ItemDates(before))?.rawValue
+            } else if slot.field == .recipe, after.isWithdrawn, let recipe = old?.value.text {
+                (change.action, change.recipe) = ("takenOff", recipe)
             }
             return change
         }
@@ -176,17 +229,31 @@ struct ChangeHistory {
         return changes
     }
 
-    /// The fields that the operation replaced, as far as the operations that set them are known
-    /// here.
-    private func replaced(by operation: LoggedOperation) -> (known: Fields, any: Bool) {
+    /// What an operation has replaced, as far as the operations that wrote it are known here.
+    struct Replaced {
+        let exists: Bool
+        /// Only what the reader may know.
+        let fields: Fields
+        /// All fields, if it is an item that had left the list.
+        let unlisted: Fields?
+
+        var isForgotten: Bool { exists && fields.isEmpty }
+    }
+
+    func replaced(by operation: LoggedOperation) -> Replaced {
         let others = operation.delta.replaced
         let known = (others.dots(limit: ReadPayload.historyMax) ?? []).compactMap { dot in
             fields[dot].map { Version(dot: dot, fields: $0) }
         }
-        return (Entry(versions: known).shown, !others.isEmpty)
+        let whole = Entry(versions: known)
+        let hadLeft = operation.key.collection == .items && whole.isVisible && !whole.isListed
+        return Replaced(
+            exists: !others.isEmpty,
+            fields: Entry(versions: known.filter { !concealed.contains($0.dot) }).shown,
+            unlisted: hadLeft ? whole.shown : nil)
     }
 
-    private func change(
+    func change(
         _ operation: LoggedOperation, _ shown: Fields, _ field: String, _ from: Scalar?,
         _ to: Scalar?
     ) -> Change {

@@ -11,7 +11,7 @@ internal import Ring
 struct EntryPast {
     /// Nil if the entry is not to exist.
     var wanted: Fields? { isWanted ? values : nil }
-    /// The entry as it is, or as it was before its removal.
+    /// The entry as it is, or as it was before it was deleted.
     private(set) var last = Entry()
 
     private var (values, isWanted) = (Fields(), false)
@@ -27,14 +27,14 @@ struct EntryPast {
         let first = log.firstIndex(where: \.isReverted) ?? 0
         for operation in log[..<first] { merge(operation.delta) }
         guard last.isVisible || log[first].delta.replaced.isSubset(of: logged) else { return nil }
-        (values, isWanted) = (last.shown, entry.isVisible)
+        (values, isWanted) = (last.shown, entry.isListed)
 
         var rest = log[first...]
         while !rest.isEmpty {
             while rest.first?.isReverted == true { merge(rest.removeFirst().delta) }
-            let (before, wasVisible) = (last.shown, entry.isVisible)
+            let (before, wasListed) = (last.shown, entry.isListed)
             while rest.first?.isReverted == false { merge(rest.removeFirst().delta) }
-            keepChanges(since: before, wasVisible: wasVisible)
+            keepChanges(since: before, wasListed: wasListed)
         }
         last = now ?? last
     }
@@ -45,17 +45,16 @@ struct EntryPast {
         if entry.isVisible { last = entry }
     }
 
-    private mutating func keepChanges(since before: Fields, wasVisible: Bool) {
+    private mutating func keepChanges(since before: Fields, wasListed: Bool) {
         let after = last.shown
         let changed = after.differing(from: before)
-        if wasVisible != entry.isVisible { isWanted = entry.isVisible }
+        if wasListed != entry.isListed { isWanted = entry.isListed }
         // What others have edited stays, whoever has added it.
-        if entry.isVisible, changed.contains(where: { $0 != .position && !$0.isBookkeeping }) {
+        if entry.isListed, changed.contains(where: { $0 != .position && !$0.isBookkeeping }) {
             isWanted = true
         }
         // The list that it has come from no longer has it.
-        let hasArrived = after.register(.arrived)?.stamp != before.register(.arrived)?.stamp
-        if entry.isVisible, hasArrived { isWanted = true }
+        if entry.isListed, after.moveStamp != before.moveStamp { isWanted = true }
         guard !values.isEmpty else { return values = isWanted ? after : values }
 
         let stamp = Stamp(time: .max, replica: ReplicaID(rawValue: 0))

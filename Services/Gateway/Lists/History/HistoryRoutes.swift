@@ -5,7 +5,6 @@ package import GatewayHTTP
 internal import HTTPTypes
 internal import Hummingbird
 internal import ListCRDT
-internal import ListCommands
 internal import Ring
 
 /// The route `/v1/lists/{list}/history`: who changed what, newest first.
@@ -16,7 +15,9 @@ package struct HistoryRoutes: Sendable {
         @Nullable var knownSince: String?
     }
 
-    private static let conversionBytesMax = 8 << 20
+    private static let untoldBytesMax = 8 << 20
+    /// Moves to further lists are told without their names.
+    private static let otherListsMax = 32
 
     let handler: ListHandler
 
@@ -46,23 +47,36 @@ package struct HistoryRoutes: Sendable {
             trace: caller.trace)
         let reading = try DocumentReading(result, .list)
         _ = try Require.role(of: caller, in: reading)
-        let operations = try await readPastConversions(result, of: list, for: caller)
+        let operations = try await readPastUntold(result, of: list, for: caller)
         let view = reading.document.guestView(of: caller)
         var history = ChangeHistory(operations, reading.document, view: view)
-        // An older version may have left the list before a guest's link was made.
-        if view == nil {
-            let older = try await LogPart(
-                history.unreadDots, of: list, in: handler.library, for: caller)
-            history.noteReplaced(older.operations)
-        }
-        let changes = history.changes(of: subject).prefix(limit)
+        let older = try await LogPart(
+            history.unreadDots, of: list, in: handler.library, for: caller)
+        history.noteReplaced(older.operations)
+        let changes = history.changes(
+            of: subject, naming: await names(of: history.destinations(of: subject), for: caller),
+            today: caller.today(at: handler.library.now()))
         let since = result.knownSinceMilliseconds
-        return Answer(changes: Array(changes), knownSince: since > 0 ? timeText(since) : nil)
+        return Answer(
+            changes: Array(changes.prefix(limit)), knownSince: since > 0 ? timeText(since) : nil)
     }
 
-    /// A change of kind makes an operation for each item, and people are told of none. So these do not count
-    /// towards the length of the history.
-    private func readPastConversions(_ first: ReadResult, of list: DocumentID, for caller: Caller)
+    /// Only of those that the caller may read, and that can be reached.
+    private func names(of lists: [DocumentID], for caller: Caller) async -> [DocumentID: String] {
+        let asked = Array(
+            lists.filter { !$0.isDerived && caller.covers($0) }.prefix(Self.otherListsMax))
+        let names = await asked.concurrentMap(atOnce: GatewayLimits.readsAtOnceMax) {
+            id -> String? in
+            let list = try? await handler.library.read(id, .list, .access, trace: caller.trace)
+            guard let list, list.document.permits(caller, .read) else { return nil }
+            return list.document.entries[.head]?.shown[.name]?.text
+        }
+        return Dictionary(uniqueKeysWithValues: zip(asked, names)).compactMapValues { $0 }
+    }
+
+    /// A change of kind and a compaction make an operation for each item, and people are told of none. So
+    /// these do not count towards the length of the history.
+    private func readPastUntold(_ first: ReadResult, of list: DocumentID, for caller: Caller)
         async throws -> [LoggedOperation]
     {
         var operations = first.operations
@@ -71,20 +85,19 @@ package struct HistoryRoutes: Sendable {
         var toldCount = 0
         var bytes = 0
         while true {
-            let conversionCount = page.count {
-                $0.delta.versions.contains { ConversionRecord($0) != nil }
-            }
-            toldCount += page.count - conversionCount
+            let untoldCount = page.count(where: \.mayBeUntold)
+            toldCount += page.count - untoldCount
             unread.subtract(WritePayload(kind: .list, operations: page).dots)
-            let isEnough = toldCount >= ReadPayload.historyMax || bytes >= Self.conversionBytesMax
-            guard conversionCount > 0, !unread.isEmpty, !isEnough else { break }
+            let isEnough = toldCount >= ReadPayload.historyMax || bytes >= Self.untoldBytesMax
+            guard untoldCount > 0, !unread.isEmpty, !isEnough else { break }
 
             let result = await handler.library.ring.read(
                 list, ReadPayload(.list, .log(unread)), trace: caller.trace)
             guard result.status == .found else { throw APIError.notConfirmed }
-            page = result.operations
+            // The others are from before the history begins.
+            page = result.operations.filter { $0.atMilliseconds > 0 }
             operations += page
-            bytes += page.reduce(0) { $0 + $1.encodedDelta.count }
+            bytes += result.operations.reduce(0) { $0 + $1.encodedDelta.count }
         }
         handler.library.rates.charge(caller.rated, bytes: bytes)
         return operations

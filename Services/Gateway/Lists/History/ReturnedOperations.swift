@@ -1,3 +1,4 @@
+internal import Accounts
 internal import ListCRDT
 internal import Ring
 
@@ -8,6 +9,9 @@ extension UserID {
 
 /// The log has a returned operation under the person who returned it, and the time of that.
 extension LoggedOperation {
+    /// Whether `ListCompactor` has made it. It is nobody's edit.
+    var isUpkeep: Bool { author == .operators && !isReturned }
+
     /// With its maker, and the time at which the servers first took it in. For a returned one, its
     /// replica and its stamp have to do. A removal has no stamp, and keeps the time of its return.
     ///

@@ -11,34 +11,22 @@ package import Ring
 package struct RevertPlan {
     package struct Step {
         package let key: EntryKey
-        fileprivate(set) var intent: Intent
-        /// The entry as it is, or as it was before its removal.
+        package fileprivate(set) var intent: Intent
+        /// The entry as it is, or as it was before it was deleted.
         let last: Entry
         let isRestoring: Bool
+        /// For an item that it brings back: the list to which that has moved.
+        fileprivate var movedTo: DocumentID?
 
-        /// Whether it writes only what a change of the list's kind does.
-        private var isConversion: Bool {
-            guard key.collection == .items, let result, !isRestoring else { return false }
-            return result.shown.differing(from: last.shown).allSatisfy(
-                KindConversion.fields.contains)
-        }
-
-        /// What the operation with this dot does.
-        package func intent(with dot: Dot) -> Intent {
-            guard isConversion, case .change(let changes) = intent else { return intent }
-            return .change(changes + [ConversionRecord(of: last).change(with: dot)])
-        }
-
-        /// Devices would take a restored item for a late edit of one that has left, so these go.
-        package var outdatedRecords: [EntryKey] {
-            guard isRestoring, key.collection == .items else { return [] }
-            return [EntryKey(.retired, key.id), EntryKey(.moved, key.id)]
+        /// Whether it still does what it was planned for, if the entry is now like this.
+        func applies(to entry: Entry?) -> Bool {
+            guard let entry, entry.isListed else { return isRestoring }
+            return !isRestoring && !(intent.removes && entry.hasEdits(beyond: last))
         }
 
         /// Nil after a removal.
         var result: Entry? {
-            var part = Document(
-                kind: .list, context: Context(), entries: isRestoring ? [:] : [key: last])
+            var part = Document(kind: .list, context: Context(), entries: [key: last])
             let stamp = last.shown.latestStamp ?? .zero
             _ = part.perform(
                 intent, on: key,
@@ -73,21 +61,26 @@ package struct RevertPlan {
             let first = operations.first.flatMap { isReverted($0) ? $0.dot : nil }
             let wasMovedHere = now != nil && first.map(found.contains) == true
             let wasAddedHere = first != nil && !wasMovedHere && operations[0].delta.replaced.isEmpty
-            let arrivals = now == nil || wasAddedHere ? [] : found
+            let hasLeft =
+                now == nil && (first.map(found.contains) == true || list.entry(key) == nil)
+            let arrivals = hasLeft || wasAddedHere ? [] : found
             let entryLog = operations.map {
                 ($0.delta, isReverted($0) && !arrivals.contains($0.dot))
             }
             if wasMovedHere { movedHere.append(key.id) }
             guard entryLog.contains(where: \.1) else { continue }
             guard !LoggedOperation.joinsKeptEdits(operations, reverting: isReverted),
-                let past = EntryPast(entryLog, now: now)
+                let past = EntryPast(entryLog, now: list.entry(key))
             else {
                 unknown.insert(key)
                 continue
             }
-            if let intent = Self.intent(for: key, past, exists: now != nil, by: author) {
-                steps.append(
-                    Step(key: key, intent: intent, last: past.last, isRestoring: now == nil))
+            if let intent = Self.intent(for: key, past, in: list, by: author) {
+                var step = Step(key: key, intent: intent, last: past.last, isRestoring: now == nil)
+                if now == nil, key.collection == .items {
+                    step.movedTo = list.movedTo(key.id, past)
+                }
+                steps.append(step)
             }
         }
         let change = log.firstIndex { $0.key == .head && isReverted($0) } ?? log.endIndex
@@ -124,19 +117,20 @@ package struct RevertPlan {
             if let place = places[key], case .change(let own) = steps[place].intent {
                 steps[place].intent = .change(own + changes)
             } else if let entry = list.entries[key] {
-                steps.append(
-                    Step(key: key, intent: .change(changes), last: entry, isRestoring: false))
+                let intent = Intent.change(changes + [.countsNoEdit])
+                steps.append(Step(key: key, intent: intent, last: entry, isRestoring: false))
             }
         }
     }
 
-    /// The operations that have brought an item from another list. Each has a new stamp in `Field.arrived`.
+    /// The operations that have brought an item from another list. Each has a new stamp in `Field.list`.
     private static func arrivals(among operations: [LoggedOperation]) -> Set<Dot> {
         var stamps: Set<Stamp> = []
         var dots: Set<Dot> = []
         for operation in operations {
             for version in operation.delta.versions where version.dot == operation.dot {
-                guard let stamp = version.fields.register(.arrived)?.stamp else { continue }
+                guard version.fields[.list] == .null else { continue }
+                let stamp = version.fields.moveStamp
                 let isNew = stamps.insert(stamp).inserted
                 if isNew, stamp == version.fields.latestStamp { dots.insert(operation.dot) }
             }
@@ -144,34 +138,29 @@ package struct RevertPlan {
         return dots
     }
 
-    /// The next list that `leaveMovedItems` needs, or nil if it has all.
-    func listToRead(for id: DocumentID, given lists: [DocumentID: Document]) -> DocumentID? {
-        steps.lazy.compactMap { $0.whereabouts(from: id, in: lists) }.first { lists[$0] == nil }
-    }
+    /// The lists to which items have moved that it would bring back, in ascending order.
+    var otherLists: [DocumentID] { Set(steps.compactMap(\.movedTo)).sorted() }
 
-    /// Brings back no item that is on another list now.
+    /// Brings back no item that has moved to one of these lists.
     ///
-    /// - Parameter lists: this one, and those to which items have moved. One that the person cannot
-    ///   use is empty, so that what was moved there does come back.
-    package mutating func leaveMovedItems(of id: DocumentID, in lists: [DocumentID: Document]) {
-        var remaining: [Step] = []
+    /// - Parameter lists: those that the person can use. What was moved to another one does come back.
+    package mutating func leaveItems(movedTo lists: Set<DocumentID>) {
         for step in steps {
-            if let list = step.whereabouts(from: id, in: lists), lists[list] != nil {
-                movedAway.append((Wish(ItemView(step.key.id, step.last)), list))
-            } else {
-                remaining.append(step)
-            }
+            guard let list = step.movedTo, lists.contains(list) else { continue }
+            movedAway.append((Wish(ItemView(step.key.id, step.last)), list))
         }
-        steps = remaining
+        steps.removeAll { $0.movedTo.map(lists.contains) == true }
     }
 
     /// Fields that go back get new stamps, so that they win against the copy on a device that is offline.
     /// The others keep theirs, so that its own edits win.
     private static func intent(
-        for key: EntryKey, _ past: EntryPast, exists: Bool, by author: Author
+        for key: EntryKey, _ past: EntryPast, in list: Document, by author: Author
     ) -> Intent? {
+        let (exists, isItem) = (list.entries[key] != nil, key.collection == .items)
         guard let wanted = past.wanted else {
-            return exists && key != .head ? .removeAsOf(past.last) : nil
+            guard exists, key != .head else { return nil }
+            return isItem ? .change([.removal]) : .removeAsOf(past.last)
         }
         let last = past.last.shown
         var fields = wanted.differing(from: last).filter {
@@ -182,14 +171,18 @@ package struct RevertPlan {
         if isGuessed != last.isCategoryGuessed || isGuessed && fields.contains(.category) {
             fields.append(isGuessed ? .guessedCategory : .category)
         }
-        var changes: [FieldChange] = exists ? [] : [.adopt([last])]
-        if key.collection == .items, let dot = past.last.latest?.dot {
-            let earlier = Wish(
-                ItemView(key.id, Entry(versions: [Version(dot: dot, fields: wanted)])))
-            changes += Wish(ItemView(key.id, past.last)).draft.restoringAmount(
-                of: earlier.draft, by: author)
+        var changes: [FieldChange] = list.entry(key) == nil ? [.adopt([last])] : []
+        if isItem {
+            if !exists { changes.append(.restoration) }
+            if !exists, list.movedTo(key.id, past) != nil { changes.append(.set(.list, .null)) }
+            changes += restoringAmount(of: past.last, to: wanted, by: author)
+            let isChosen = [wanted, last].contains {
+                $0[.category]?.text != nil && !$0.isCategoryGuessed
+            }
+            let converted = KindConversion.fields + (isChosen ? [] : [.category])
+            if exists, fields.allSatisfy(converted.contains) { changes.append(.countsNoEdit) }
         }
-        for field in fields where field != .quantity {
+        for field in fields where field != .quantity && field != .withdrawn {
             changes.append(
                 .set(field, wanted[field] ?? (last[field] == .bool(true) ? .bool(false) : .null)))
         }
@@ -203,6 +196,22 @@ package struct RevertPlan {
         return exists && fields.isEmpty ? nil : .change(changes)
     }
 
+    /// A recipe's share goes or comes back first, since that changes the amount too.
+    private static func restoringAmount(of entry: Entry, to wanted: Fields, by author: Author)
+        -> [FieldChange]
+    {
+        guard let dot = entry.versions.first?.dot else { return [] }
+        func draft(_ fields: Fields) -> ItemDraft {
+            Wish(ItemView(.zero, Entry(versions: [Version(dot: dot, fields: fields)]))).draft
+        }
+        var now = entry.shown
+        let share: [FieldChange] =
+            now.isWithdrawn == wanted.isWithdrawn
+            ? [] : [.set(.withdrawn, .bool(wanted.isWithdrawn))]
+        for change in share { now.apply(change, stamp: Stamp(time: .max, replica: dot.replica)) }
+        return share + draft(now).restoringAmount(of: draft(wanted), by: author)
+    }
+
     func applied(to list: Document) -> Document {
         var entries = Dictionary(uniqueKeysWithValues: list.entries.map { ($0.key, $0.value) })
         for step in steps { entries[step.key] = step.result }
@@ -210,24 +219,11 @@ package struct RevertPlan {
     }
 }
 
-extension RevertPlan.Step {
-    private static let movesMax = 8
-
-    /// For an item that it would bring back: the other list that has it, or the first on its way that
-    /// is not among `lists`.
-    fileprivate func whereabouts(from start: DocumentID, in lists: [DocumentID: Document])
-        -> DocumentID?
-    {
-        guard isRestoring, key.collection == .items else { return nil }
-        var list = start
-        for _ in 0...Self.movesMax {
-            guard let document = lists[list] else { return list }
-            let id = key.id.moved(from: start, to: list)
-            if document.item(id) != nil { return list }
-            let record = document.entries[EntryKey(.moved, id)]?.shown[.movedTo]?.text
-            guard let next = record.flatMap({ DocumentID(hex: $0) }) else { return nil }
-            list = next
-        }
-        return nil
+extension Document {
+    /// - Parameter past: tells it also after compaction has deleted the entry.
+    fileprivate func movedTo(_ item: EntryID, _ past: EntryPast) -> DocumentID? {
+        if let entry = entry(EntryKey(.items, item)) { return entry.shown.movedTo }
+        return StoredRecord(entries[EntryKey(.moved, item)], in: .moved)?.movedTo
+            ?? past.last.shown.movedTo
     }
 }

@@ -28,7 +28,7 @@ struct RevertRequest: Decodable, Sendable {
             try by.map(log.people.meant), try version.map { try Self.context($0, "version") }
         )
         return {
-            $0.atMilliseconds >= time && authors?.contains($0.author) != false
+            $0.atMilliseconds >= time && !$0.isUpkeep && authors?.contains($0.author) != false
                 && seen?.contains($0.dot) != false
         }
     }

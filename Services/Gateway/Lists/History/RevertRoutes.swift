@@ -13,7 +13,7 @@ struct PreparedRevert {
     let plan: RevertPlan
     /// The list as it will be, with the version that it has now.
     let result: DocumentReading
-    /// The list as it is, and those to which its items have moved.
+    /// The heads of the lists to which its items have moved.
     let lists: [DocumentID: Document]
 }
 
@@ -71,12 +71,11 @@ package struct RevertRoutes: Sendable {
             return plan
         }
 
-        var lists = [list: reading.document]
-        while lists.count <= Self.otherListsMax, let next = plan.listToRead(for: list, given: lists)
-        {
-            lists[next] = try await usableList(next, for: caller)
+        var lists: [DocumentID: Document] = [:]
+        for other in plan.otherLists.prefix(Self.otherListsMax) {
+            lists[other] = try await usableList(other, for: caller)
         }
-        plan.leaveMovedItems(of: list, in: lists)
+        plan.leaveItems(movedTo: Set(lists.keys))
 
         reading.document = plan.applied(to: reading.document)
         guard reading.document.entries.range(of: .items).count <= ListLimits.items else {
@@ -85,11 +84,12 @@ package struct RevertRoutes: Sendable {
         return PreparedRevert(plan: plan, result: reading, lists: lists)
     }
 
-    /// Empty if it is in the trash, or the caller could not move anything back from there.
-    private func usableList(_ id: DocumentID, for caller: Caller) async throws -> Document {
-        guard !id.isDerived, caller.covers(id) else { return Document(kind: .list) }
-        let document = try await handler.library.whole(id, trace: caller.trace).document
+    /// Nil if it is in the trash, or the caller could not move anything back from there.
+    private func usableList(_ id: DocumentID, for caller: Caller) async throws -> Document? {
+        guard !id.isDerived, caller.covers(id) else { return nil }
+        let document = try await handler.library.read(id, .list, .access, trace: caller.trace)
+            .document
         let isUsable = document.role(of: caller)?.canEdit == true && document.trashed == nil
-        return isUsable ? document : Document(kind: .list)
+        return isUsable ? document : nil
     }
 }

@@ -82,25 +82,19 @@ struct RevertWriter {
     private func perform(_ batch: ArraySlice<RevertPlan.Step>, in edit: inout DocumentEdit) throws {
         try Require.owner(caller, in: edit.reading)
         for step in batch {
-            // Somebody has removed or restored it since the plan was made.
-            guard step.isRestoring == (edit.document.entries[step.key] == nil) else { continue }
+            guard step.applies(to: edit.document.entry(step.key)) else { continue }
             edit.observe(step.last.shown.latestStamp)
-            edit.operate(step.key) {
-                $0.perform(step.intent(with: $1), on: step.key, dot: $1, stamp: $2)
-            }
-            for record in step.outdatedRecords where edit.document.entries[record] != nil {
-                edit.remove(record)
-            }
+            edit.operate(step.key) { $0.perform(step.intent, on: step.key, dot: $1, stamp: $2) }
         }
     }
 
-    /// As much as one push holds. A step takes up to three operations.
+    /// A third of what one push holds, since other edits of these entries wait for it.
     private static func nextBatch(of steps: ArraySlice<RevertPlan.Step>) -> ArraySlice<
         RevertPlan.Step
     > {
         var bytes = 0
         return steps.prefix(ListLimits.operationsInPush / 3).prefix { step in
-            defer { bytes += step.result?.weight ?? 0 }
+            defer { bytes += (step.result ?? step.last).weight }
             return bytes < GatewayLimits.bodyBytesMax / 2
         }
     }

@@ -4,7 +4,7 @@ package import GatewayAccounts
 internal import GatewayCalDAV
 package import GatewayDocuments
 package import GatewayHTTP
-internal import GatewayLists
+package import GatewayLists
 internal import GatewaySync
 package import Hummingbird
 package import JobQueue
@@ -84,6 +84,14 @@ package struct GatewayAPI: Sendable {
             EntryRules(registration: registration, provider: provider?.settings)
         }
 
+        fileprivate func library(_ rates: RequestRates) -> Library {
+            var library = Library(ring: ring, rates: rates, now: now)
+            if accountBytes > 0 {
+                library.storage = StorageQuota(bytesMax: accountBytes, library: library)
+            }
+            return library
+        }
+
         fileprivate func providerChecks(_ accounts: AccountHandler) -> ProviderChecks? {
             provider.map { ProviderChecks(provider: $0, accounts: accounts, key: key) }
         }
@@ -94,6 +102,7 @@ package struct GatewayAPI: Sendable {
     let sessions: Sessions
     package let shelves: ShelfKeeper
     package let trash: TrashKeeper
+    package let compactor: ListCompactor
     package let accounts: AccountKeeper
     package let setup: ServerSetup
     package private(set) var table: RouteTable
@@ -111,10 +120,9 @@ package struct GatewayAPI: Sendable {
         live = LiveProxy(bridges: parts.bridges, logger: parts.logger)
         let rates = RequestRates(
             perSecond: parts.requestsPerSecond, writtenBytesPerDay: parts.writtenBytesPerDay)
-        var library = Library(ring: parts.ring, rates: rates, now: parts.now)
-        if parts.accountBytes > 0 {
-            library.storage = StorageQuota(bytesMax: parts.accountBytes, library: library)
-        }
+        var library = parts.library(rates)
+        compactor = ListCompactor(library: library)
+        library.makeRoom = compactor.makeRoom
         shelves = ShelfKeeper(library: library, logger: parts.logger, add: parts.addShelfJob)
         let copies = OfferedCopies(library: library, shelves: shelves)
         let trash = TrashKeeper(
@@ -144,7 +152,7 @@ package struct GatewayAPI: Sendable {
             ring: parts.ring, access: access, room: library.room, rates: rates,
             logger: parts.logger, now: parts.now)
         (handler.storage, handler.rollbacks) = (library.storage, accounts.rollbacks)
-        handler.copies = copies
+        (handler.copies, handler.makeRoom) = (copies, library.makeRoom)
         syncs = SyncEndpoint(authenticator: authenticator, handler: handler, logger: parts.logger)
         let lists = ListHandler(
             library: library, shelves: shelves,
@@ -160,7 +168,9 @@ package struct GatewayAPI: Sendable {
         setup = ServerSetup(accounts: accounts, redis: parts.redis, key: parts.key)
         table = await Self.table(parts, setup, self.accounts, lists, links, photos)
         table.davRoutes =
-            CalDAVRoutes(handler: lists, photos: photos, authenticator: authenticator).routes
+            CalDAVRoutes(
+                handler: lists, photos: photos, redis: parts.redis, authenticator: authenticator
+            ).routes
     }
 
     private static func table(

@@ -114,7 +114,7 @@ struct LinkRoutes: Sendable {
                 )
             }
             // `GuestView` takes everything with an earlier stamp for older than the link.
-            let versions = edit.document.entries.values.lazy.flatMap(\.versions)
+            let versions = edit.document.stored.values.lazy.flatMap(\.versions)
             edit.observe(versions.compactMap(\.fields.latestStamp).max())
             edit.change(key, link.changes)
         }

@@ -1,4 +1,5 @@
 internal import GatewayDocuments
+internal import GatewayLists
 internal import JobQueue
 internal import ListCRDT
 internal import Ring
@@ -8,9 +9,11 @@ struct Upkeep: Sendable {
     static let queue = "upkeep"
     /// Releases up to 0.6.0 left this schedule in Redis. Its next job ends it.
     private static let retiredSchedule = "sessions"
+    /// After compacting a list, it rests so many times as long as that took.
+    private static let restFactor = 4
 
     private enum Chore: String, CaseIterable {
-        case history, trash, duties, photos, provider
+        case history, trash, duties, photos, provider, compaction
 
         /// Each begins at another minute.
         var rule: JobSchedule.Rule {
@@ -19,6 +22,7 @@ struct Upkeep: Sendable {
             case .history: .every(hour, offset: 10 * minute)
             case .trash: .every(24 * hour, offset: 3 * hour + 25 * minute)
             case .photos: .every(24 * hour, offset: 2 * hour + 50 * minute)
+            case .compaction: .every(24 * hour, offset: 3 * hour + 55 * minute)
             case .provider: .every(hour, offset: 20 * minute)
             case .duties: .every(10 * minute, offset: 4 * minute)
             }
@@ -48,6 +52,7 @@ struct Upkeep: Sendable {
                 case .history: ("operations", try await pruneHistory())
                 case .trash: ("lists", try await noteTrash())
                 case .photos: ("photos", try await gateway.sweepPhotos())
+                case .compaction: ("entries", try await compactLists())
                 case .provider: ("accounts", try await gateway.checkWithProvider())
                 case .duties: ("jobs", try await gateway.redoDuties())
                 }
@@ -83,6 +88,30 @@ struct Upkeep: Sendable {
             if isEnd { break }
         }
         return removed
+    }
+
+    /// Returns how many entries were deleted. A list that fails keeps no other from its turn.
+    private func compactLists() async throws -> Int {
+        let due = gateway.compactor.dueMilliseconds
+        return try await shards.onEachShard { shard in
+            var (count, after): (Int, DocumentID) = (0, .zero)
+            var failure: (any Error)?
+            while case .unlisted(let lists) = try await shards.step(
+                .findUnlisted(beforeMilliseconds: due, after: after), at: shard),
+                let last = lists.last
+            {
+                for list in lists {
+                    let start = ContinuousClock.now
+                    do { count += try await gateway.compactor.compact(list) } catch {
+                        failure = error
+                    }
+                    try await Task.sleep(for: (.now - start) * Self.restFactor)
+                }
+                after = last
+            }
+            if let failure { throw failure }
+            return count
+        }
     }
 
     /// Plans the deletion of all lists in the trash, and returns how many copies of such there are.

@@ -35,10 +35,10 @@ export type ListCommand = { list: string } & (
     | { call: "renameList"; name: string; shelf: string }
     | { call: "addShop"; name: string; like: string } | { call: "renameShop"; name: string; id: string }
     | Key & { call: "write"; set: Settings | null } | { call: "finishMoves"; unsent: readonly string[] }
-    | { call: "retry" | "repeatRemovals" }
+    | { call: "retry" }
 );
 
-export type Command = ListCommand | { call: "undo" | "repair"; isRedo?: boolean; items: readonly ItemAddress[] };
+export type Command = ListCommand | { call: "undo"; isRedo: boolean } | { call: "followUp"; items: readonly ItemAddress[] };
 
 export type ItemAddress = [list: string, id: string];
 

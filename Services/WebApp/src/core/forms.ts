@@ -8,9 +8,8 @@ export { collections, documentKinds as kinds } from "./generated";
 
 /** The app calls a repetition `repeat`, as the API does. */
 export const fields = { ...fieldNumbers, repeat: fieldNumbers.repetition } as const;
-/** Whether a collection holds traces of items that have left. */
-export const isBookkeeping = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
-
+/** Whether a collection holds what releases up to 0.6.0 have recorded of items that left; see `StoredRecord`. */
+export const holdsRecords = (collection: number): boolean => collection === collections.retired || collection === collections.moved;
 
 export interface Key {
     collection: number;
@@ -30,7 +29,7 @@ export type Value = null | boolean | number | bigint | string | Uint8Array;
 export type Setting = { field: number; set: Value };
 /** As `FieldChange`. An entry is adopted as it is stored, but for the values `translated`. */
 export type Change = Setting | { field: number; target: number; keepsCount?: boolean } | { field: number; amount: number }
-    | { field: number; adopt: Uint8Array; translated: readonly Setting[] };
+    | { field: number; adopt: Uint8Array; translated: readonly Setting[] } | { field: number; countsNoEdit: true };
 /** The fields of an entry by number, each with the time of the stamp that it was set with. */
 export interface Fields {
     registers: Map<number, { value: Value; time: bigint }>;
@@ -38,7 +37,10 @@ export interface Fields {
 }
 
 export interface ShownEntry extends EntryState {
-    /** Missing if it has no current version. `by` is the replica that changed it last. `versions` are given if there are several. */
+    /** These two are as in `Entry`. */
+    hasMoved: boolean;
+    needsCarrying: boolean;
+    /** Missing unless it is listed. `by` is the replica that changed it last. `versions` are given if there are several. */
     shown?: { by: string; fields: Fields; versions: { dot: Dot; fields: Fields }[] };
 }
 
@@ -69,7 +71,8 @@ export const writeEntries = (writer: Writer, entries: readonly EntryState[]): Wr
 export function readViews(reader: Reader): DocumentPart {
     const readVersion = () => ({ dot: readDot(reader), fields: readFields(reader) });
     const readEntry = (): ShownEntry => {
-        const [entry, count]: [ShownEntry, number] = [{ ...readKey(reader), state: reader.counted() }, reader.number()];
+        const entry: ShownEntry = { ...readKey(reader), state: reader.counted(), hasMoved: reader.flag(), needsCarrying: reader.flag() };
+        const count = reader.number();
         if (count > 0) entry.shown = { by: reader.hex(8), fields: readFields(reader), versions: count > 1 ? Array.from({ length: count }, readVersion) : [] };
         return entry;
     };
@@ -106,18 +109,18 @@ export function readOperation(reader: Reader): Operation {
     };
 }
 
-export const isRemoval = (intent: Uint8Array): boolean => !intent[0] && intent.length !== 1;
-
-/** The changes of an encoded intent; none if it removes the entry. */
+/** The changes of an encoded intent; none if it deletes the entry. */
 export function decodeIntent(intent: Uint8Array): Change[] {
-    if (isRemoval(intent)) return [];
+    if (!intent[0]) return [];
     const reader = new Reader(intent);
     return reader.list((): Change => {
         const form = reader.byte();
         const field = reader.number();
         if (form === 0) return { field, set: readValue(reader) };
         if (form === 4) return { field, adopt: reader.counted(), translated: reader.list(() => ({ field: reader.byte(), set: readValue(reader) })) };
-        return form === 2 ? { field, amount: reader.signed() } : { field, target: reader.signed(), ...form === 3 && { keepsCount: true } };
+        if (form === 2 || form === 5) return { field, amount: reader.signed() };
+        if (form === 6) return { field, countsNoEdit: true };
+        return { field, target: reader.signed(), ...form === 3 && { keepsCount: true } };
     });
 }
 

@@ -36,7 +36,11 @@ export const fieldNumbers = {
     unticked: 40,
     amendedBefore: 41,
     adopted: 29,
-    arrived: 30,
+    list: 30,
+    edits: 28,
+    removed: 113,
+    visited: 114,
+    carried: 115,
     movedTo: 31,
     role: 32,
     memberName: 33,
@@ -56,6 +60,9 @@ export const fieldNumbers = {
     recipeID: 108,
     recipeAmount: 110,
     takenOff: 111,
+    withdrawn: 116,
+    shareAmounts: 117,
+    kept: 118,
     guessedCategory: 88,
     laterGuess: 90,
     pasted: 89,
@@ -65,7 +72,6 @@ export const fieldNumbers = {
     section: 95,
     aisle: 96,
     writtenFor: 97,
-    converted: 98,
     rule: 99,
     progress: 100,
     scheduleMark: 101,
@@ -211,9 +217,10 @@ export const moduleCalls = {
     join: 5,
     covers: 6,
     hides: 7,
-    isDue: 8,
-    beginsSync: 9,
-    highest: 10,
+    isReplayed: 8,
+    isDue: 9,
+    beginsSync: 10,
+    highest: 11,
 } as const;
 
 /** `Query` in Services/WebApp/Module/PageStore.swift */
@@ -259,7 +266,7 @@ export const syncSteps = {
 } as const;
 
 /** `protocolNumber` in Shared/Devices/SyncProtocol/SyncFormat.swift */
-export const protocolNumber = 2;
+export const protocolNumber = 3;
 
 /** `protocolHeader` in Shared/Devices/SyncProtocol/SyncFormat.swift */
 export const protocolHeader = "Larder-Protocol";

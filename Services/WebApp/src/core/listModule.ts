@@ -35,7 +35,11 @@ export const joinDeltas = (deltas: readonly Uint8Array[]): Uint8Array => deltas.
 /** Whether `context` contains everything that `other` contains. */
 export const covers = (context: Uint8Array, other: Uint8Array): boolean => wasm.call(calls.covers, counted([context, other])).flag();
 
-/** Whether an entry that is on its way to another list is still as it left. */
+/** As `PendingMove.hides`. */
 export const isHiddenByMove = (state: Uint8Array, snapshot: Uint8Array): boolean => wasm.call(calls.hides, counted([state, snapshot])).flag();
+
+/** As `PendingMove.isReplayed`. */
+export const isReplayed = (snapshot: Uint8Array, state: Uint8Array, replica: string): boolean =>
+    wasm.call(calls.isReplayed, counted([snapshot, state]).hex(replica)).flag();
 
 export const highestCounter = (context: Uint8Array, replica: string): number => wasm.call(calls.highest, counted([context]).hex(replica)).number();

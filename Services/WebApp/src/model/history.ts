@@ -17,8 +17,14 @@ export interface HistoryChange {
     /** False if nobody knows any more what was there before. */
     fromKnown: boolean;
     to: unknown;
-    /** What was done to an occurrence, if `field` is its date. */
-    action?: "done" | "skipped" | "postponed" | "reopened";
+    /** What was done to an occurrence if `field` is its date, or how an item has left or come back. */
+    action?: "done" | "skipped" | "postponed" | "reopened" | "bought" | "completed" | "moved" | "takenOff" | "restored";
+    /** The items of a row that have left together. */
+    wishes?: ID[];
+    /** Where they have moved, if this person may read that list. */
+    list?: { id: ID; name: string };
+    /** The name of the recipe that was taken off. */
+    recipe?: string;
 }
 
 export interface History {

@@ -21,6 +21,8 @@ package struct ReadPayload: Sendable, Equatable {
         case log(Context)
         /// Only the context.
         case context
+        /// The same, but the answer's weight is without the entries of unlisted items.
+        case listedWeight
 
         /// Everything.
         package static let whole = What.missing(since: Context())
@@ -56,7 +58,7 @@ extension ReadPayload {
                 writer.fixed64(key.id.low)
             }
         case .history(let limit): writer.varint(UInt64(limit))
-        case .access, .context: break
+        case .access, .context, .listedWeight: break
         }
         return writer.bytes
     }
@@ -80,6 +82,7 @@ extension ReadPayload.What {
         case .history: 4
         case .context: 5
         case .log: 6
+        case .listedWeight: 7
         }
     }
 
@@ -92,6 +95,7 @@ extension ReadPayload.What {
         case 4: self = .history(limit: try Self.limit(&reader))
         case 5: self = .context
         case 6: self = .log(try Context(decoding: try reader.bytes()))
+        case 7: self = .listedWeight
         default: throw .malformed(.tag)
         }
     }

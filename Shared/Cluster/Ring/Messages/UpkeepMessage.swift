@@ -17,6 +17,11 @@ package struct UpkeepMessage: Sendable, Equatable {
         /// Take returns from devices from now on, like a shard that was restored.
         case takeReturns
         case takesReturns
+        /// Name some of the lists with greater ids than `after` that have an entry which was unlisted
+        /// before this time, or a late edit to carry.
+        case findUnlisted(beforeMilliseconds: UInt64, after: DocumentID)
+        /// In ascending order. Empty if there are no more.
+        case unlisted([DocumentID])
     }
 
     package var shard: ShardID
@@ -48,6 +53,13 @@ package struct UpkeepMessage: Sendable, Equatable {
             for list in lists { writer.identifier(list) }
         case .takeReturns: writer.byte(6)
         case .takesReturns: writer.byte(7)
+        case .findUnlisted(let time, let after):
+            writer.byte(8)
+            writer.varint(time)
+            writer.identifier(after)
+        case .unlisted(let lists):
+            writer.byte(9)
+            for list in lists { writer.identifier(list) }
         }
         return writer.bytes
     }
@@ -64,13 +76,21 @@ package struct UpkeepMessage: Sendable, Equatable {
         case 3: content = .findTrash(after: try reader.identifier())
         case 4, 5:
             let last = tag == 4 ? try reader.identifier() : nil
-            var lists: [DocumentID] = []
-            while !reader.atEnd { lists.append(try reader.identifier()) }
-            content = .trash(lists, last: last)
+            content = .trash(try Self.lists(&reader), last: last)
         case 6: content = .takeReturns
         case 7: content = .takesReturns
+        case 8:
+            content = .findUnlisted(
+                beforeMilliseconds: try reader.varint(), after: try reader.identifier())
+        case 9: content = .unlisted(try Self.lists(&reader))
         default: throw .malformed(.tag)
         }
         guard reader.atEnd else { throw .trailingBytes }
+    }
+
+    private static func lists(_ reader: inout ByteReader) throws(DecodingFailure) -> [DocumentID] {
+        var lists: [DocumentID] = []
+        while !reader.atEnd { lists.append(try reader.identifier()) }
+        return lists
     }
 }

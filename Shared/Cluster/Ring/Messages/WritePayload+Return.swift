@@ -9,15 +9,19 @@ extension WritePayload.Return {
     /// What a returned state does to a document, as operations for its history.
     package func operations(joining state: Delta, into document: Document) -> [LoggedOperation] {
         let versions = state.entries.flatMap { key, entry in
-            entry.versions.filter { !document.context.contains($0.dot) }.map {
-                operation($0.dot, key, EntryDelta(covered: Context($0.dot), versions: [$0]))
+            // Shards keep a replaced version in their logs until they prune what names it.
+            let known = entry.isUnlisted(at: key) ? document.entry(key)?.versions ?? [] : []
+            let replaced = Context(known.map(\.dot).filter(state.loose.contains))
+            return entry.versions.filter { !document.context.contains($0.dot) }.map {
+                let delta = EntryDelta(covered: Context($0.dot), replaced: replaced, versions: [$0])
+                return operation($0.dot, key, delta)
             }
         }
         return versions + removals(by: state, from: document)
     }
 
-    /// A removal leaves nothing but its dot among the loose ones, and nobody can tell which that is.
-    /// So each is logged under any of those that are new.
+    /// A deletion leaves nothing but its dot among the loose ones, and nobody can tell which that is.
+    /// So each is logged under any of those that are new. That of an unlisted entry is no news.
     private func removals(by state: Delta, from document: Document) -> [LoggedOperation] {
         let new = state.loose.subtracting(document.context).ranges
         guard let first = new.first else { return [] }

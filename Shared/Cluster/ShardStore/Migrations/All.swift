@@ -5,6 +5,6 @@ package import Postgres
 package enum ShardMigrations {
     package static let all: [Migration] = [
         m0001Documents, m0002Hold, m0003Weight, m0004ExpectRows,
-        m0005Batches, m0006Returns, m0007Horizon, m0008Vote,
+        m0005Batches, m0006Returns, m0007Horizon, m0008Vote, m0009Unlisted,
     ]
 }

@@ -14,7 +14,11 @@ package struct ListChange: Hashable, Sendable {
     package var by: String?
 
     /// Returns the differences in the order of the newer list, with removed items last.
-    package static func between(_ old: ListView, _ new: ListView) -> [ListChange] {
+    ///
+    /// - Parameter replaced: the items that have left only because others took their places.
+    package static func between(_ old: ListView, _ new: ListView, replaced: [EntryID] = [])
+        -> [ListChange]
+    {
         var changes = head(old, new)
         let before = Dictionary(old.items.map { ($0.id, $0) }) { first, _ in first }
         for item in new.items {
@@ -26,8 +30,8 @@ package struct ListChange: Hashable, Sendable {
                 changes.append(ListChange(id: item.id, item: item.name, what: "added"))
             }
         }
-        let kept = Set(new.items.map(\.id))
-        // Adding a ticked item again replaces its entry, but the item is not removed.
+        let kept = Set(new.items.map(\.id) + replaced)
+        // A ticked thing that was put away and added again is on the list, so it is not told as removed.
         let added = Set(new.items.filter { before[$0.id] == nil }.map(thing))
         let gone = old.items.filter {
             !kept.contains($0.id) && !($0.checked && added.contains(thing($0)))

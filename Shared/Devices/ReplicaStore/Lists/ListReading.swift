@@ -61,9 +61,18 @@ extension ReplicaStore {
         }
     }
 
-    /// The whole document, or nil if it is not on this device.
+    /// The document as it is shown, without `Document.hidden`. Nil if it is not on this device.
     package func document(_ id: DocumentID) async throws -> Document? {
         try await read { db in try DocumentRow.load(db, id).map(db.view) }
+    }
+
+    /// With all entries, also those of items that have left.
+    package func storedDocument(_ id: DocumentID) async throws -> Document? {
+        try await read { db in
+            try DocumentRow.load(db, id).map {
+                Document(kind: $0.kind, context: $0.context, entries: try EntryRow.loadAll(db, id))
+            }
+        }
     }
 
     package func list(
@@ -120,9 +129,9 @@ extension Database {
         kind = \(DocumentKind.list.rawValue) AND (shelved OR id IN (SELECT document FROM operation))
         """
 
-    /// The document as it is shown: without the items that are on their way to another list.
+    /// The document as it is shown: without the items that have left, or are on their way to another list.
     func view(of row: DocumentRow) throws -> Document {
-        var entries = try EntryRow.loadAll(self, row.id)
+        var entries = try EntryRow.loadListed(self, row.id)
         for id in try departing(from: row.id) { entries[EntryKey(.items, id)] = nil }
         return Document(kind: row.kind, context: row.context, entries: entries)
     }

@@ -5,6 +5,8 @@ package enum NameChoice {
     package struct Candidate: Sendable {
         package var id: Identifier
         package var name: String
+        /// Shown beside the name if several fit.
+        var details: [String] = []
 
         package init(id: Identifier, name: String) {
             self.id = id
@@ -128,13 +130,17 @@ package enum NameChoice {
         // apart, show the ids whole.
         let shown = Set(found.map { $0.id.hex.prefix(12) }).count == found.count ? 12 : 32
         var lines = try found.prefix(namedCandidatesMax).map {
-            "  \($0.id.hex.prefix(shown))  \($0.name.visible)"
-                + (try place($0.id).map { "  (\($0.words))" } ?? "")
+            let details = try place($0.id).map { [$0.words] } ?? $0.details
+            return "  \($0.id.hex.prefix(shown))  \($0.name.visible)"
+                + (details.isEmpty ? "" : "  (\(details.joined(separator: ", ").visible))")
         }
         if found.count > namedCandidatesMax {
             lines.append("  … and \(found.count - namedCandidatesMax) more")
         }
-        let remedy = purpose.needsWholeName ? "the whole name" : "more of the name"
+        var remedy = purpose.needsWholeName ? "the whole name" : "more of the name"
+        if found.contains(where: { !$0.details.isEmpty }) {
+            remedy = "it with its amount or #section"
+        }
         return .refused(
             "ambiguous",
             "“\(text)” could be any of \(found.count) \(what)s. Type \(remedy), or the id:\n"

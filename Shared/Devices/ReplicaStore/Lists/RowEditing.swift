@@ -57,12 +57,12 @@ extension ReplicaWriter {
         try db.view(of: require(list)).list.rows
     }
 
-    /// - Parameter done: which is meant if a thing is both open and done.
+    /// - Parameter done: which is meant if a thing is both open and done. To remove it, the person has to say.
     package func rows(
         named names: [String], in list: DocumentID, done: Bool = false,
         to purpose: NameChoice.Purpose = .use
     ) throws -> [ItemRow] {
-        let index = RowIndex(try rows(of: list), done: done)
+        let index = RowIndex(try rows(of: list), done: purpose == .remove ? nil : done)
         return try names.map { try index.row($0, to: purpose, exactly: takesExactNames) }
     }
 }

@@ -5,7 +5,7 @@ internal import PlainText
 /// Finds the rows that people name. A whole name or id costs the same on a list of any length.
 struct RowIndex {
     private let shown: [ItemRow]
-    private let done: Bool
+    private let done: Bool?
     private var byWish: [EntryID: ItemRow] = [:]
     private let names: Set<Text>
     private let byWords: [Text: [ItemRow]]
@@ -13,9 +13,9 @@ struct RowIndex {
     private let named: [(row: ItemRow, thing: Text)]
     private let byThing: [Text: [(row: ItemRow, thing: Text)]]
 
-    /// - Parameter done: which is meant if a thing is both open and done.
-    init(_ rows: [ItemRow], done: Bool) {
-        let fits = { (row: ItemRow) in (row.state != .open) == done }
+    /// - Parameter done: which is meant if a thing is both open and done. Nil if the person has to say.
+    init(_ rows: [ItemRow], done: Bool?) {
+        let fits = { (row: ItemRow) in done == nil || (row.state != .open) == done }
         (shown, self.done, names) = (rows, done, Set(rows.map(\.name)))
         byWords = Dictionary(
             grouping: rows.filter { fits($0) && $0.words != $0.name }, by: \.words.caseless)
@@ -50,8 +50,10 @@ struct RowIndex {
         }
         let candidates = named.map { row, own in
             let section = own == thing && row.listKind.has(.sections) ? row.details.category : nil
-            return NameChoice.Candidate(
+            var candidate = NameChoice.Candidate(
                 id: row.id, name: row.name.string + (section.map { " #\($0)" } ?? ""))
+            if own == thing { candidate.details = row.distinguishingWords }
+            return candidate
         }
         let id = try NameChoice.choose(
             text, "item", from: candidates, to: purpose, exactly: exactly)
@@ -60,6 +62,12 @@ struct RowIndex {
 }
 
 extension ItemRow {
+    /// What can tell it from another row of the same name.
+    fileprivate var distinguishingWords: [String] {
+        let others = [details.note, details.due?.text, state == .open ? nil : "checked"]
+        return amounts.map(\.words.string) + others.compactMap { $0 }.filter { !$0.isEmpty }
+    }
+
     /// Whatever the case, but not in another number: “banana” is not “bananas”.
     fileprivate func hasWish(named text: String) -> Bool {
         let names = [name] + wishes.flatMap { [Text($0.draft.name), $0.draft.said.name] }

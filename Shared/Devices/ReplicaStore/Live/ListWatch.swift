@@ -65,7 +65,10 @@ package final class ListWatch: Sendable {
                 origin = (live?.by, live?.atMilliseconds)
             } else {
                 if told == nil { told = await history() }
-                let latest = told?.first { $0.item?.id == change.id?.hex }
+                let latest = told?.first { each in
+                    each.wishes?.contains { $0 == change.id?.hex }
+                        ?? (each.item?.id == change.id?.hex)
+                }
                 origin = (latest?.by, latest?.at?.milliseconds)
             }
             lines.append(
@@ -83,8 +86,14 @@ package final class ListWatch: Sendable {
         let fresh = row.context.subtracting(before.context)
         let writer = try ReplicaWriter(db, wallClock: 0)
         let unsent = try writer.pending(of: list).filter { fresh.contains($0.dot) }
+        let listed = Set(view.items.map(\.id))
+        let replaced = try before.view.items.map(\.id).filter { id in
+            guard !listed.contains(id) else { return false }
+            let entry = try EntryRow.load(db, list, EntryKey(.items, id))
+            return entry?.isWanted == false && entry?.shown.wasReplaced == true
+        }
         let news = News(
-            changes: ListChange.between(before.view, view),
+            changes: ListChange.between(before.view, view, replaced: replaced),
             isOwn: fresh == fresh.dots(of: writer.device.replica),
             unsent: try db.departing(from: list).union(unsent.map(\.key.id)),
             saved: fresh.subtracting(Context(unsent.map(\.dot))))

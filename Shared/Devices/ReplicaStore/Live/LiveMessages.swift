@@ -1,5 +1,6 @@
 internal import Foundation
 package import ListCRDT
+internal import SyncProtocol
 
 /// The JSON messages of the live connection.
 package enum LiveMessage: Sendable {
@@ -29,11 +30,12 @@ package enum LiveMessage: Sendable {
     static func token(_ token: String) throws -> String { try text(["token": token]) }
 
     static func follow(_ list: DocumentID, since context: Context) throws -> String {
-        try text([
-            "follow": [
-                ["list": list.hex, "context": Data(context.encoded()).base64EncodedString()]
-            ]
-        ])
+        struct Follow: Encodable {
+            var list, context: String
+            var `protocol`: Int = SyncFormat.protocolNumber
+        }
+        let encoded = Data(context.encoded()).base64EncodedString()
+        return try text(["follow": [Follow(list: list.hex, context: encoded)]])
     }
 
     private static func text(_ content: some Encodable) throws -> String {

@@ -49,8 +49,13 @@ package struct HistoryAnswer: Codable, Sendable {
         /// False if nobody knows any more what was there before.
         package var fromKnown: Bool?
         package var to: JSONScalar?
-        /// What was done to an occurrence, if `field` is its date.
+        /// What the change stands for, where `field` does not say it.
         package var action: String?
+        /// The items of a row that have left together, and the list to which they have moved.
+        package var wishes: [String]?
+        package var list: Item?
+        /// The name of the recipe that was taken off.
+        package var recipe: String?
     }
 
     package var changes: [Change]

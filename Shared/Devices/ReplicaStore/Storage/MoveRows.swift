@@ -67,23 +67,6 @@ extension Database {
         }
         return Set(hiding.map(\.source.id))
     }
-
-    /// The ids that are in two collections, for `ListEditor.repair`.
-    func repairCandidates() throws -> [ItemAddress] {
-        let (items, retired) = (
-            DocumentCollection.items.rawValue, DocumentCollection.retired.rawValue
-        )
-        return try rows(
-            """
-            SELECT DISTINCT document, id FROM entry AS one INDEXED BY entryToRepair
-            WHERE \(Schema.mayNeedRepair) AND (SELECT shelved FROM document WHERE id = one.document)
-                AND EXISTS (
-                    SELECT 1 FROM entry WHERE document = one.document AND id = one.id
-                        AND collection IN (\(items), \(retired)) AND collection < one.collection)
-            ORDER BY document, id
-            """
-        ).map { ItemAddress(try $0.identifier("document"), try $0.identifier("id")) }
-    }
 }
 
 extension Entry {

@@ -19,8 +19,6 @@ package struct ReplicaWriter {
     package var takesExactNames = false
     /// What undoes the last `run`.
     package internal(set) var undoStep = UndoStep()
-    /// The lists on which a merge may have left items that were written for another kind.
-    private(set) var listsToConvert: Set<DocumentID> = []
     private var rows: [DocumentID: DocumentRow] = [:]
     private var opened: [DocumentID] = []
     /// Commands read an entry again right after they have written it.
@@ -131,27 +129,22 @@ package struct ReplicaWriter {
         if let latest = delta.latestStamp { clock.observe(latest) }
         var row = try require(id)
         let known =
-            try row.context.isEmpty ? EntryRow.loadAll(db, id) : entries(of: id, namedBy: delta)
+            try row.context.isEmpty
+            ? EntryRow.loadAll(db, id) : EntryRow.load(db, id, changedBy: delta)
         var view = Document(kind: row.kind, context: row.context, entries: known)
         view.merge(delta)
         row.context = view.context
         row.acknowledged = row.acknowledged.acknowledging(delta, at: device.replica)
         let keys = Set(known.keys).union(delta.entries.map(\.key)).sorted()
+        var mayNeedConversion = false
         for key in keys where view[key] != known[key] {
             try put(view[key], at: key, in: &row)
+            if let entry = view[key] { try db.addCandidates(of: entry, at: key, in: id) }
             let hasNewHead = key == .head && known[key] != nil
-            if hasNewHead || view[key]?.mayNeedConversion == true { listsToConvert.insert(id) }
+            if hasNewHead || view[key]?.mayNeedConversion == true { mayNeedConversion = true }
         }
+        if mayNeedConversion { try db.addCandidate(.head(of: id)) }
         keep(row)
-    }
-
-    /// The entries that a delta may change. Loose dots say that versions have ended without naming
-    /// their entries, so a delta with loose dots may change every entry.
-    private func entries(of id: DocumentID, namedBy delta: Delta) throws -> [EntryKey: Entry] {
-        guard delta.loose.isEmpty else { return try EntryRow.loadAll(db, id) }
-        var entries: [EntryKey: Entry] = [:]
-        for (key, _) in delta.entries { entries[key] = try EntryRow.load(db, id, key) }
-        return entries
     }
 
     /// Stores an entry and updates what the document's row shows of it. An entry of a shelf also
@@ -172,7 +165,7 @@ package struct ReplicaWriter {
     mutating func replace(_ id: DocumentID, by document: Document) throws {
         try EntryRow.deleteAll(db, id)
         lastPut = nil
-        listsToConvert.insert(id)
+        try db.addCandidate(.head(of: id))
         var row = try require(id)
         if row.kind == .shelf {
             for id in opened { try rows[id]?.save(db) }
@@ -180,8 +173,10 @@ package struct ReplicaWriter {
                 try change(try list.identifier("id")) { $0.shelved = false }
             }
         }
-        let keys = Array(document.entries.keys) + Array(document.hidden.keys)
-        for key in keys.sorted() { try put(document[key], at: key, in: &row) }
+        for (key, entry) in document.stored {
+            try put(entry, at: key, in: &row)
+            try db.addCandidates(of: entry, at: key, in: id)
+        }
         keep(row)
     }
 
@@ -204,6 +199,6 @@ package struct ReplicaWriter {
 }
 
 extension Document {
-    /// The entry, whether it is visible or not.
+    /// The entry, whether it is listed or not.
     subscript(key: EntryKey) -> Entry? { entries[key] ?? hidden[key] }
 }

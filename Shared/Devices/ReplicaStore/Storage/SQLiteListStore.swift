@@ -17,10 +17,12 @@ package struct SQLiteListStore: ListStore {
         set { attempt { try $0.db.replacePendingMoves(by: newValue) } }
     }
 
-    package var replica: ReplicaID? { writer.device.replica }
-
+    /// The copy of a list that has left the shelf is out of date, and so is the role in it.
     package mutating func syncState(of list: DocumentID) -> StoredDocument? {
-        attempt { try $0.row(list)?.stored }
+        guard let row = attempt({ try $0.row(list) }) else { return nil }
+        var stored = row.stored
+        if !row.shelved { stored.isEditor = false }
+        return stored
     }
 
     package mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
@@ -32,7 +34,10 @@ package struct SQLiteListStore: ListStore {
     }
 
     package mutating func count(of collection: DocumentCollection, in list: DocumentID) -> Int {
-        let sql = "SELECT count(*) FROM entry WHERE document = ? AND collection = ?"
+        let sql = """
+            SELECT count(*) FROM entry INDEXED BY entryInOrder
+            WHERE document = ? AND collection = ? AND isListed
+            """
         return attempt { try $0.db.value(Int.self, sql, [list.blob, collection.rawValue]) } ?? 0
     }
 
@@ -103,7 +108,8 @@ package struct SQLiteListStore: ListStore {
         _ columns: String, _ collection: DocumentCollection, _ list: DocumentID, _ rest: String,
         _ arguments: StatementArguments = [], _ read: (Row) throws -> Found?
     ) -> [Found] {
-        let sql = "SELECT \(columns) FROM entry WHERE document = ? AND collection = ? \(rest)"
+        let sql =
+            "SELECT \(columns) FROM entry WHERE document = ? AND collection = ? AND isListed \(rest)"
         return attempt {
             try $0.db.rows(sql, [list.blob, collection.rawValue] + arguments, as: read).compactMap {
                 $0
@@ -121,8 +127,7 @@ package struct SQLiteListStore: ListStore {
 extension ReplicaWriter {
     /// Returns what redoes it.
     package mutating func undo(_ step: UndoStep, isRedo: Bool) throws -> UndoStep {
-        let candidates = try db.repairCandidates()
-        try run(editing: step.lists) { $0.undo(step, isRedo: isRedo, repairing: candidates) }
+        try run(editing: step.lists) { $0.undo(step, isRedo: isRedo) }
         return undoStep
     }
 
@@ -139,6 +144,7 @@ extension ReplicaWriter {
         self = editor.store.writer
         if let failure = editor.store.failure { throw failure }
         undoStep = editor.undoStep
+        for address in editor.report.unresolved { try db.addCandidate(address) }
         do { return try result.get() } catch let error as CommandError { throw DeviceError(error) }
     }
 }

@@ -1,4 +1,6 @@
+internal import Foundation
 internal import GRDB
+internal import ListCRDT
 
 /// The tables of an account's SQLite file. Never change a migration that was released: add a new
 /// one.
@@ -32,13 +34,48 @@ enum Schema {
             try db.execute(
                 sql: "CREATE INDEX entryToRepair ON entry (document) WHERE \(mayNeedRepair)")
         }
+        migrator.registerMigration("0008-unlisted-entries") { db in
+            try db.execute(sql: unlistedEntries)
+            try markUnlistedEntries(db)
+        }
         return migrator
     }
 
     /// Items with concurrent versions, and retired and moved ones. The second byte of an encoded entry
-    /// counts its versions twice. A migration uses this, so it must not change.
-    static let mayNeedRepair =
+    /// counts its versions twice.
+    private static let mayNeedRepair =
         "(collection = 1 AND substr(state, 2, 1) > x'03' OR collection IN (4, 5))"
+
+    /// `EntryRow` explains the columns, and Candidates.swift the table.
+    private static let unlistedEntries = """
+        ALTER TABLE entry ADD COLUMN isListed INTEGER NOT NULL DEFAULT 1;
+        ALTER TABLE entry ADD COLUMN needsCarrying INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE entry ADD COLUMN replica INTEGER;
+        ALTER TABLE entry ADD COLUMN counter INTEGER;
+        DROP INDEX entryToRepair;
+        DROP INDEX entryInOrder;
+        CREATE INDEX entryInOrder ON entry (document, collection, position) WHERE isListed;
+        CREATE INDEX entryToCarry ON entry (document) WHERE needsCarrying;
+        CREATE TABLE candidate (
+            document BLOB NOT NULL, id BLOB NOT NULL, PRIMARY KEY (document, id)
+        ) WITHOUT ROWID;
+        """
+
+    /// A damaged entry must not keep the other lists from opening.
+    private static func markUnlistedEntries(_ db: Database) throws {
+        let unlisted = try db.rows("SELECT document, collection, id, state FROM entry", []) { row in
+            let entry = try? Entry(decoding: row.bytes("state"))
+            return entry?.isListed == false ? (row.copy(), entry?.needsCarrying == true) : nil
+        }
+        for case let (row, needsCarrying)? in unlisted {
+            try db.run(
+                "UPDATE entry SET isListed = 0, needsCarrying = ? WHERE document = ? AND collection = ? AND id = ?",
+                [
+                    needsCarrying, row["document"] as Data, row["collection"] as Int,
+                    row["id"] as Data,
+                ])
+        }
+    }
 
     /// A row for each copy of a moved entry, with the dot that makes the copy.
     private static let departures = """

@@ -99,7 +99,8 @@ extension ReplicaStore {
     )] {
         try await read { db in
             try ReplicaWriter(db, wallClock: 0).pending(of: list).filter {
-                !$0.key.collection.isBookkeeping
+                !$0.key.collection.isBookkeeping && !$0.intent.isBookkeeping
+                    && $0.intent != .change([.replacement])
             }.map { operation in
                 let name = try EntryRow.load(db, list, operation.key)?.shown[.name]?.text
                 return (
@@ -154,6 +155,6 @@ extension Database {
                 atMilliseconds: try row.number("at"),
                 status: SyncStatus(rawValue: try row.decode(forColumn: "status")) ?? .invalid,
                 waitsForRoom: try row.decode(forColumn: "waitsForRoom"))
-        }
+        }.filter(\.intent.isToldIfRefused)
     }
 }

@@ -26,6 +26,12 @@ package struct GatewayTransport: SyncTransport {
         if answer.trouble.code == DeviceError.updateRequiredCode {
             throw SyncFailure(kind: .refused, why: answer.trouble.description, needsUpdate: true)
         }
+        // During a rolling upgrade, the next attempt may reach a newer gateway.
+        if answer.status == .unsupportedMediaType {
+            throw SyncFailure(
+                kind: .busy(retryAfterSeconds: 0),
+                why: "The server is older than this program, and has to be updated.")
+        }
         let kind = SyncMachine.Failure(
             status: answer.status.code, retryAfterSeconds: answer.retryAfterSeconds ?? 0)
         throw SyncFailure(

@@ -57,7 +57,8 @@ extension ReplicaWriter {
                 if write.isCurrent { $0.syncedAtMilliseconds = wallClock }
             }
             let waiting = Set(write.waitingForRoom.map(\.sequence))
-            for operation in write.setAside {
+            for operation in write.setAside
+            where operation.intent.isToldIfRefused || waiting.contains(operation.sequence) {
                 try setAside(
                     operation, write.refusal, waitsForRoom: waiting.contains(operation.sequence))
             }
@@ -73,15 +74,11 @@ extension ReplicaWriter {
         try db.run("UPDATE device SET acknowledged = acknowledged + ?", [writes.deliveredCount])
     }
 
-    /// Finishes the moves to the answered lists, and merges late edits.
+    /// Finishes the moves to the answered lists, and carries late edits.
     mutating func finishSync(after answered: [DocumentWrites]) throws -> SyncFollowUp {
         let targets = answered.filter(\.endsMoves).map(\.standing.id)
-        let heads = listsToConvert.sorted().map(ItemAddress.head)
+        let candidates = try takeCandidates()
         return try run(editing: []) { [db] editor in
-            let candidates = try db.repairCandidates() + heads
-            for list in answered {
-                editor.repeatRemovals(among: list.delivered, in: list.standing.id)
-            }
             let hasMoves = try db.value(Int.self, "SELECT 1 FROM departure") != nil
             for target in targets where hasMoves {
                 let unsent = try db.rows(
@@ -92,9 +89,18 @@ extension ReplicaWriter {
                 ).map { Dot(try $0.replica("replica"), try $0.number("counter")) }
                 editor.finishMoves(to: target, unsent: Context(unsent))
             }
-            editor.repair(candidates)
+            editor.followUp(candidates)
             return editor.report
         }
+    }
+
+    /// The head of a list that may not be edited now stays a candidate.
+    private func takeCandidates() throws -> [ItemAddress] {
+        let candidates = try db.takeCandidates()
+        for head in candidates where head == .head(of: head.list) {
+            if try row(head.list)?.stored.isMendable == false { try db.addCandidate(head) }
+        }
+        return candidates
     }
 
     private func setAside(_ operation: PendingOperation, _ status: SyncStatus, waitsForRoom: Bool)

@@ -32,7 +32,7 @@ package struct SyncEngine: Sendable {
 
     /// - Parameters:
     ///   - isPull: whether it only fetches news, and leaves the outbox to a later sync. A list
-    ///     that the news make it mend is pushed all the same.
+    ///     that it edits because of the news is pushed all the same.
     ///   - patience: how long it goes on without any progress.
     ///   - limit: the longest it may take altogether; nil for no limit while there is progress.
     ///   - progress: called now and then with the number of operations that still wait, or were refused.
@@ -95,7 +95,8 @@ package struct SyncEngine: Sendable {
                     switch try await group.next() {
                     case .stored(let exchange, let writes, let followUp):
                         report.acknowledged += writes.deliveredCount
-                        report.refused += writes.documents.flatMap(\.setAside).count
+                        report.refused += writes.documents.flatMap(\.setAside).count(
+                            where: \.intent.isToldIfRefused)
                         report.returned.add(writes.returned)
                         report.stayed += followUp.refusedMoves.map(\.name)
                         machine.stored(

@@ -40,7 +40,7 @@ extension ReplicaStore {
         }
     }
 
-    /// Stores an answer, ends moves and mends lists, in one transaction.
+    /// Stores an answer, ends moves and carries late edits, in one transaction.
     package func store(_ response: SyncResponse, to sent: Exchange) async throws
         -> (Exchange, SyncWrites, SyncFollowUp)
     {

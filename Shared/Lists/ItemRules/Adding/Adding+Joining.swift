@@ -5,13 +5,13 @@ internal import PlainText
 extension Adding {
     // MARK: The list says so already
 
-    /// Records the wish without an amount of its own, if one of these rows asks for as much.
+    /// If one of these rows asks for as much, a template adds nothing, and a person a wish without an amount.
     mutating func addIfCovered(_ draft: ItemDraft, by rows: [Int]) -> Result? {
         for index in rows {
             let row = table.rows[index]
             guard let existing = wish(covering: draft, in: row) else { continue }
-            // A recipe's line in a template would stay behind, without an amount, when another recipe is taken off.
-            if draft.recipe.isBlank || row.state != .open {
+            // A wish without an amount would stay behind as a row of its own when the others are removed.
+            if draft.recipe.isBlank && !draft.isFromTemplate || row.state != .open {
                 addDuplicate(of: existing, in: index, from: draft)
             }
             return (row.state == .open ? .there : .reopened, place(of: existing.id))
@@ -34,11 +34,8 @@ extension Adding {
         }
         let hasNewDate = draft.due != nil && row.details.due == nil
         guard draft.repetition == nil, !hasNewDate else { return nil }
-        if amount == nil { return wishes.first { Recall.isKept(in: $0.draft) } }
-        guard hasEnough else { return nil }
-        // Beside a recipe's wish, it would get a row of its own when the recipe is taken off.
-        let measured = wishes.filter { $0.draft.said.amount != nil }
-        return measured.first { $0.draft.recipe.isBlank } ?? measured.first
+        if amount == nil, !asksForAtLeast { return wishes.first { Recall.isKept(in: $0.draft) } }
+        return hasEnough ? wishes.first { $0.draft.said.amount != nil } ?? wishes.first : nil
     }
 
     /// What repeats becomes due now.
@@ -159,7 +156,7 @@ extension Adding {
         wish.within = within ?? .zero
         wish.target = nil
         table.rows[index].wishes[own] = Wish(id: nextPlaceholderID, wish)
-        edits.append(EntryEdit(id: old.id, changes: nil))
+        edits.append(old.replacement)
         newEntries.append((wish, old.id))
         return .newEntry(newEntries.count - 1)
     }

@@ -10,7 +10,7 @@ package struct Adding: Sendable {
         case joined
         /// It was ticked, or resting.
         case reopened
-        /// The list says so already. The wish is recorded, and no row changes.
+        /// The list says so already. No row changes.
         case there
     }
 
@@ -183,7 +183,7 @@ package struct Adding: Sendable {
             let isKept = row.wishes.contains { $0.draft.remembersSection }
             guard !row.id.isPlaceholder, agreesWithFirst, !isKept else { continue }
             table.close(index, of: draft.thing)
-            edits += Mending.retiring(row.wishes.filter { !$0.id.isPlaceholder })
+            edits += row.wishes.filter { !$0.id.isPlaceholder }.map { $0.replacement }
             cleared.append(row)
         }
         return cleared
@@ -224,15 +224,4 @@ extension EntryID {
 extension ItemDraft {
     /// Only for a draft that is being added.
     var isFromTemplate: Bool { origin != nil }
-}
-
-extension ItemRow {
-    /// Follows an edit that takes or puts back.
-    fileprivate mutating func count(_ edit: EntryEdit) {
-        guard let index = wishes.firstIndex(where: { $0.id == edit.id }) else { return }
-        for case .add(.quantity, let count) in edit.changes ?? [] {
-            wishes[index].draft.acquired = wishes[index].draft.acquired.plus(count)
-        }
-        if wishes.count == 1 { details.acquired = wishes[0].draft.acquired }
-    }
 }

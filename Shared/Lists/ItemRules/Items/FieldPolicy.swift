@@ -21,6 +21,9 @@ package struct FieldPolicy: Sendable {
         // A new item has its own place, is tied to no other wish, and has its guess as `category`.
         case .position, .origin, .within, .laterGuess:
             self.init(isCopied: false, isExported: false, isReverted: true)
+        // A copy asks for what is left.
+        case .withdrawn, .kept:
+            self.init(isCopied: false, isExported: false, isReverted: true)
         // A copy has all of it in `progress`.
         case .series:
             self.init(isCopied: false, isExported: false, isReverted: true)
@@ -32,8 +35,9 @@ package struct FieldPolicy: Sendable {
             self.init(isCopied: false, isExported: false, isReverted: false)
         // These record how the entry was edited, for merging.
         case .amendedBy, .amendments, .countedSince, .formerUnit, .scale, .tickedTarget,
-            .tickUndone, .amountUndone, .unticked, .amendedBefore, .adopted, .arrived,
-            .writtenFor, .converted, .scheduleMark, .concurrentTicks, .recipeAmount, .takenOff:
+            .tickUndone, .amountUndone, .unticked, .amendedBefore, .adopted, .list, .edits,
+            .removed, .visited, .carried, .writtenFor, .scheduleMark, .concurrentTicks,
+            .recipeAmount, .shareAmounts, .takenOff:
             self.init(isCopied: false, isExported: false, isReverted: false)
         default: return nil
         }

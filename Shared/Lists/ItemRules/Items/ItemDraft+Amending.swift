@@ -68,7 +68,9 @@ extension ItemDraft {
         }
         guard acquired != nil || target != self.target ?? 0 else { return changes }
         let isDropped = new.said.amount == nil && !new.isSeconding
-        if acquired == nil, !isDropped, scale == 1 || scale ?? 0 > 1 && isConverted && !new.isUneven
+        // A count that goes on can be joined with what others take meanwhile.
+        let convertsCount = scale ?? 0 > 1 || scale ?? 0 < 0 && self.acquired == 0 && !isUneven
+        if acquired == nil, !isDropped, scale == 1 || convertsCount && isConverted && !new.isUneven
         {
             return changes + [.moveTarget(target)]
         }
@@ -77,9 +79,4 @@ extension ItemDraft {
         return changes + [.setTarget(.quantity, target)]
             + (kept == 0 ? [] : [.add(.quantity, kept)])
     }
-}
-
-extension UInt64 {
-    /// Fibonacci hashing: near numbers end far apart.
-    var scattered: UInt64 { self &* 0x9E37_79B9_7F4A_7C15 }
 }

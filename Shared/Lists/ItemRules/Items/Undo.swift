@@ -6,9 +6,12 @@ package enum Undo {
     /// An item before the step, after it, and now. Nil where it is not on the list.
     package struct Item: Sendable {
         let before, after, now: Wish?
+        /// False if it has at most been converted to another kind of list since the step.
+        let isEditedSince: Bool
 
-        package init(before: Wish?, after: Wish?, now: Wish?) {
+        package init(before: Wish?, after: Wish?, now: Wish?, isEditedSince: Bool = true) {
             (self.before, self.after, self.now) = (before, after, now)
+            self.isEditedSince = isEditedSince
         }
 
         /// Whether the step has made it due later, as a tick does to what repeats.
@@ -18,13 +21,13 @@ package enum Undo {
         }
     }
 
-    /// An edit with a `source` adopts the entry as it was before the step. `Mending` follows.
+    /// An edit with a `source` restores an item, and needs the entry from before the step if that was deleted.
     ///
     /// - Parameter isRedo: whether the step was an undo.
     package static func edits(_ items: [Item], isRedo: Bool) -> [EntryEdit] {
         // What has happened to a wish has also happened to the open one that it replaced.
         var overtaken: [EntryID: Int] = [:]
-        for (index, item) in items.enumerated() where item.before == nil {
+        for (index, item) in items.enumerated() where item.before == nil && item.isEditedSince {
             if let after = item.after, after.draft.shown != item.now?.draft.shown {
                 overtaken[after.identity] = index
             }
@@ -32,9 +35,9 @@ package enum Undo {
         var edits = items.map { undoing($0, isRedo: isRedo) }
         let hasTicked = !isRedo && items.contains { $0.isPutOff }
         for (index, item) in items.enumerated() where item.after == nil {
-            // It was ticked before it was retired.
+            // It was ticked before it was removed.
             if hasTicked, item.before?.draft.checked == false {
-                edits[index][0].changes = [.set(.checked, .bool(false))]
+                edits[index][0].changes?.append(.set(.checked, .bool(false)))
             }
             if let old = item.before, !old.draft.checked, let new = overtaken[old.identity] {
                 (edits[index], edits[new]) = ([], [])
@@ -47,7 +50,9 @@ package enum Undo {
         guard let after = item.after else {
             guard let removed = item.before else { return [] }
             let key = EntryKey(.items, removed.id)
-            return [EntryEdit(key, adopting: key)]
+            var edit = EntryEdit(key, adopting: key)
+            edit.changes = [.restoration]
+            return [edit]
         }
         guard let current = item.now else { return [] }
         let now = current.draft
@@ -58,7 +63,8 @@ package enum Undo {
                 details(was, made, now), from: after, to: earlier)
             changes = amount(was, made, now, isRedo: isRedo) + fields + tick(was, made, now)
         } else {
-            changes = withdrawing(after.draft, now)
+            // Once its recipe is taken off, all that is left of it is others'.
+            changes = current.isWithdrawn && !after.isWithdrawn ? [] : withdrawing(after.draft, now)
         }
         return changes?.isEmpty == true ? [] : [EntryEdit(id: after.id, changes: changes)]
     }

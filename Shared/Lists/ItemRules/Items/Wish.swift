@@ -6,9 +6,9 @@ package struct Wish: Sendable {
     package var id: EntryID
     package var draft: ItemDraft
     package var updatedMilliseconds: UInt64 = 0
-    /// These two are as in `ItemView`.
+    /// These are as in `ItemView`.
     package var scheduleMark = ScheduleMark()
-    package var arrived: UInt64 = 0
+    package var (wasMoved, isWithdrawn, isKept) = (false, false, false)
     /// As `Field.recipeAmount`.
     package var recipeAmount: String?
 
@@ -38,7 +38,7 @@ package struct Wish: Sendable {
         updatedMilliseconds = item.updated.milliseconds
         scheduleMark = item.scheduleMark
         recipeAmount = item.recipeAmount
-        arrived = item.arrived
+        (wasMoved, isWithdrawn, isKept) = (item.wasMoved, item.isWithdrawn, item.isKept)
     }
 
     /// The device or gateway that added it.

@@ -93,7 +93,7 @@ package struct Transfer: Sendable {
     /// - Parameter carried: the result of `carried(_:)`, with its aisle guessed.
     package func moving(_ wish: Wish, as carried: ItemDraft) -> EntryEdit {
         var edit = adopting(wish)
-        edit.changes = [.set(.arrived, .null)] + wish.draft.changes(carriedAs: carried)
+        edit.changes = [.set(.list, .null)] + wish.draft.changes(carriedAs: carried)
         return edit
     }
 
@@ -151,18 +151,6 @@ package struct Transfer: Sendable {
             translated: translated)
     }
 
-    /// What the source remembers once the target has taken a wish, or refused it. A wish that only
-    /// follows leaves the note as old as it is, since somebody may have moved it back meanwhile.
-    /// The name tells its author, if an answer was lost, that the server has had it.
-    package static func noting(
-        _ id: EntryID, named name: String?, movedTo target: DocumentID, isTaken: Bool = true,
-        follows: Bool = false
-    ) -> [EntryEdit] {
-        let note: [FieldChange] = [.text(.movedTo, target.hex), .text(.name, name)]
-        return isTaken == follows
-            ? [] : [EntryEdit(id: id, in: .moved, changes: isTaken ? note : nil)]
-    }
-
     package func id(of wish: EntryID) -> EntryID { wish.moved(from: source.id, to: target.id) }
 
     /// With the members and the shops of the target.
@@ -174,15 +162,5 @@ package struct Transfer: Sendable {
         }
         draft.shops = ShopSet(names.flatMap { target.shops.named($0) }.map { $0.id })
         return draft
-    }
-}
-
-extension EntryID {
-    /// It does not depend on the way taken, and the half that names the author stays.
-    package func moved(from source: DocumentID, to target: DocumentID) -> EntryID {
-        let distance =
-            (source.high.scattered ^ source.low).scattered
-            ^ (target.high.scattered ^ target.low).scattered
-        return self == .zero ? self : EntryID(high: high, low: low ^ distance)
     }
 }

@@ -10,47 +10,6 @@ extension Wish {
         return [.text(.recipeAmount, [Text(number: amount.high), amount.unit].phrase.string)]
     }
 
-    /// Writes its recipe's amount without changing it. So it outlives a concurrent removal.
-    var confirmingRecipeAmount: [FieldChange] {
-        recipeAmount.map { [.text(.recipeAmount, $0)] } ?? recordingRecipeAmount
-    }
-
-    /// Makes it an item for no recipe, with the amount that was added. Nil if nothing was added.
-    package func keepingRaise(by author: Author) -> EntryEdit? {
-        guard let raise else { return nil }
-        var rest = draft
-        rest.say(draft.said.name, raise)
-        return leavingRecipe(as: rest, by: author)
-    }
-
-    /// Makes it an item for no recipe that asks for nothing, and only holds what is in the trolley. Handing that
-    /// count to another wish would count it twice if two people take the recipe off. Nil if it has no count.
-    ///
-    /// - Parameter host: a wish with an amount that stays in its row.
-    package func keepingCount(within host: Wish, by author: Author) -> EntryEdit? {
-        guard draft.acquired > 0 else { return nil }
-        var rest = draft
-        rest.name = draft.said.name.string
-        rest.target = 0
-        rest.within = host.identity
-        return leavingRecipe(as: rest, by: author)
-    }
-
-    /// Whether it is what `keepingCount` leaves.
-    package var holdsOnlyCount: Bool {
-        !recipeAmount.isNil && draft.recipeKey == nil && draft.said.amount == nil
-            && draft.within != nil
-    }
-
-    /// Like an undo, it yields to an amount that somebody sets meanwhile.
-    private func leavingRecipe(as rest: ItemDraft, by author: Author) -> EntryEdit {
-        var signed = rest
-        signed.sign(author)
-        let changes =
-            draft.amending(to: signed, isUndo: true) + confirmingRecipeAmount + draft.leavingRecipe
-        return EntryEdit(id: id, changes: changes + [.set(.takenOff, .bool(true))])
-    }
-
     /// The recipe's share and the raise as two wishes, or else only itself. A copy has no history by which to tell them apart.
     var apartFromRaise: [Wish] {
         guard let raise, let amount = draft.said.amount else { return [self] }
@@ -78,16 +37,18 @@ extension Wish {
     }
 
     /// Nil while its amount is still that of its recipe, and 0 if the recipe gave none.
-    fileprivate var askedByRecipe: Amount? {
-        guard draft.recipeKey != nil, let words = recipeAmount.words?.words,
+    var askedByRecipe: Amount? {
+        guard draft.recipeKey != nil || isWithdrawn, let words = recipeAmount.words?.words,
             let parts = words.first?.integer
         else { return nil }
         return Amount(low: parts, high: parts, unit: Array(words.dropFirst()).phrase)
     }
 
     /// All of its amount, if that cannot be compared with the recipe's. A range above the recipe's amount leaves a range.
-    private var raise: Amount? {
-        guard let amount = draft.said.amount, let asked = askedByRecipe else { return nil }
+    var raise: Amount? {
+        guard !isWithdrawn, let amount = draft.said.amount, let asked = askedByRecipe else {
+            return nil
+        }
         func excess(of end: Int64) -> Amount {
             let single = Amount(low: end, high: end, unit: amount.unit)
             var more = Amount.excess(single, over: asked.high == 0 ? nil : asked) ?? single
@@ -133,7 +94,8 @@ extension ItemRow {
     /// A raise to that amount first gives the recipes back what was taken from them. So minus and then plus changes no share.
     func refillingRecipes(upTo amount: Amount) -> ItemRow {
         var row = self
-        for (index, wish) in wishes.enumerated() where wish.draft.origin == nil {
+        for (index, wish) in wishes.enumerated() where wish.draft.origin == nil && !wish.isWithdrawn
+        {
             guard let asked = wish.askedByRecipe, asked.converts(to: amount),
                 let listed = row.exactSums.first(where: { $0.amount.converts(to: amount) }),
                 let listedSize = listed.size, let wantedSize = Sum(amount).size,

@@ -1,19 +1,16 @@
 internal import ListCRDT
 internal import PlainText
 
+/// What was acquired stays, if the units convert.
 package enum NewAmount: Sendable {
-    /// 0 is none. What was acquired stays, if the units convert.
+    /// 0 is none.
     case typed(Amount)
     /// The same for a rewritten line, whose unit programs expect to read back.
     case written(Amount)
     /// Replaces some amounts of a row such as “1 kg + 2 tbsp”, and leaves the others.
     case replaced([(old: Amount, new: Amount)])
-    /// The fields as programs set them. Nil leaves one as it is, and a target counts anew.
+    /// The fields as programs set them. Nil leaves one as it is.
     case stored(target: Int64?, unit: String??)
-
-    var countsAnew: Bool {
-        if case .stored(.some, _) = self { true } else { false }
-    }
 }
 
 /// A row gets a new amount by changing its wishes by the difference. No wish is removed for that,

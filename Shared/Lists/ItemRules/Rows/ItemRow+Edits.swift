@@ -31,9 +31,7 @@ extension ItemRow {
         switch action {
         case .tick: return completing(by: author, isSkipped: false)
         case .skip: return details.repetition == nil ? [] : completing(by: author, isSkipped: true)
-        case .untick:
-            let isComplete = counted.map { $0.acquired >= $0.target } ?? false
-            return each { $0.unticking(on: author.today, kind: listKind, anew: isComplete) }
+        case .untick: return unticking(by: author)
         case .startAgain: return each { $0.startingAgain(on: author.today, kind: listKind) }
         case .take(let count): return takingAndTicking(count, by: author)
         case .step(let up):
@@ -43,8 +41,8 @@ extension ItemRow {
         case .change(let name, let amount, let details):
             var drafts = drafts(for: amount)
             if let name { for index in drafts.indices { drafts[index].rename(name) } }
-            return changing(to: drafts, anew: amount?.countsAnew ?? false, and: details, by: author)
-        case .remove: return Mending.removing(wishes)
+            return changing(to: drafts, and: details, by: author)
+        case .remove: return wishes.map { $0.removal }
         }
     }
 
@@ -54,7 +52,7 @@ extension ItemRow {
             details.repetition != nil && $0.draft.repetition == nil && $0.draft.isSeconding
         }
         return each { $0.completing(on: author.today, kind: listKind, isSkipped: isSkipped) }
-            + Mending.retiring(spent)
+            + spent.map { $0.replacement }
     }
 
     func each(_ changes: (Wish) -> [FieldChange]) -> [EntryEdit] {
@@ -64,23 +62,28 @@ extension ItemRow {
 
     /// One operation for each wish, because conflicts are found in the last one.
     private func changing(
-        to drafts: [ItemDraft], anew: Bool = false, and details: [FieldChange] = [],
-        by author: Author
+        to drafts: [ItemDraft], and details: [FieldChange] = [], by author: Author
     ) -> [EntryEdit] {
         // If its recipe is taken off meanwhile, the others still need that amount.
         let host = soleHost(in: drafts)
+        let refillsRecipe = zip(wishes, drafts).contains {
+            $0.isOpenForRecipe && $0.draft.said.amount == nil && $1.said.amount != nil
+        }
         return zip(wishes, drafts).compactMap { wish, draft in
             var draft = draft
             let isAmended = draft.said.amount != wish.draft.said.amount
             if isAmended { draft.sign(author) }
-            let restarts = anew && (wishes.count == 1 || draft.acquired != 0)
             // An item that never had days gets no field for them.
             let own = draft.completing(details, today: author.today).filter {
                 $0 != .set(.weekdays, .null) || draft.repetition?.days ?? 0 != 0
             }
-            var changes = wish.draft.amending(to: draft, acquired: restarts ? 0 : nil) + own
+            var changes = wish.draft.amending(to: draft) + own
             if isAmended, wish.recipeAmount.isNil { changes += wish.recordingRecipeAmount }
-            if changes.isEmpty, wish.id == host { changes = wish.confirmingRecipeAmount }
+            if wish.id == host {
+                changes.append(draft.recordingShare(leaving: draft.said.amount))
+            } else if refillsRecipe, !isAmended, wish.isOpenForRecipe, draft.said.amount != nil {
+                changes.append(wish.recordingShare)
+            }
             return changes.isEmpty ? nil : EntryEdit(id: wish.id, changes: changes)
         }
     }

@@ -30,17 +30,27 @@ extension ItemRow {
         return seen.reading(line)
     }
 
-    /// Opens the ticked wishes that somebody has raised without seeing the tick.
+    /// Opens the ticked wishes that somebody has raised. What was ticked counts as taken.
     ///
     /// - Parameter before: the wishes before the raise.
-    package func reopening(beyond before: [Wish], by author: Author) -> [EntryEdit] {
-        wishes.flatMap { wish -> [EntryEdit] in
-            guard wish.draft.checked, let row = ItemRow(seen: [wish]),
+    /// - Parameter sawTick: if so, an amount that cannot be compared with the ticked one only says what was bought.
+    package func reopening(beyond before: [Wish], sawTick: Bool, by author: Author) -> [EntryEdit] {
+        let tickedAmounts = before.compactMap { $0.draft.said.amount }
+        return wishes.flatMap { wish -> [EntryEdit] in
+            guard wish.draft.checked, let amount = wish.draft.said.amount,
+                !sawTick || tickedAmounts.contains(where: amount.converts),
+                let row = ItemRow(seen: [wish]),
                 let ticked = ItemRow(seen: before.filter { $0.id == wish.id }),
                 let taken = row.settling(ticked.amounts)
             else { return [] }
             return row.untickingWithCount(by: author) + taken
         }
+    }
+
+    /// Whether all that is left of it was taken, since somebody has lowered it from `before`.
+    package func isLoweredToTaken(from before: ItemRow) -> Bool {
+        guard state == .open, let counted, counted.remaining == 0 else { return false }
+        return Amount.excess(before.amounts.first, over: amounts.first)?.high ?? 0 > 0
     }
 
     /// Counts these amounts as taken. Nil if they cover the row.
@@ -53,7 +63,34 @@ extension ItemRow {
             sums.contains(where: { $0.amount.high > settled(in: $0.unit) })
         else { return nil }
         guard let whole = counted else { return [] }
-        let part = settled(in: ItemUnit(stored: Text(whole.unit ?? ""))) / Amount.parts
-        return taking(max(0, part.plus(whole.acquired.times(-1))))
+        var (row, conversions) = (self, [EntryEdit]())
+        // 1 lb cannot count 8 oz, so it becomes 16 oz.
+        if settled(in: ItemUnit(stored: Text(whole.unit ?? ""))) % Amount.parts != 0,
+            let seen = amounts.first(where: Amount(0, whole.unit).converts)?.whole
+        {
+            conversions = each { $0.draft.amending(to: $0.converted(toFiner: seen.unit).draft) }
+            let converted = wishes.map { $0.converted(toFiner: seen.unit) }
+            row = ItemRow(seen: converted, kind: listKind) ?? self
+        }
+        let fine = row.counted ?? whole
+        let part = settled(in: ItemUnit(stored: Text(fine.unit ?? ""))) / Amount.parts
+        return conversions + row.taking(max(0, part.plus(fine.acquired.times(-1))), isSettled: true)
+    }
+}
+
+extension Wish {
+    fileprivate func converted(toFiner unit: String?) -> Wish {
+        let (name, amount) = draft.said
+        guard let amount else { return self }
+        var sum = ItemRow.Sum(amount, acquired: draft.acquired)
+        let finer = ItemRow.Sum(Amount(0, unit))
+        guard finer.unit.dimension == sum.unit.dimension, finer.unit.size < sum.unit.size else {
+            return self
+        }
+        sum.add(finer)
+        var wish = self
+        wish.draft.say(name, sum.amount)
+        wish.draft.acquired = sum.acquired
+        return wish
     }
 }

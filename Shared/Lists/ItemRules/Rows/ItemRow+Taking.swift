@@ -1,6 +1,17 @@
 package import ListCRDT
 internal import PlainText
 
+extension Wish {
+    /// Whether all of it was taken, and none of their amounts converts to its own. So it is with the first
+    /// half of “2 kg + 6 apples” when the second is ticked.
+    package func isTakenPart(beside others: [Wish]) -> Bool {
+        guard let amount = draft.said.amount, draft.acquired > 0, draft.remaining == 0 else {
+            return false
+        }
+        return !others.contains { $0.draft.said.amount?.converts(to: amount) == true }
+    }
+}
+
 /// Counting how much of a row is in the trolley.
 extension ItemRow {
     /// The wishes for one amount of a row such as “2 kg + 6 apples”, or the row if it has no other.
@@ -36,21 +47,49 @@ extension ItemRow {
         let part = part(measuredIn: nil)
         let counts = counting(count)
         guard let whole = part.counted else { return counts }
-        if part.hasFinishedOccurrence(on: author.today) {
-            guard count < 0 else { return [] }
-            let kept = max(0, whole.target.plus(count))
-            return part.untickingWithCount(by: author)
-                + part.taking(kept.plus(whole.acquired.times(-1)))
+        if count < 0, part.isDone(on: author.today) {
+            return part.puttingBack(min(whole.target, count.times(-1)), of: whole, by: author)
         }
-        let wasComplete = whole.remaining == 0
-        let isComplete = whole.taking(count).remaining == 0
-        if count > 0, isComplete {
+        if part.hasFinishedOccurrence(on: author.today) { return [] }
+        if count > 0, whole.taking(count).remaining == 0 {
             // The next occurrence of what repeats begins at 0.
             let repeats = part.details.repetition != nil
             return (repeats ? [] : counts) + part.edits(.tick, by: author)
         }
-        guard wasComplete, !isComplete, part.state == .checked else { return counts }
-        return counts + part.untickingWithCount(by: author)
+        return counts
+    }
+
+    /// Whether a tick stands for all of it, whatever its count says.
+    package func isDone(on today: CivilDate) -> Bool {
+        state == .checked || hasFinishedOccurrence(on: today)
+    }
+
+    /// Each amount of which all was taken is wanted in whole again.
+    func unticking(by author: Author) -> [EntryEdit] {
+        let complete = sums.filter { $0.amount.whole != nil && $0.taken >= $0.size ?? .max }
+        let ids = complete.flatMap { $0.members }.map { wishes[$0].id }
+        return each { $0.unticking(on: author.today, kind: listKind, anew: ids.contains($0.id)) }
+    }
+
+    /// What the tick stood for counts as taken once, and each person's pieces are subtracted from that.
+    private func puttingBack(_ count: Int64, of whole: Counted, by author: Author) -> [EntryEdit] {
+        let settled = taking(whole.remaining, isSettled: true)
+        var row = self
+        for edit in settled { row.count(edit) }
+        return untickingWithCount(by: author) + settled + row.counting(-count)
+    }
+
+    /// Follows an edit that takes or puts back.
+    mutating func count(_ edit: EntryEdit) {
+        guard let index = wishes.firstIndex(where: { $0.id == edit.id }) else { return }
+        for change in edit.changes ?? [] {
+            switch change {
+            case .add(.quantity, let count), .settle(let count):
+                wishes[index].draft.acquired = wishes[index].draft.acquired.plus(count)
+            default: break
+            }
+        }
+        if wishes.count == 1 { details.acquired = wishes[0].draft.acquired }
     }
 
     func untickingWithCount(by author: Author) -> [EntryEdit] {
@@ -65,14 +104,18 @@ extension ItemRow {
         return taking(counted.target - counted.acquired)
     }
 
-    func taking(_ count: Int64) -> [EntryEdit] {
+    /// - Parameter isSettled: whether a tick had stood for it. See `FieldChange.settle`.
+    func taking(_ count: Int64, isSettled: Bool = false) -> [EntryEdit] {
         guard count != 0 else { return [] }
+        func change(_ count: Int64) -> FieldChange {
+            isSettled ? .settle(count) : .add(.quantity, count)
+        }
         let unit = counted.map { ItemUnit(stored: Text($0.unit ?? "")) }
         let fitting = terms.filter { unit?.counts(as: $0.unit) == true }
         guard !fitting.isEmpty else {
             return [
                 EntryEdit(
-                    id: wishes[sums.first?.members[0] ?? 0].id, changes: [.add(.quantity, count)])
+                    id: wishes[sums.first?.members[0] ?? 0].id, changes: [change(count)])
             ]
         }
         var (rest, edits): (Int64, [EntryEdit]) = (count, [])
@@ -92,7 +135,7 @@ extension ItemRow {
                 edits.append(
                     EntryEdit(
                         id: wishes[member].id,
-                        changes: draft.amending(to: fine) + [.add(.quantity, share)]))
+                        changes: draft.amending(to: fine) + [change(share)]))
             }
         }
         return edits

@@ -25,7 +25,9 @@ extension Wish {
             }
             if draft.assignee != nil { changes.append(.assignee(nil)) }
         }
-        return changes + draft.countingAnew
+        // Also if nothing was taken here, since somebody may be taking of this occurrence meanwhile.
+        guard let target = draft.target, target > 0 else { return changes + draft.countingAnew }
+        return changes + [.setTarget(.quantity, target)]
     }
 
     /// The same as `ItemDraft.completing`, but a new date or time holds only for the open occurrence.

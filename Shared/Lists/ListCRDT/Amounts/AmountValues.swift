@@ -67,7 +67,7 @@ extension Fields {
 
     mutating func set(_ count: Counter, since: UInt64) {
         guard count != .unset else { return }
-        counters.put(Slot(field: .quantity, content: count)) { _ in true }
+        overwrite(.quantity, with: count)
         let times = Identifier(high: since, low: count.epoch.time)
         overwrite(.countedSince, with: Register(stamp: count.epoch, value: .bytes(times.bytes)))
     }

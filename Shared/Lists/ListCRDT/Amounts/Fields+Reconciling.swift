@@ -4,8 +4,13 @@
 extension Fields {
     /// Each is compared with every other. Beyond this the latest of each field stands.
     static let versionsMax = 32
-    /// Pseudo-replica that holds the amount bought when a tick raced a raise.
-    private static let tickReplica = ReplicaID(rawValue: 0)
+    /// Pseudo-replica that holds the amount which a tick has settled, once its item is open again.
+    static let tickReplica = ReplicaID(rawValue: 0)
+
+    /// These win or lose with an amount.
+    private static var fieldsOfAmount: [Field] {
+        [.unit, .formerUnit, .scale, .within, .amendedBy, .amountUndone, .shareAmounts]
+    }
 
     /// - The latest amount stands, but an undo yields to any other change.
     /// - What was taken adds up, unless somebody has begun to count anew.
@@ -14,13 +19,11 @@ extension Fields {
         guard counter(.amendments) != nil, versions.count <= Self.versionsMax else { return }
         let (lastWriterWins, winner) = (self, Self.winningAmount(among: versions))
         if versions.contains(where: { !$0.hasSeenAmendments(of: lastWriterWins) }) {
-            for field in [Field.unit, .formerUnit, .scale, .within, .amendedBy, .amountUndone] {
-                replace(field, by: winner[field] ?? .null)
-            }
-            counters.put(Slot(field: .amendments, content: winner.counter(.amendments) ?? .unset)) {
-                _ in true
-            }
-            if lastWriterWins.isAmountInName || winner.isAmountInName, let name = winner[.name] {
+            for field in Self.fieldsOfAmount { replace(field, by: winner[field] ?? .null) }
+            overwrite(.amendments, with: winner.counter(.amendments) ?? .unset)
+            // Taking a share off can put an amount into a name without making that newer.
+            let rivals = self[.withdrawn] == nil ? [lastWriterWins, winner] : versions
+            if rivals.contains(where: { $0.isAmountInName }), let name = winner[.name] {
                 replace(.name, by: name)
             }
         }

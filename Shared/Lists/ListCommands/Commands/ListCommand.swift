@@ -27,7 +27,7 @@ package enum ListCommand: Sendable {
     /// the field of the disputed items.
     case resolveConflict(ShownRow, disputed: [EntryID], choice: RowEdit)
     case remove([ShownRow])
-    /// Removes the wishes of a recipe. What people have added to their amounts stays.
+    /// Takes a recipe's shares off these rows. What people have added to them stays.
     case takeOffRecipe([ShownRow])
     /// “Done shopping” and “delete completed”: puts away what is ticked of these rows, or of all for
     /// nil. Chores stay, and so does everything on a packing list or a recipe.

@@ -16,7 +16,7 @@ extension ListEditor {
         case .untick(let rows): untick(rows, in: list)
         case .startAgain(let rows): perform(.startAgain, on: rows, in: list)
         case .take(let rows, let count): return take(count, of: rows, in: list)
-        case .step(let rows, let up): perform(.step(up: up), on: rows, in: list)
+        case .step(let rows, let up): step(rows, up: up, in: list)
         case .edit(let rows, let entered): edit(rows, entered, in: list)
         case .resolveConflict(let row, let disputed, let choice):
             resolveConflict(of: disputed, in: row, as: choice, in: list)

@@ -13,7 +13,7 @@ package struct ShownRow: Sendable {
     package var amounts: [Amount]?
     /// With `amounts`, what a rewritten line is compared with.
     package var name: Text?
-    /// A tick that came meanwhile settles only the amount from before this person's edit.
+    /// A tick that came meanwhile settles only the amount from before this person's edit, even if there was none.
     package var wasOpen = false
     /// Set if the client knows which occurrence of a repeating row it saw.
     package var occurrence: Occurrence?

@@ -1,7 +1,6 @@
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
-internal import ReplicaCore
 
 extension ListEditor {
     /// Guesses the aisle of each draft that has no category. An empty category means none.
@@ -25,17 +24,13 @@ extension ListEditor {
         return drafts
     }
 
-    /// A guessed aisle is guessed again for another thing's name. Call this before the rename, since conflicts are
-    /// found in an item's last operation.
-    func guessAisle(of row: ItemRow, renamedTo name: Text, in list: DocumentID) {
+    /// A guessed aisle is guessed again for another thing's name. Empty stands for none, and nil leaves it.
+    func guessedAisle(of row: ItemRow, renamedTo name: Text, in list: DocumentID) -> String? {
         let renamed = ItemDraft(name: name.string)
         let isOtherThing = renamed.thing != row.details.thing
         guard kind(of: list).has(.products), row.details.isCategoryGuessed, isOtherThing else {
-            return
+            return nil
         }
-        let guess = withAisles([renamed], in: list)[0].category ?? ""
-        for wish in row.wishes where Text(wish.draft.category ?? "") != Text(guess) {
-            write(.change([.text(.laterGuess, guess)]), to: EntryKey(.items, wish.id), in: list)
-        }
+        return withAisles([renamed], in: list)[0].category ?? ""
     }
 }

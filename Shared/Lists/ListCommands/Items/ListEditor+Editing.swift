@@ -11,13 +11,22 @@ extension ListEditor {
             guard let row = row(each.items, in: list) else { continue }
             let edit = interpreting(entered, for: row, shownAs: each)
             newName = edit.newName
-            if let newName, !edit.setsCategory { guessAisle(of: row, renamedTo: newName, in: list) }
             write(edit, to: row, in: list)
-            if each.wasOpen, edit.tick == nil { reopenRaised(row.wishes, in: list) }
+            if edit.tick == nil, edit.amount != nil {
+                followAmount(of: each, from: row, mayTick: edit.taken == nil, in: list)
+            }
             takeAndTick(each, after: edit, to: row, in: list)
             edited.append(row)
         }
         correctProducts(of: edited, name: newName, details: entered.details, in: list)
+    }
+
+    func step(_ shown: [ShownRow], up: Bool, in list: DocumentID) {
+        for each in shown {
+            guard let row = row(each.items, in: list) else { continue }
+            apply(row.edits(.step(up: up), by: author), to: list)
+            followAmount(of: each, from: row, mayTick: true, in: list)
+        }
     }
 
     /// The edit with the name and the amount that its line stands for.
@@ -52,12 +61,17 @@ extension ListEditor {
         let wording =
             amountRow.edits(.change(name: edit.name, amount: edit.amount), by: author)
             + row.edits(.change(name: edit.name), by: author)
+        let newName = edit.setsCategory ? nil : edit.newName
+        let aisle = newName.flatMap { guessedAisle(of: row, renamedTo: $0, in: list) }
         for wish in row.wishes {
             let (occurrence, details) =
                 edit.postpones
                 ? wish.postponing(edit.details, today: author.today)
                 : ([], wish.draft.completing(edit.details, today: author.today))
-            let changes = wording.first { $0.id == wish.id }?.changes ?? []
+            var changes = wording.first { $0.id == wish.id }?.changes ?? []
+            if let aisle, Text(wish.draft.category ?? "") != Text(aisle) {
+                changes.append(.text(.laterGuess, aisle))
+            }
             update(wish.id, details, after: changes + occurrence, in: list)
         }
     }
@@ -83,10 +97,18 @@ extension ListEditor {
         if !changes.isEmpty { write(.change(changes), to: EntryKey(.items, id), in: list) }
     }
 
-    /// Opens the ticked items that ask for more than they did `before`.
-    private func reopenRaised(_ before: [Wish], in list: DocumentID) {
-        let now = row(before.map { $0.id }, in: list)
-        apply(now?.reopening(beyond: before, by: author) ?? [], to: list)
+    /// After a new amount, a row is ticked just if nothing of it is left to get.
+    private func followAmount(
+        of shown: ShownRow, from before: ItemRow, mayTick: Bool, in list: DocumentID
+    ) {
+        guard let now = row(shown.items, in: list) else { return }
+        apply(now.reopening(beyond: before.wishes, sawTick: !shown.wasOpen, by: author), to: list)
+        guard mayTick, now.isLoweredToTaken(from: before),
+            !now.hasFinishedOccurrence(on: author.today)
+        else { return }
+        var whole = shown
+        whole.amounts = nil
+        _ = tick([whole], in: list)
     }
 
     /// - Parameter before: the row before the edit.
@@ -139,6 +161,9 @@ extension ListEditor {
             let changes =
                 choice.amount == nil ? choice.details : [.moveTarget(wish.draft.target ?? 0)]
             write(.change(changes), to: EntryKey(.items, wish.id), in: list)
+        }
+        if let row, choice.amount != nil {
+            followAmount(of: shown, from: row, mayTick: true, in: list)
         }
     }
 }

@@ -28,6 +28,12 @@ extension ListEditor {
         guard case .change(let changes) = edit.intent,
             let now = store.entry(edit.key, in: list)?.shown
         else { return edit.intent }
+        // It would bring back an item that was removed since, perhaps to make room.
+        if now[.removed] ?? .null != .null,
+            now.register(.removed)?.stamp.milliseconds ?? 0 > edit.atMilliseconds
+        {
+            return .change([])
+        }
         return .change(
             changes.filter {
                 guard case .set(let field, _) = $0 else { return true }

@@ -87,11 +87,12 @@ extension ListEditor {
         let own = shown.filter { !$0.isSingleItem }.flatMap { $0.items }
         let ticked = wishes(own, in: list).filter { $0.draft.checked }
         let tickedIDs = Set(ticked.map { $0.id })
-        let earlierIDs = Set(earlier.map { $0.id })
+        let earlierIDs = Set(earlier.filter { !$0.isTakenPart(beside: ticked) }.map { $0.id })
         let listed = wishes(for: ticked.map { $0.draft.thing }, in: list)
         let joined = ItemRow.all(listed, today: author.today, kind: kind(of: list)).filter { row in
             row.ids.contains(where: tickedIDs.contains)
         }
-        remove(joined.flatMap { $0.wishes }.filter { earlierIDs.contains($0.id) }, from: list)
+        let replaced = joined.flatMap { $0.wishes }.filter { earlierIDs.contains($0.id) }
+        remove(replaced, from: list, isReplaced: true)
     }
 }

@@ -1,5 +1,5 @@
 internal import ItemRules
-package import ListCRDT
+internal import ListCRDT
 internal import PlainText
 internal import ReplicaCore
 
@@ -21,7 +21,7 @@ extension ListEditor {
         if old == .unspecified, new == .shopping { return convertSections(of: list) }
         convert(wishes(in: list), in: list, to: new) { wish in
             // What was added before the list became a recipe is none of its ingredients.
-            guard old == .recipe, wish.arrived == 0,
+            guard old == .recipe, !wish.wasMoved,
                 let written = item(wish.id, in: list)?.shown[.writtenFor]?.text
             else { return old }
             return ListKind(named: written)
@@ -56,10 +56,7 @@ extension ListEditor {
     }
 
     private func writeConversion(_ changes: [FieldChange], to key: EntryKey, in list: DocumentID) {
-        guard !changes.isEmpty, let entry = store.entry(key, in: list) else { return }
-        var write = EntryWrite(list: list, key: key, intent: .change(changes))
-        write.conversion = ConversionRecord(of: entry)
-        perform(write)
+        if !changes.isEmpty { write(.change(changes + [.countsNoEdit]), to: key, in: list) }
     }
 
     /// Adds `Field.writtenFor` if the write makes an item on a list with sections, or gives it one.
@@ -85,35 +82,5 @@ extension ListEditor {
             $0.field.map(fields.contains) == true
         }
         writeConversion(changes, to: change.key, in: change.list)
-    }
-
-    /// An edit wins over a concurrent removal, but nobody means a conversion to. So this removes the
-    /// items again that only conversions have kept. Call it before `repair`.
-    ///
-    /// - Parameter delivered: this device's operations that an answer has confirmed, oldest first.
-    package func repeatRemovals(among delivered: [Delta], in list: DocumentID) {
-        var replaced: [EntryID: Context] = [:]
-        for delta in delivered {
-            for (key, change) in delta.entries where key.collection == .items {
-                let seen = change.replaced.union(replaced[key.id] ?? Context())
-                replaced[key.id] = seen
-                guard change.versions.isEmpty, let entry = item(key.id, in: list) else { continue }
-                let hasNoNewEdit =
-                    entry.isOnlyConverted && ConversionRecord(of: entry).isKnown(from: seen)
-                if hasNoNewEdit, isRepairable(list) {
-                    write(.remove, to: key, in: list)
-                }
-            }
-        }
-    }
-
-    /// The same for an item that was removed ticked. Any device can tell, by the list's record of it.
-    func repeatClearing(of address: ItemAddress) {
-        let list = address.list
-        guard let entry = item(address.id, in: list), entry.isOnlyConverted,
-            let retired = store.entry(EntryKey(.retired, address.id), in: list),
-            entry.hasNoEdits(beyond: retired), isRepairable(list), !lacksOperations(address)
-        else { return }
-        perform(EntryWrite(list: list, key: address.key, intent: .remove), isUndoable: false)
     }
 }

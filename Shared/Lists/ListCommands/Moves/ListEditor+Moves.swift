@@ -26,7 +26,7 @@ extension ListEditor {
             for: replacing, among: listed, kind: kind(of: target), by: author)
         let moved = isCopy ? [] : zip(leaving, arriving).map { transfer.moving($0, as: $1) }
         let newCount =
-            isCopy ? arriving.count : moved.count { store.entry($0.key, in: target) == nil }
+            isCopy ? arriving.count : moved.count { item($0.id, in: target) == nil }
         try requireRoom(for: newCount, after: room, in: target)
 
         var gap = gap(at: .end, in: target)
@@ -53,79 +53,114 @@ extension ListEditor {
     /// Writes the copy, and hides the item until that is durable. Returns whether it has.
     @discardableResult
     func beginMove(
-        _ copy: EntryEdit, from source: DocumentID, to target: DocumentID,
+        _ given: EntryEdit, from source: DocumentID, to target: DocumentID,
         gap: EntryWrite.Gap? = nil, isLateEdit: Bool = false
     ) -> Bool {
-        guard let key = copy.source, let entry = store.entry(key, in: source) else { return false }
-        let write = EntryWrite(
-            list: target, key: copy.key, intent: copy.intent(adopting: entry), gap: gap)
+        guard let key = given.source, let entry = store.entry(key, in: source) else { return false }
+        var copy = given
+        let known = store.entry(copy.key, in: target)?.shown.visitedLists ?? []
+        copy.changes?.append(
+            isLateEdit
+                ? .countsNoEdit : .set(.visited, entry.shown.visiting(known + [source, target])))
+        let intent = copy.intent(adopting: entry.translated(from: source, to: target))
+        let write = EntryWrite(list: target, key: copy.key, intent: intent, gap: gap)
         guard let dot = perform(write, isUndoable: false)?.dot else { return false }
-        if !isLateEdit, TakeOffRecord(store.entry(EntryKey(.retired, copy.id), in: target)) != nil {
-            apply([TakeOffRecord.removing(copy.id)], to: target, isUndoable: false)
-        }
         // If the item was on its way from there, that move is over.
-        moves.remove(of: ItemAddress(target, copy.id))
+        if !isLateEdit { moves.remove(of: ItemAddress(target, copy.id)) }
         let move = PendingMove(
             ItemAddress(source, key.id), to: target, snapshot: entry, isLateEdit: isLateEdit,
             copies: [dot])
         moves.append(move)
         if !isLateEdit { undoStep.moves.append(move) }
-        repairCandidates.append(ItemAddress(target, copy.id))
+        candidates.append(ItemAddress(target, copy.id))
         return true
     }
 
-    /// After an answer about `target`: removes the items whose copies are durable there, and shows those
-    /// again whose copies will not be. Call `repair` afterwards.
+    /// After an answer about `target`: tells the items whose copies are durable there that they have
+    /// left, and shows those again whose copies will not be. Call `followUp` afterwards.
     ///
     /// - Parameter unsent: the operations on `target` that are still in the outbox.
     package func finishMoves(to target: DocumentID, unsent: Context) {
         for move in moves.all where move.target == target {
-            let (list, key) = (move.source.list, move.source.key)
-            guard let from = store.syncState(of: list), let to = store.syncState(of: target) else {
+            let source = move.source
+            guard let from = store.syncState(of: source.list), let to = store.syncState(of: target)
+            else { continue }
+            let isUnsent = move.copies.contains { unsent.contains($0) }
+            var ending = MoveEnding(copies: move.copies, areWaiting: isUnsent, from: from, to: to)
+            if ending == .underWay { continue }
+            if ending == .targetIsTrashed, move.isLateEdit, from.mayEdit { ending = .arrived }
+            moves.remove(of: source, only: move)
+            candidates.append(source)
+            if ending == .arrived {
+                confirm(move)
                 continue
             }
-            let isUnsent = move.copies.contains { unsent.contains($0) }
-            let ending = MoveEnding(copies: move.copies, areWaiting: isUnsent, from: from, to: to)
-            if ending == .underWay { continue }
-            let name = store.entry(key, in: list)?.shown[.name]?.text
-            moves.remove(of: move.source, only: move)
-            repairCandidates.append(move.source)
-            if ending == .arrived {
-                // What has changed meanwhile stays, and follows as a late edit.
-                write(.removeAsOf(move.snapshot), to: key, in: list)
-            } else if let name {
+            // It joins its copy if that list is restored.
+            if ending == .targetIsTrashed, from.mayEdit,
+                let entry = item(source.id, in: source.list)
+            {
+                upkeep([.set(.visited, entry.shown.visiting([source.list, target]))], of: source)
+            }
+            // A list that has no room for a late edit would refuse it after every sync.
+            if move.isLateEdit, from.mayEdit, to.isMendable { listAgain(source) }
+            if let name = item(source.id, in: source.list)?.shown[.name]?.text {
                 report.refusedMoves.append((move, name, ending))
             }
-            guard from.mayEdit else { continue }
-            // With its record, the item joins its copy as a late edit if that list is restored.
-            let record = Transfer.noting(
-                key.id, named: move.snapshot.shown[.name]?.text ?? name, movedTo: target,
-                isTaken: ending == .arrived || ending == .targetIsTrashed, follows: move.isLateEdit)
-            apply(record, to: list)
         }
     }
 
-    /// For a host that keeps no pending moves, and has committed the copies: removes the items of which
-    /// the target has everything. Devices send the others after them, as late edits.
+    private func confirm(_ move: PendingMove) {
+        let (source, copy) = (move.source, move.source.moved(to: move.target))
+        guard let there = store.entry(copy.key, in: copy.list) else {
+            // The copies that 0.3.0 has left to be sent are new items.
+            return write(.removeAsOf(move.snapshot), to: source.key, in: source.list)
+        }
+        if !move.isLateEdit { carryVersions(of: source, to: move.target) }
+        tell(source, of: there, on: copy.list, carried: move.snapshot)
+    }
+
+    /// For a host that keeps no pending moves, and has committed the copies. An item that has changed
+    /// since it was copied leaves too, and `Entry.needsCarrying`.
     package func finishCommittedMove(
         of ids: [EntryID], from source: DocumentID, to target: DocumentID
     ) {
-        let transfer = transfer(from: source, to: target)
-        let isTrashed = store.entry(.head, in: target)?.shown[.trashed]?.truth == true
-        for wish in wishes(ids, in: source) {
-            let copy = transfer.following(wish)
-            guard let there = store.entry(copy.key, in: target), let dot = there.latest?.dot else {
-                continue
+        guard store.entry(.head, in: target)?.shown[.trashed]?.truth != true else { return }
+        for id in ids {
+            let (here, copy) = (ItemAddress(source, id), ItemAddress(source, id).moved(to: target))
+            guard let entry = store.entry(here.key, in: source),
+                let there = store.entry(copy.key, in: target),
+                entry.shown.movedTo != target || entry.needsCarrying
+            else { continue }
+            // `Field.carried` speaks of the list of the latest move, which may be another request's.
+            let isLatest =
+                entry.shown.movedTo == target || there.shown.moveStamp >= entry.shown.moveStamp
+            let hasNews = entry.translated(from: source, to: target).hasNews(for: there)
+            tell(here, of: there, on: target, carried: isLatest && !hasNews ? entry : nil)
+            if isLatest, hasNews, entry.shown[.carried] == entry.editDigest {
+                upkeep([.set(.carried, .null)], of: here)
             }
-            var merged = there.shown
-            for change in copy.changes(reading: { store.entry($0, in: source) }) ?? [] {
-                merged.apply(change, stamp: Stamp(time: .max, replica: dot.replica))
-            }
-            let both = Entry(versions: [Version(dot: dot, fields: merged)])
-            if !isTrashed, both.wish(copy.id).draft == there.wish(copy.id).draft {
-                write(.remove, to: EntryKey(.items, wish.id), in: source)
-            }
-            apply(Transfer.noting(wish.id, named: wish.draft.name, movedTo: target), to: source)
+        }
+    }
+
+    /// For such a host: lists the items again whose edits it could not carry.
+    package func keepUncarried(_ ids: [EntryID], on list: DocumentID) {
+        for address in ids.map({ ItemAddress(list, $0) })
+        where store.entry(address.key, in: list)?.needsCarrying == true {
+            listAgain(address)
+        }
+    }
+
+    /// For such a host: the copies of these items leave `list` if `source` knows of a later move to
+    /// another one. Those that were edited meanwhile then need carrying.
+    package func learnLaterMoves(of ids: [EntryID], from source: DocumentID, on list: DocumentID) {
+        for id in ids {
+            let copy = ItemAddress(source, id).moved(to: list)
+            guard let entry = store.entry(copy.key, in: list), case let own = entry.shown,
+                own.movedTo == nil, own.visitedLists.contains(source),
+                let left = store.entry(EntryKey(.items, id), in: source),
+                left.shown.movedTo ?? list != list, left.shown.moveStamp > own.moveStamp
+            else { continue }
+            tell(copy, of: left, on: source, carried: entry.isOnlyMoved(from: left) ? entry : nil)
         }
     }
 }

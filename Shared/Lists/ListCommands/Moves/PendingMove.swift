@@ -1,4 +1,3 @@
-internal import ItemRules
 package import ListCRDT
 package import ReplicaCore
 
@@ -9,6 +8,15 @@ package struct ItemAddress: Hashable, Sendable {
     package init(_ list: DocumentID, _ id: EntryID) { (self.list, self.id) = (list, id) }
 
     package var key: EntryKey { EntryKey(.items, id) }
+
+    /// Stands for all items of a list.
+    package static func head(of list: DocumentID) -> ItemAddress { ItemAddress(list, .zero) }
+
+    var isHead: Bool { id == .zero }
+
+    func moved(to other: DocumentID) -> ItemAddress {
+        ItemAddress(other, id.moved(from: list, to: other))
+    }
 }
 
 /// An item whose copy on another list the server has not confirmed yet. See `MoveEnding`.
@@ -16,7 +24,7 @@ package struct PendingMove: Sendable {
     package let source: ItemAddress
     package let target: DocumentID
     /// The item as it left.
-    package let snapshot: Entry
+    package fileprivate(set) var snapshot: Entry
     /// Whether it only takes a late edit to an item that has moved before.
     package let isLateEdit: Bool
     /// The operations that make the copy. Only 0.3.0 made several.
@@ -30,11 +38,18 @@ package struct PendingMove: Sendable {
         (self.isLateEdit, self.copies) = (isLateEdit, copies)
     }
 
-    /// The item is hidden on its old list, unless somebody has changed it since it left.
+    /// The item is hidden on its old list, unless somebody has moved it there since it left.
     package static func hides(_ entry: Entry, leftAs snapshot: Entry) -> Bool {
-        let (old, new) = (snapshot.wish(.zero), entry.wish(.zero))
-        return old.draft.changes == new.draft.changes && old.arrived == new.arrived
-            && snapshot.shown[.amendedBy] == entry.shown[.amendedBy]
+        snapshot.isVisible && entry.shown.moveStamp <= snapshot.shown.moveStamp
+    }
+
+    /// Whether the entry that a replay has made takes the snapshot's place: it has no new edit of others.
+    package static func isReplayed(_ snapshot: Entry, as entry: Entry, by own: ReplicaID) -> Bool {
+        let known = snapshot.edits
+        return entry.isVisible
+            && entry.edits.shares.allSatisfy { share in
+                share.replica == own || share.added <= known.share(of: share.replica).added
+            }
     }
 }
 
@@ -79,7 +94,7 @@ final class PendingMoves {
 }
 
 extension ListStore {
-    /// Follows the copies that a replay has made again under new dots.
+    /// Follows the copies and the items that a replay has made again under new dots.
     package mutating func redirectMoves(after write: DocumentWrites) {
         guard let redone = write.redone else { return }
         var (bySequence, renamed): ([Int64: Dot], [Dot: Dot]) = ([:], [:])
@@ -88,6 +103,14 @@ extension ListStore {
         var moves = pendingMoves
         for index in moves.indices where moves[index].target == write.standing.id {
             moves[index].copies = moves[index].copies.map { renamed[$0] ?? $0 }
+        }
+        for index in moves.indices where moves[index].source.list == write.standing.id {
+            // Otherwise this device's own edits would look like late ones.
+            guard let entry = redone.document.entry(moves[index].source.key),
+                let own = redone.operations.first?.dot.replica,
+                PendingMove.isReplayed(moves[index].snapshot, as: entry, by: own)
+            else { continue }
+            moves[index].snapshot = entry
         }
         pendingMoves = moves
     }

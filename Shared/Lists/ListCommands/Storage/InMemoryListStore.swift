@@ -9,7 +9,7 @@ package protocol InMemoryListStore: ListStore {
 
 extension InMemoryListStore {
     package func entry(_ key: EntryKey, in list: DocumentID) -> Entry? {
-        document(list).entries[key]
+        document(list).entry(key)
     }
 
     package func ids(of collection: DocumentCollection, in list: DocumentID) -> [EntryID] {

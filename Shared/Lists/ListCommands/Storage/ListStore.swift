@@ -11,12 +11,10 @@ package import ReplicaCore
 package protocol ListStore {
     /// In the order in which they began.
     var pendingMoves: [PendingMove] { mutating get set }
-    /// The device that writes. Nil for a host that repairs nothing.
-    var replica: ReplicaID? { get }
 
     /// Without operations and entries. Nil if the person does not have the list.
     mutating func syncState(of list: DocumentID) -> StoredDocument?
-    /// Nil if it has no current version.
+    /// Nil if it has no current version. Of all reads, only this one gives items that are not listed.
     mutating func entry(_ key: EntryKey, in list: DocumentID) -> Entry?
     /// In ascending order. It may include removed entries.
     mutating func ids(of collection: DocumentCollection, in list: DocumentID) -> [EntryID]
@@ -46,8 +44,6 @@ package protocol ListStore {
 }
 
 extension ListStore {
-    package var replica: ReplicaID? { nil }
-
     package mutating func products(for things: [Text]?, in list: DocumentID) -> Products {
         products(ids(of: .products, in: list), in: list)
     }
@@ -71,8 +67,6 @@ package struct EntryWrite {
     package var intent: Intent
     /// The positions between which the item is placed.
     var gap: Gap?
-    /// Set if it only converts an item to another kind of list.
-    var conversion: ConversionRecord?
 
     package func resolved(with dot: Dot) -> (key: EntryKey, intent: Intent) {
         let key = key ?? EntryKey(.items, EntryID(dot: dot))
@@ -80,7 +74,6 @@ package struct EntryWrite {
         if let gap {
             changes.append(.set(.position, .bytes(Position.between(gap.left, gap.right, dot: dot))))
         }
-        if let conversion { changes.append(conversion.change(with: dot)) }
         return (key, .change(changes))
     }
 }

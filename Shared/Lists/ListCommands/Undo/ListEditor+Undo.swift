@@ -7,10 +7,9 @@ extension ListEditor {
     /// empty if nothing was left to take back.
     ///
     /// - Parameter isRedo: whether the step was an undo.
-    /// - Parameter candidates: as for `repair`. A late edit may be waiting for an item that this restores.
-    package func undo(_ step: UndoStep, isRedo: Bool, repairing candidates: [ItemAddress]) {
+    package func undo(_ step: UndoStep, isRedo: Bool) {
         revert(step, isRedo: isRedo)
-        repair(candidates)
+        followUp([])
     }
 
     /// The first half of `undo`, after which a restored item may have to follow a move.
@@ -36,13 +35,15 @@ extension ListEditor {
             if !isShelf {
                 let items = changes.filter { $0.key.collection == .items }
                 for change in items where change.isConversion { revertConversion(change) }
-                let others = revertTakeOff(among: items.filter { !$0.isConversion }, in: list)
+                revertTakeOff(items.filter { $0.changesShare }, in: list)
+                let others = items.filter { !$0.isConversion && !$0.changesShare }
                 revertItems(others, of: step, in: list, isRedo)
             }
             for change in changes where isShelf || change.key.collection != .items {
                 revert(change)
             }
-            if kind(of: list) != oldKind || changes.contains(where: { $0.isConversion }) {
+            let hasConverted = changes.contains { $0.key.collection == .items && $0.isConversion }
+            if kind(of: list) != oldKind || hasConverted {
                 convertLateItems(of: list)
             }
         }
@@ -52,19 +53,21 @@ extension ListEditor {
         _ changes: [UndoStep.Change], of step: UndoStep, in list: DocumentID, _ isRedo: Bool
     ) {
         let items = changes.map { change in
-            let id = change.key.id
+            let (id, now) = (change.key.id, item(change.key.id, in: list))
             return Undo.Item(
-                before: change.before?.wish(id), after: change.after?.wish(id),
-                now: item(id, in: list)?.wish(id))
+                before: change.before?.listedWish(id), after: change.after?.listedWish(id),
+                now: now?.wish(id), isEditedSince: now?.edits != change.after?.edits)
         }
-        for edit in Undo.edits(items, isRedo: isRedo) {
-            let before = step.index(of: edit.key, in: list).flatMap { step.changes[$0].before }
-            write(edit.intent(adopting: before), to: edit.key, in: list)
-            repairCandidates.append(ItemAddress(list, edit.id))
-            // At once, so that no push has the item both on the list and put away.
-            if edit.source != nil, store.entry(EntryKey(.retired, edit.id), in: list) != nil {
-                apply(Mending.restoring(edit.id), to: list, isUndoable: false)
+        for var edit in Undo.edits(items, isRedo: isRedo) {
+            guard let index = step.index(of: edit.key, in: list) else { continue }
+            let (change, now) = (step.changes[index], store.entry(edit.key, in: list))
+            let hadNote = change.before?.shown[.note]?.text?.isEmpty == false
+            for mark in change.restoringFields(of: now?.shown) where mark.field == .kept {
+                // Somebody else may have written a note since, which still keeps it.
+                edit.changes?.append(mark == .set(.kept, .null) && !hadNote ? .keepingNote : mark)
             }
+            write(edit.intent(adopting: now == nil ? change.before : nil), to: edit.key, in: list)
+            candidates.append(ItemAddress(list, edit.id))
         }
         for change in changes {
             guard let old = change.before?.position, let new = change.after?.position, old != new

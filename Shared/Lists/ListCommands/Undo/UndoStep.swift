@@ -11,7 +11,13 @@ package struct UndoStep: Sendable {
         /// Whether only a change of the list's kind has made it.
         var isConversion: Bool {
             guard let before, let after else { return false }
-            return after.isConversion(of: before)
+            return !changesShare && before.edits == after.edits
+        }
+
+        /// Whether it has taken a recipe's share off, or has put it back.
+        var changesShare: Bool {
+            guard let before, let after else { return false }
+            return before.shown.isWithdrawn != after.shown.isWithdrawn
         }
 
         /// Sets back the fields that it has changed, and that still have the value that it gave them.
@@ -46,7 +52,6 @@ package struct UndoStep: Sendable {
     package mutating func record(
         _ key: EntryKey, in list: DocumentID, before: Entry?, after: Entry?
     ) {
-        guard key.collection != .retired, key.collection != .moved else { return }
         if let known = index(of: key, in: list) { return changes[known].after = after }
         changesByID[key.id, default: []].append(changes.count)
         changes.append(Change(list: list, key: key, before: before, after: after))

@@ -48,7 +48,7 @@ async function request(
     if (token) headers["Authorization"] = `Bearer ${token}`;
     if (idempotencyKey) headers["Idempotency-Key"] = idempotencyKey;
     const isBinary = body instanceof Uint8Array;
-    if (body) headers["Content-Type"] = !isBinary ? "application/json" : method === "PUT" ? "image/jpeg" : "application/vnd.larder.sync";
+    if (body) headers["Content-Type"] = !isBinary ? "application/json" : method === "PUT" ? "image/jpeg" : "application/vnd.larder.sync.v2";
     const { response, bytes } = await fetchWhole(path, {
         method, headers, body: isBinary ? body : body ? JSON.stringify(body) : null, cache: "no-store", redirect: "manual",
     });
@@ -161,7 +161,10 @@ export class Gateway {
     }
 
     sync(body: Uint8Array): Promise<Uint8Array> {
-        return this.ask("POST", "/v1/sync", body);
+        return this.ask("POST", "/v1/sync", body).catch((error: GatewayError) => {
+            // During a rolling upgrade, an older gateway refuses the media type.
+            throw error.status === 415 ? new GatewayError(503, "unavailable", error.message) : error;
+        });
     }
 
     photo(method: "GET" | "PUT", list: string, photo: string, jpeg?: Uint8Array): Promise<Uint8Array> {

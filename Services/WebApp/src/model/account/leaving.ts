@@ -1,6 +1,7 @@
 // Removes data from the browser at a log-out, except what the server does not have.
 import { highestCounter } from "../../core/listModule";
 import { photoDatabase } from "../photos/photoStore";
+import { unlistedOf } from "../storage/entryRows";
 import type { Replica } from "../storage/replica";
 import { statuses, type AsideRow, type DocumentRow, type OperationRow } from "../storage/rows";
 
@@ -32,6 +33,7 @@ function removeLists(replica: Replica): Promise<string[] | null> {
             // dot may be minted twice. With an empty context the next sync fetches the whole list.
             const counter = Math.max(row.counter, highestCounter(row.context, writer.device.replica));
             transaction.deleteAll("entry", row.id);
+            transaction.deleteAll("entry", unlistedOf(row.id));
             transaction.put("document", { ...row, context: new Uint8Array(), counter });
         }
         transaction.deleteAll("habit");

@@ -139,7 +139,7 @@ export interface Model {
     take(list: ID, item: ID, amount: number): Promise<void>;
     removeItems(list: ID, items: readonly ID[]): Promise<void>;
     removeWish(list: ID, wish: ID): Promise<void>;
-    /** Removes the wishes of a recipe. What people have added to their amounts stays. */
+    /** Takes off a recipe's share of these wishes. What people have added, ticked, noted or renamed stays. */
     takeOffRecipe(list: ID, wishes: readonly ID[]): Promise<void>;
     /**
      * Moves items behind `after`, in the given order; null moves them to the top. With `category`

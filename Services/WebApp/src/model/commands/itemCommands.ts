@@ -83,7 +83,11 @@ export function itemCommands(steps: Steps): ItemCommands {
         step: (list, id, by) => act("edit", list, [id], { call: "step", by }),
         removeItems: (list, ids) => act("remove", list, ids, { call: "remove" }),
         removeWish: (list, wish) => act("remove", list, [wish], { call: "remove", rows: [[wish]] }),
-        takeOffRecipe: (list, wishes) => act("remove", list, wishes, { call: "takeOffRecipe", rows: [[...wishes]] }),
+        takeOffRecipe(list, wishes) {
+            // Some of its rows may stay, so the step is named after the recipe.
+            const params = { count: 1, name: library.wishes(list).find(({ id }) => id === wishes[0])?.recipe ?? "" };
+            return act("remove", list, wishes, { call: "takeOffRecipe", rows: [[...wishes]] }, (label) => label.params = params);
+        },
         clearCompleted: (list) => act("clear", list, library.items(list).filter(isClearable).map(({ id }) => id), { call: "clear" }),
         async moveItems(list, ids, anchor, category) {
             // The row to move behind may itself be moving. Then the nearest one before it that stays takes its place.

@@ -1,7 +1,7 @@
 // Performs the commands of this page. Each is one transaction, and one step that can be undone.
 import type { Command, CommandResult, ListCommand } from "../../core/commands";
 import type { Library } from "../library";
-import { runCommands, runUndo } from "../storage/commandRows";
+import { runCommands } from "../storage/commandRows";
 import type { Replica } from "../storage/replica";
 import type { ReplicaWriter } from "../storage/replicaWriter";
 import { Cell } from "../stores";
@@ -78,7 +78,7 @@ export class Steps {
         try {
             for (const id of kept.undoLists) this.require(id);
             const inverse = await (kept.request?.() ?? this.large.write(
-                this.sizeOf(kept.step), (writer) => kept.commands ? runCommands(writer, kept.commands) : runUndo(writer, kept.undoStep, isRedo),
+                this.sizeOf(kept.step), (writer) => runCommands(writer, kept.commands ?? [{ call: "undo", isRedo }], kept.undoStep),
             ));
             this.keep(to, kept.step, inverse);
             return inverse.undoLists.length > 0;

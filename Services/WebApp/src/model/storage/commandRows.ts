@@ -7,7 +7,8 @@ import { writeStored, type StoredDocument } from "../../core/syncMachine";
 import { categoryOnOtherLists, wishesForGuessing } from "../products/suggestions";
 import { readDocument } from "../sync/syncRows";
 import { ModelError } from "../types";
-import { headKey, newDocument, readEntries, type ReplicaWriter } from "./replicaWriter";
+import { readEntries } from "./entryRows";
+import { headKey, newDocument, type ReplicaWriter } from "./replicaWriter";
 import type { EntryRow } from "./rows";
 
 /** The codes of `ModelError`. */
@@ -41,12 +42,6 @@ export async function runCommands(writer: ReplicaWriter, commands: readonly Comm
     } while ([...lists.values()].some((rows) => rows.isIncomplete));
     if (outcome.refusal !== undefined) throw new ModelError(refusals[outcome.refusal] ?? "internal", "The command was refused.");
     await writer.store(outcome, (id) => rowsOf(id).entries);
-    return outcome;
-}
-
-export async function runUndo(writer: ReplicaWriter, step: Uint8Array | undefined, isRedo: boolean): Promise<Outcome> {
-    const outcome = await runCommands(writer, [{ call: "undo", isRedo, items: writer.device.strays ?? [] }], step);
-    writer.device.strays = outcome.unresolved;
     return outcome;
 }
 
@@ -84,7 +79,10 @@ class LoadedRows {
     }
 
     entry(key: string): Writer | undefined {
-        const isKnown = this.entries.has(key) || this.ids.has(Number(key.slice(0, -32))) || this.stored?.standing.context.length === 0;
+        const collection = Number(key.slice(0, -32));
+        // Loading a collection leaves out unlisted items.
+        const isLoaded = collection !== collections.items && this.ids.has(collection);
+        const isKnown = this.entries.has(key) || isLoaded || this.stored?.standing.context.length === 0;
         return isKnown ? new Writer().counted(this.entries.get(key)?.state ?? new Uint8Array()) : void this.wantedKeys.add(key);
     }
 

@@ -1,7 +1,8 @@
 // Stores the pending moves: as the `arrivals` of their targets, and as `away` in the entries that they hide.
+import { equalBytes } from "../../core/bytes";
 import type { Move } from "../../core/commands";
-import { collections, idOfDot } from "../../core/forms";
-import { isHiddenByMove } from "../../core/listModule";
+import { collections, idOfDot, keyText, type EntryState } from "../../core/forms";
+import { isHiddenByMove, isReplayed } from "../../core/listModule";
 import type { ReplicaWriter } from "./replicaWriter";
 import type { Arrival, DocumentRow, EntryRow } from "./rows";
 
@@ -28,7 +29,8 @@ export class MoveRows {
     /** The row as it is to be stored. `old` is the one that it replaces. */
     hiding(row: EntryRow, old?: EntryRow): EntryRow {
         const moves = row.collection === collections.items ? this.byItem.get(row.document + row.id) : undefined;
-        const move = moves?.find((each) => isHiddenByMove(row.state, snapshotOf(each, old)));
+        // Without a snapshot, a late edit would count as having left with the item, and be deleted with it.
+        const move = moves?.find((each) => each.left ? isHiddenByMove(row.state, each.left) : equalBytes(row.state, snapshotOf(each, old)));
         return move && row.view ? { ...row, view: null, away: { view: row.view, since: move.since } } : row;
     }
 
@@ -44,7 +46,7 @@ export class MoveRows {
         this.index([...now]);
         for (const target of new Set(changed.map((move) => move.target))) await this.save(target);
         for (const old of await Promise.all(changed.map(({ source, id }) => this.writer.entry(source, id)))) {
-            if (old) this.writer.putEntry(this.hiding({ ...old, view: old.view ?? old.away?.view ?? null, away: undefined }, old));
+            if (old) this.writer.putEntry(this.hiding({ ...old, view: old.view ?? old.away?.view ?? null, away: undefined }, old), old);
         }
     }
 
@@ -52,6 +54,17 @@ export class MoveRows {
     async redirect(target: string, redone: ReadonlyMap<number, Arrival["copies"][0]>): Promise<void> {
         for (const move of this.stored) move.copies = move.copies.map((copy) => redone.get(copy.sequence) ?? copy);
         await this.save(target);
+    }
+
+    /** Follows the items of `source` that a replay has made again. Otherwise their own edits would look like late ones. */
+    async renewSnapshots(source: string, entries: readonly EntryState[], replica: string): Promise<void> {
+        const leaving = this.stored.filter((move) => move.source === source);
+        const states = new Map(entries.map((entry) => [keyText(entry), entry.state]));
+        for (const move of leaving) {
+            const state = states.get(collections.items + move.id);
+            if (move.left && state && isReplayed(move.left, state, replica)) move.left = state;
+        }
+        for (const target of new Set(leaving.map((move) => move.target))) await this.save(target);
     }
 
     private async save(list: string): Promise<void> {

@@ -4,13 +4,14 @@ import { track } from "../../activity";
 import { ownName } from "../../base";
 import { keyText, replicasOf } from "../../core/forms";
 import { StorageError, type Database, type Transaction } from "./database";
+import { readEntries } from "./entryRows";
 import { isFrozen } from "../tabs/frozen";
 import { PhotoStore } from "../photos/photoStore";
 import { Library } from "../library";
 import type { Reading } from "../shown";
 import { Locks } from "../tabs/locks";
 import { RecipeLoader } from "./recipeLoader";
-import { ReplicaWriter, randomReplica, readEntries } from "./replicaWriter";
+import { ReplicaWriter, randomReplica } from "./replicaWriter";
 import type { DeviceRow, DocumentRow, EntryRow, OperationRow } from "./rows";
 import { Cell } from "../stores";
 import type { TabMessage, Written } from "../tabs/tabMessages";
@@ -83,13 +84,13 @@ export class Replica {
         return replica;
     }
 
-    /** Reads everything from the database. */
+    /** Reads everything from the database, but for unlisted items. */
     private async load(defersRecipes = false): Promise<void> {
         const isDeferred = ({ isRecipe }: DocumentRow): boolean => defersRecipes && isRecipe === true;
         const [device, documents, entries, operations] = await this.read(async (transaction) => {
             const documents = await transaction.all<DocumentRow>("document");
-            const wanted = documents.some(isDeferred) ? documents.filter((row) => !isDeferred(row)).map(({ id }) => id) : [undefined];
-            const entries = Promise.all(wanted.map((id) => transaction.all<EntryRow>("entry", id)));
+            const wanted = documents.filter((row) => !isDeferred(row));
+            const entries = Promise.all(wanted.map(({ id }) => transaction.all<EntryRow>("entry", id)));
             return Promise.all([transaction.get<DeviceRow>("device", 1), documents, entries, transaction.all<OperationRow>("operation")]);
         });
         this.revision = device!.revision;

@@ -3,13 +3,14 @@
 import { equalBytes } from "../../core/bytes";
 import type { ItemAddress, Outcome } from "../../core/commands";
 import {
-    collections, decodeIntent, fields, idOfDot, isBookkeeping, keyText, kinds, replicasOf,
+    collections, decodeIntent, fields, holdsRecords, idOfDot, keyText, kinds, replicasOf,
     type DocumentPart, type Key, type Kind, type Operation,
 } from "../../core/forms";
 import { mergeDelta, subjectsOf } from "../../core/listModule";
 import { randomHex } from "../../core/random";
 import type { Library } from "../library";
 import type { Transaction } from "./database";
+import { readEntries, unlistedOf } from "./entryRows";
 import { MoveRows } from "./moveRows";
 import { text, type DeviceRow, type DocumentRow, type EntryRow, type OperationRow } from "./rows";
 import { viewOf } from "./views";
@@ -36,14 +37,6 @@ export const randomReplica = (user: string): string => replicasOf(user) + random
 
 export const headKey: Key = { collection: collections.head, id: "0".repeat(32) };
 
-/** Entries of a document by `keyText`: at least those named, or all. Reading all at once is faster than reading much of it one by one. */
-export async function readEntries(transaction: Transaction, id: string, keys?: readonly string[]): Promise<Map<string, EntryRow>> {
-    const rows = await (keys && (keys.length <= 200 || keys.length * 4 < await transaction.count("entry", id))
-        ? Promise.all(keys.map((key) => transaction.get<EntryRow>("entry", [id, Number(key.slice(0, -32)), key.slice(-32)])))
-        : transaction.all<EntryRow>("entry", id));
-    return new Map(rows.flatMap((entry) => entry ? [[keyText(entry), entry]] : []));
-}
-
 export class ReplicaWriter {
     readonly changed: Changed = { entries: new Map(), documents: new Set(), waiting: new Map() };
     /**
@@ -51,10 +44,8 @@ export class ReplicaWriter {
      * by the server's.
      */
     readonly now: number;
-    /** The items that changes from elsewhere may have left in need of a repair. */
-    readonly repairCandidates: ItemAddress[] = [];
-    /** By list, the confirmed operations among which `repeatRemovals` may find something to do. */
-    readonly delivered = new Map<string, OperationRow[]>();
+    /** What `followUp` has to look at, if the transaction has brought changes from elsewhere. */
+    readonly candidates: ItemAddress[] = [];
     readonly moves: MoveRows;
     /** The photos that its operations have given to entries. */
     readonly photos: [list: string, photo: string][] = [];
@@ -128,29 +119,38 @@ export class ReplicaWriter {
         this.changed.entries.set(document, views.set(keyText(key), view));
     }
 
+    /** Finds no unlisted item. */
     entry(document: string, id: string, collection: number = collections.items): Promise<EntryRow | undefined> {
         return this.transaction.get("entry", [document, collection, id]);
     }
 
-    putEntry(row: EntryRow): void {
+    /** `old` is the row that it replaces. */
+    putEntry(row: EntryRow, old?: EntryRow): void {
+        const isUnlisted = row.collection === collections.items && !row.view && !row.away;
+        const document = isUnlisted ? unlistedOf(row.document) : row.document;
         this.touch(row.document, row, row.view);
-        this.transaction.put("entry", row);
+        if (old && old.document !== document) this.transaction.delete("entry", [old.document, old.collection, old.id]);
+        this.transaction.put("entry", { ...row, document });
     }
 
     // Operations
 
     /** Stores what commands have written. `read` has the entries as they found them. */
-    async store({ stamp, writes, moves }: Outcome, read: (document: string) => KnownEntries): Promise<void> {
+    async store({ stamp, writes, moves, unresolved }: Outcome, read: (document: string) => KnownEntries): Promise<void> {
         const sequences = new Map<string, number>();
+        const strays = [...this.device.strays ?? [], ...unresolved];
         this.device.stamp = stamp;
         for (const { id, operations, ...part } of writes) {
             (await this.open(id)).counter = operations.at(-1)!.counter;
             for (const operation of operations) sequences.set(id + idOfDot(operation), this.record(id, operation));
             for (const row of await this.keep(id, part, operations, read(id))) {
                 const photo = photoIn(row.view);
-                if (photo && photo !== photoIn(read(id).get(keyText(row))?.view) && !isBookkeeping(row.collection)) this.photos.push([id, photo]);
+                if (photo && photo !== photoIn(read(id).get(keyText(row))?.view)) this.photos.push([id, photo]);
             }
+            // An undo or a retry can edit an item that has moved, and no `followUp` comes before the next sync.
+            for (const entry of part.entries) if (entry.needsCarrying) strays.push([id, entry.id]);
         }
+        this.device.strays = strays;
         if (moves) await this.moves.replace(moves, sequences);
     }
 
@@ -191,26 +191,26 @@ export class ReplicaWriter {
         document.context = context;
         for (const key of keys.filter((each) => !present.has(keyText(each)))) {
             this.touch(id, key, null);
-            this.transaction.delete("entry", [id, key.collection, key.id]);
+            this.transaction.delete("entry", [known.get(keyText(key))?.document ?? id, key.collection, key.id]);
         }
         const changed = entries.filter((entry) => !equalBytes(entry.state, known.get(keyText(entry))?.state ?? new Uint8Array()));
         const ours = changed.some(({ shown }) => shown?.versions.length) ? await this.pending(id) : [];
         const hadTraces = document.hasTraces;
-        if (changed.some(({ collection }) => isBookkeeping(collection))) document.hasTraces = true;
+        if (changed.some(({ collection }) => holdsRecords(collection))) document.hasTraces = true;
         const written = changed.map((entry) => {
             const old = known.get(keyText(entry));
             const isOurs = (field: number, by: string): boolean => by === this.device.replica
                 && ours.some((operation) => operation.entry === entry.id && decodeIntent(operation.intent).some((change) => change.field === field));
             const row: EntryRow = { document: id, collection: entry.collection, id: entry.id, state: entry.state, view: viewOf(entry, old?.view ?? null, isOurs) };
-            this.putEntry(this.moves.hiding(row, old));
-            const mayBeLate = isBookkeeping(entry.collection) || hadTraces && entry.collection === collections.items;
-            if (mayBeLate) this.repairCandidates.push([id, entry.id]);
+            this.putEntry(this.moves.hiding(row, old), old);
+            const mayHaveRecord = holdsRecords(entry.collection) || hadTraces && entry.collection === collections.items;
+            if (entry.hasMoved || mayHaveRecord) this.candidates.push([id, entry.id]);
             return row;
         });
         const head = written.find((row) => row.collection === collections.head);
         if (head) document.isRecipe = text(head.view, fields.kind) === "recipe";
         const hasNewHead = known.has(keyText(headKey)) && head !== undefined;
-        if (hasNewHead || written.some((row) => mayNeedConversion(row.view))) this.repairCandidates.push([id, headKey.id]);
+        if (hasNewHead || written.some((row) => mayNeedConversion(row.view))) this.candidates.push([id, headKey.id]);
         // Each list on the shelf gets a document.
         for (const row of document.kind === kinds.shelf ? written : []) if (row.view && row.collection === collections.items) await this.open(row.id);
         return written;

@@ -31,7 +31,7 @@ export interface DeviceRow extends StoredDevice {
     /** See `SyncStatus.returned`. */
     returned?: number;
     returnedSince?: number;
-    /** `SyncFollowUp.unresolved` of the last repair. */
+    /** The items that wait for the next `followUp`, such as `SyncFollowUp.unresolved`. */
     strays?: [list: string, id: string][];
     /** The addresses of the links for anyone that this device has made, by the links' ids. */
     linkAddresses?: Record<string, string>;
@@ -60,7 +60,7 @@ export interface DocumentRow extends Standing {
     trip?: Tick[];
     /** Of a list: the items that were moved here, and are still hidden on their own list. */
     arrivals?: Arrival[];
-    /** Of a list: whether it has ever remembered a retired or moved item. */
+    /** Of a list: whether it has ever had a `StoredRecord`. */
     hasTraces?: boolean;
     /** Of a list: whether its entries can be read after the app has opened; see recipeLoader.ts. */
     isRecipe?: boolean;
@@ -80,14 +80,12 @@ export interface Arrival {
 }
 
 export interface EntryRow {
+    /** Its document's id, or `unlistedOf` that. */
     document: string;
     collection: number;
     id: string;
     state: Uint8Array;
-    /**
-     * Null if the entry shows nothing, and is kept only for the replaced operations
-     * that it remembers.
-     */
+    /** Null if it is not listed, or is kept only for the replaced operations that it remembers. */
     view: EntryView | null;
     /** Takes the place of `view` while the item is on its way to another list; see moveRows.ts. */
     away?: { view: EntryView; since: number };

@@ -86,6 +86,16 @@ function hasSeen(later: Fields, of: Fields, time: bigint): boolean {
 }
 
 /**
+ * Whether a field that has this time was set by the version's last operation. The command that sets an
+ * amount may also tick or untick the item, in a further operation of the same millisecond.
+ */
+function isLatest(of: Fields, field: number, time: bigint): boolean {
+    const isSigned = field === fields.quantity && of.registers.get(fields.amendedBy)?.time === time;
+    const isBeforeTick = isSigned && of.registers.get(fields.checked)?.time === latest(of);
+    return isBeforeTick ? milliseconds(time) === milliseconds(latest(of)) : time === latest(of);
+}
+
+/**
  * The fields that several versions set without having seen each other's value.
  *
  * A version does not say which of its fields its author set and which they only found there. Three
@@ -109,7 +119,7 @@ function clashes(shown: Fields, versions: readonly Version[], before: readonly C
             const earlier = offered.find((side) => side.at === at && isSame(side, what));
             if (earlier) return isAnswered ? [] : [earlier];
             const isReplaced = versions.some((later) => !isSame(writtenIn(later.fields, field), what) && hasSeen(later.fields, of, time));
-            return !isReplaced && (time === latest(of) || isOurs(field, dot.replica)) ? [{ ...what, by: dot.replica, at }] : [];
+            return !isReplaced && (isLatest(of, field, time) || isOurs(field, dot.replica)) ? [{ ...what, by: dot.replica, at }] : [];
         });
         const standing = sides.find((side) => isSame(side, now));
         const other = sides.find((side) => !isSame(side, standing));

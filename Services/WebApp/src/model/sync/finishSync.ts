@@ -1,5 +1,4 @@
-// Has the list commands finish moves and merge late edits, in the transaction that has brought changes from elsewhere.
-import { Writer } from "../../core/bytes";
+// Has the list commands finish moves and carry late edits, in the transaction that has brought changes from elsewhere.
 import { moveEndings, type Command } from "../../core/commands";
 import { idOfDot } from "../../core/forms";
 import { runCommands } from "../storage/commandRows";
@@ -16,22 +15,17 @@ const isServiceWorker = "registration" in globalThis;
 /** `answered` are the lists of which the server has told whether it takes their changes. */
 export async function finishSync(writer: ReplicaWriter, answered: readonly string[] = []): Promise<FollowUp> {
     const [{ device, transaction, moves: { stored } }, commands] = [writer, [] as Command[]];
-    const deltas = new Writer();
-    for (const [list, operations] of writer.delivered) {
-        commands.push({ call: "repeatRemovals", list });
-        deltas.varint(operations.length);
-        for (const { delta } of operations) deltas.counted(delta);
-    }
     for (const list of answered.filter((id) => stored.some(({ target }) => target === id))) {
         commands.push({ call: "finishMoves", list, unsent: (await writer.pending(list)).map(idOfDot) });
     }
     const known = new Set(device.strays?.map(String));
-    const candidates = [...new Map([...device.strays ?? [], ...writer.repairCandidates].map((item) => [String(item), item])).values()];
+    const candidates = [...new Map([...device.strays ?? [], ...writer.candidates].map((item) => [String(item), item])).values()];
     if (commands.length + candidates.length === 0) return [[], []];
     const postponed = candidates.filter(([, id]) => isServiceWorker && id === headKey.id);
-    commands.push({ call: "repair", items: candidates.filter((item) => !postponed.includes(item)).sort() });
-    const { writes, missing, unresolved, refusedMoves } = await runCommands(writer, commands, deltas.done());
-    device.strays = [...unresolved, ...postponed];
+    commands.push({ call: "followUp", items: candidates.filter((item) => !postponed.includes(item)).sort() });
+    const { writes, missing, unresolved, refusedMoves } = await runCommands(writer, commands);
+    // `followUp` passes over an item that is on its way, without calling it unresolved.
+    device.strays = [...unresolved, ...writer.moves.stored.length > 0 ? candidates : postponed];
     const sequences = new Map(stored.map((move) => [moveKey(move), move.copies[0].sequence]));
     const nameOf = async (list: string): Promise<string> => await writer.textOf(list, headKey.collection, headKey.id) ?? "";
     for (const [move, itemName, ending] of refusedMoves) {

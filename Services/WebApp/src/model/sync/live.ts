@@ -3,6 +3,7 @@
 import { beginActivity, track } from "../../activity";
 import { fromBase64, toBase64 } from "../../core/bytes";
 import { collections } from "../../core/forms";
+import { protocolNumber } from "../../core/generated";
 import { SyncMachine } from "../../core/syncMachine";
 import type { Gateway } from "../account/gateway";
 import { shownPerson } from "../guestNames";
@@ -158,14 +159,14 @@ export class Live {
         for (const id of less) this.followed.delete(id);
         this.noteAnswered([...more, ...less]);
         for (const id of more) this.unanswered.set(id, beginActivity("sending"));
-        let [follow, bytes]: [{ list: string; context?: string }[], number] = [[], 0];
+        let [follow, bytes]: [{ list: string; context?: string; protocol?: number }[], number] = [[], 0];
         for (const id of more) {
             const context = toBase64(library.row(id)?.context ?? new Uint8Array());
             if (follow.length === followMax || bytes + context.length > followBytesMax) {
                 this.send({ follow });
                 [follow, bytes] = [[], 0];
             }
-            follow.push(context ? { list: id, context } : { list: id });
+            follow.push(context ? { list: id, context, protocol: protocolNumber } : { list: id });
             bytes += context.length;
         }
         if (follow.length > 0) this.send({ follow });

@@ -218,7 +218,7 @@ export class SyncQueue {
     }
 
     /**
-     * Stores an answer, finishes moves and merges late edits. Returns nothing
+     * Stores an answer, finishes moves and carries late edits. Returns nothing
      * if this tab was stopped meanwhile and another has exchanged more.
      */
     private store(machine: SyncMachine, answer: Uint8Array, round?: number): Promise<FollowUp | undefined> {

@@ -1,8 +1,10 @@
 // Reads the rows that the sync machine needs, and stores what it writes.
-import { collections, decodeIntent, fields, isRemoval } from "../../core/forms";
+import { collections, decodeIntent, fields, type Change } from "../../core/forms";
+import { mergeDelta } from "../../core/listModule";
 import type { DocumentWrites, Need, StoredDocument, SyncWrites } from "../../core/syncMachine";
+import { allEntries } from "../storage/entryRows";
 import { headKey, type ReplicaWriter } from "../storage/replicaWriter";
-import { integer, troubles, truth, type AsideRow, type DocumentRow, type EntryRow, type OperationRow } from "../storage/rows";
+import { integer, troubles, truth, type AsideRow, type DocumentRow, type OperationRow } from "../storage/rows";
 import type { SetAside } from "../types";
 
 /** A document without its outbox; undefined if there is none. */
@@ -21,7 +23,7 @@ export async function readRows(writer: ReplicaWriter, need: Need): Promise<Store
     const rows = await Promise.all([...ids].map(async (id) => {
         const [stored, waiting, oldest, entries] = await Promise.all([
             readDocument(writer, id), transaction.count("operation", id), writer.pending(id, need.operations || undefined),
-            need.withEntries && transaction.all<EntryRow>("entry", id),
+            need.withEntries && allEntries(transaction, id),
         ]);
         return stored ? [{ ...stored, waiting, entries, operations: oldest.map((row) => ({ ...row, id: row.entry, time: row.stamp })) }] : [];
     }));
@@ -42,26 +44,28 @@ export async function storeWrites(writer: ReplicaWriter, writes: SyncWrites, row
         const waiting = new Set(waitingForRoom);
         await Promise.all(setAside.map((sequence) => showRefused(writer, outbox.get(sequence)!, refusal, waiting.has(sequence))));
         if (joined.length > 0) await writer.join(row.id, joined);
-        const sent = removed.map((sequence) => outbox.get(sequence)!);
-        writer.deleteOperations(sent);
+        writer.deleteOperations(removed.map((sequence) => outbox.get(sequence)!));
         if (redone) await replace(writer, row, redone);
-        const wasTaken = !redone && setAside.length === 0;
-        if (wasTaken && sent.some(({ intent }) => isRemoval(intent))) writer.delivered.set(row.id, sent);
     }
 }
 
 async function replace(writer: ReplicaWriter, { id, context }: DocumentRow, { entries, operations }: NonNullable<DocumentWrites["redone"]>): Promise<void> {
     const redone = operations.map((each) => [each.sequence, { sequence: writer.record(id, each), replica: each.replica, counter: each.counter }] as const);
     await writer.moves.redirect(id, new Map(redone));
+    if (operations.length > 0) await writer.moves.renewSnapshots(id, entries, operations[0].replica);
     await writer.replace(id, { context, entries });
 }
 
 async function showRefused(writer: ReplicaWriter, operation: OperationRow, refusal: number, waitsForRoom: boolean): Promise<void> {
-    const { sequence, document: list, collection, entry, intent, at } = operation;
+    const { sequence, document: list, collection, entry, intent, delta, at } = operation;
+    const changes = decodeIntent(intent);
+    // It only notes that a late edit has reached another list, which the next `followUp` finds out again.
+    if (changes[0]?.field === fields.carried) return;
+    const isRemoval = !mergeDelta(writer.kindOf(list), new Uint8Array(), [], delta).entries[0]?.shown;
     const of = (field?: number) => collection === collections.items ? writer.textOf(list, collection, entry, field) : null;
     const aside: AsideRow = {
         sequence, list, listName: await writer.textOf(list, headKey.collection, headKey.id) ?? "", itemName: await of(), unit: await of(fields.unit),
-        changes: told(intent), reason: troubles[refusal] ?? "invalid", atMilliseconds: at,
+        changes: isRemoval ? null : told(changes), reason: troubles[refusal] ?? "invalid", atMilliseconds: at,
         ...waitsForRoom && { waitsForRoom, edit: { collection, id: entry, intent } },
     };
     writer.transaction.put("aside", aside);
@@ -73,10 +77,10 @@ const toldFields = [
     "assignee", "aisles", "kind", "servings", "trashed", "pinned", "archived", "template", "role", "memberName",
 ] as const;
 
-/** What an operation was meant to change, for people to read; null if it removed the entry. */
-function told(intent: Uint8Array): SetAside["changes"] {
-    return isRemoval(intent) ? null : decodeIntent(intent).flatMap((change) => {
-        if ("adopt" in change) return [];
+/** What an operation was meant to change, for people to read. */
+function told(changes: readonly Change[]): SetAside["changes"] {
+    return changes.flatMap((change) => {
+        if ("adopt" in change || "countsNoEdit" in change) return [];
         const field = toldFields.find((name) => fields[name] === change.field);
         const to = "set" in change ? change.set : "target" in change ? change.target : change.amount < 0 ? `${change.amount}` : `+${change.amount}`;
         return field && !(to instanceof Uint8Array) && typeof to !== "bigint" ? [{ field, to }] : [];

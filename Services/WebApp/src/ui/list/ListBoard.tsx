@@ -138,6 +138,7 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     useHotkey(selection.ids || filter !== null ? "Escape" : "", () => (selection.ids ? selection.end() : setFilter(null)));
 
     const isEmpty = content.items.length === 0;
+    const addsToShop = traits.products && !traits.guesses && shopFilter.tab === "shop" && content.shops.length > 1;
     const isDone = (base[0]?.kind === "completed" || shopFilter.hides && base.length === 0) && sought === "";
     return (
         <div className={`list${selection.ids ? " list-selecting" : ""}${pictures ? " list-pictured" : ""}`}>
@@ -149,7 +150,7 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
                 <AddBox model={model} content={content} screen="list" shops={pictures && traits.products}
                     inputRef={addInput} onAdded={show} onLeave={leaveAddBox}
                     section={section} onSection={setSection}
-                    shop={traits.products && !traits.guesses && shopFilter.tab === "shop" && content.shops.length > 1 ? content.shop.id : null} />
+                    shop={addsToShop ? content.shop.id : null} />
             )}
             {isEmpty && <Empty icon="list" title={t("list.empty.title")} text={textFor(content, readOnly ? "list.empty.textViewer" : "list.empty.text")}
                 action={!readOnly && textFor(content, "list.empty.examples").split("\n").map((example) => (

@@ -6,12 +6,12 @@ import { Avatar, IconButton } from "../../kit";
 import { formatSaid } from "../rows/format";
 import { cut } from "../words";
 
-/** As `Wish.holdsOnlyCount`: a recipe that was taken off has left it, and nobody wants it. */
-const holdsOnlyCount = (wish: Wish): boolean => Boolean(wish.recipeAmount && !wish.recipe && wish.within && !rules.said(wish).amount);
+/** As in `Wish`: a recipe that was taken off has left it, and it asks for nothing. */
+const isOnlyWithinOther = (wish: Wish): boolean => Boolean(wish.recipeAmount && !wish.recipe && wish.within && !rules.said(wish).amount);
 
 /** `onRemove` is null for those who may not edit the list. */
 export function Wishes({ item, onRemove }: { item: Item; onRemove: ((wish: ID) => void) | null }) {
-    const wishes = item.wishes.filter(({ wish }) => !holdsOnlyCount(wish));
+    const wishes = item.wishes.filter(({ wish }) => !isOnlyWithinOther(wish));
     if (wishes.length < 2) return null;
     const identities = wishes.map(({ wish }) => wish.origin ?? wish.id);
     return (

@@ -6,8 +6,9 @@ import type { History, HistoryChange, ID, Item, ListContent, Model } from "../..
 import { ModelError } from "../../../model/types";
 import { Avatar, Button, Dialog, Empty, IconButton } from "../../kit";
 import { done, errorText } from "../../run";
-import { draftBefore, historyWords, isRestorable, personOf, withUnits, worthTelling } from "./historyWords";
+import { historyWords, personOf, withUnits, worthTelling } from "./historyWords";
 import type { ToldChange } from "./historyWords";
+import { draftBefore, isRestorable } from "./restoring";
 import { RevertDialog } from "./RevertDialog";
 import { Note } from "../rows/Note";
 import { cut } from "../words";
@@ -121,11 +122,13 @@ function canGoBack(content: ListContent, change: HistoryChange): boolean {
     return isRestorable(change) && exists === (change.field !== "removed");
 }
 
-async function goBack(model: Model, { id: list }: ListContent, { item, field, from, at, units }: ToldChange): Promise<void> {
+async function goBack(model: Model, content: ListContent, { item, wishes, field, from, at, units }: ToldChange): Promise<void> {
+    const list = content.id;
     if (item === null) return model.renameList(list, String(from));
     if (field === "removed") {
-        const { changes } = await model.history(list, { item, limit: atMost });
-        return void await model.addItems(list, [draftBefore(changes, at, String(from))]);
+        const gone = (wishes ?? [item]).filter((wish) => !content.wishes.some(({ id }) => id === wish));
+        const pasts = await Promise.all(gone.map((wish) => model.history(list, { item: wish, limit: atMost })));
+        return void await model.addItems(list, pasts.map(({ changes }) => draftBefore(changes, at, String(from))));
     }
     if (field === "checked") return model.setChecked(list, [item], from === true);
     return model.editWish(list, item, { [field]: from ?? null, ...units && { unit: units[0] } });

@@ -1,7 +1,7 @@
 // Describes past changes in words.
 import { has, t } from "../../../i18n/i18n";
 import { roleOf } from "../../../model/roles";
-import type { HistoryChange, ItemDraft, ListContent, SetAside, Wish } from "../../../model/types";
+import type { HistoryChange, ListContent, SetAside, Wish } from "../../../model/types";
 import { dateWords } from "../../plan/words";
 import { formatAmount } from "../rows/format";
 import { shopNames } from "../shopping/shopWords";
@@ -21,12 +21,15 @@ export function personOf({ by, item, itemName }: HistoryChange): string | null {
 export type ToldChange = HistoryChange & { units?: readonly [from: string | null, to: string | null] };
 
 export function historyWords(
-    { by, field, action, from, fromKnown, to, itemName, item, units = [null, null] }: ToldChange,
+    { by, field, action, list, recipe, from, fromKnown, to, itemName, item, units = [null, null] }: ToldChange,
     { members, shops }: Pick<ListContent, "members" | "shops">,
 ): string {
     if (field === "removed" && !itemName && fromKnown && typeof from !== "string") return t("history.link.ended");
     const quoted = (text: string) => t("history.quoted", { text: cut(text, 60) });
     const name = itemName ? quoted(itemName) : t("history.anItem");
+    if (list) return t("history.removed.movedTo", { name, list: quoted(list.name) });
+    if (action === "takenOff" && !recipe) return t("history.removed", { name });
+    if (action && field !== "due") return t(`history.${field}.${action}`, { name, recipe: quoted(recipe ?? "") });
     const role = field === "role" || field === "invitation" || field === "link";
     const words = (value: unknown, unit: string | null) => {
         if (role) return t(`role.${roleOf(value) ?? value}`);
@@ -67,32 +70,6 @@ export function asideWords({ changes, itemName, unit = null, staysOn }: SetAside
         const label = has(`list.field.${field}`) && t(`list.field.${field}`);
         return label ? [`${label}: ${text}`] : [];
     });
-}
-
-/** Whether a button to restore the earlier value makes sense. */
-export function isRestorable({ field, action, item, from, fromKnown, to }: HistoryChange): boolean {
-    if (!fromKnown || action) return false;
-    if (field === "removed") return typeof from === "string";
-    if (field === "name") return typeof from === "string" && from !== "";
-    if (item === null) return false;
-    return ["note", "category", "checked", "target", "unit", "assignee", "due", "time", "repeat", "shops", "photo"].includes(field) && from !== to;
-}
-
-/**
- * The item as it was when it was removed, made of the last value of each field. `changes` is its
- * history, newest first.
- */
-export function draftBefore(changes: readonly HistoryChange[], removedAt: string, name: string): ItemDraft {
-    const removal = changes.findIndex(({ at, field }) => at === removedAt && field === "removed");
-    const draft: Record<string, unknown> = {};
-    for (const { field, to } of changes.slice(removal + 1).reverse()) {
-        const isPlan = ["assignee", "due", "time", "turns", "repeat", "weekdays", "rule"].includes(field);
-        if (isPlan || ["note", "category", "unit", "target", "acquired", "checked", "recipe", "shops", "photo"].includes(field)) {
-            draft[field] = to ?? undefined;
-        }
-    }
-    const { weekdays, ...rest } = draft;
-    return { ...rest, ...draft["repeat"] === "P1W" && Boolean(weekdays) && { repeat: `P1W:${weekdays}` }, name };
 }
 
 /**
