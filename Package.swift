@@ -150,10 +150,11 @@ let sharedModules: [Module] = [
     module("Shared/Reading/PlainText"),
     module("Shared/Languages/Plugin", .plugin, named: "EmbedLanguages"),
     module("Shared/Lists/ItemRules", uses: "EmbedLanguages ListCRDT PlainText"),
-    module("Shared/Reading/ListFiles", uses: "ItemRules"),
+    module("Shared/Reading/TextReading", uses: "ItemRules"),
+    module("Shared/Reading/ListFiles", uses: "TextReading"),
     module("Shared/Devices/SyncProtocol", uses: "ListCRDT"),
     module("Shared/Devices/ReplicaCore", uses: "SyncProtocol"),
-    module("Shared/Lists/ListCommands", uses: "ItemRules ReplicaCore"),
+    module("Shared/Lists/ListCommands", uses: "ReplicaCore TextReading"),
     module("Shared/Cluster/Ring", uses: "ListCRDT"),
     module("Shared/Adapters/SocketIO"),
 

@@ -6,6 +6,7 @@ import ListCommands
 import ListFiles
 import PlainText
 import ReplicaStore
+import TextReading
 
 struct AddCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -85,7 +86,7 @@ struct AddCommand: AsyncParsableCommand {
         return .texts(
             items.map { text in
                 let isRecipe = text.contains(where: \.isNewline) ? recipe.map { !$0.isEmpty } : nil
-                return (Text(text), isRecipe)
+                return TypedText(Text(text), isRecipe: isRecipe)
             })
     }
 

@@ -7,6 +7,7 @@ import ListFiles
 import PlainText
 import ReplicaStore
 import SyncProtocol
+import TextReading
 
 struct ListsCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -3,6 +3,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import ReplicaStore
+import TextReading
 
 /// Draws a list for the terminal.
 enum ListPicture {

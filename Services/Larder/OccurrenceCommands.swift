@@ -4,6 +4,7 @@ import ListCRDT
 import ListCommands
 import PlainText
 import ReplicaStore
+import TextReading
 
 struct SkipCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

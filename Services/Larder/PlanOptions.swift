@@ -3,6 +3,7 @@ import ItemRules
 import ListCRDT
 import PlainText
 import ReplicaStore
+import TextReading
 
 /// The options that say who does an item, when, and how often.
 struct PlanOptions: ParsableArguments {

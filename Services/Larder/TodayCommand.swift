@@ -4,6 +4,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import ReplicaStore
+import TextReading
 
 struct TodayCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

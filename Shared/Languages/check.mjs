@@ -36,7 +36,7 @@ function hasShape(file, model, { expect }) {
 /** @type {Check} */
 function language(file, context) {
     const { expect, code } = context;
-    hasShape(file, { name: "", direction: "", status: "", markers: "", clock: 24 }, context);
+    hasShape(file, { name: "", direction: "", status: "", markers: "", clock: 24, codePage: "" }, context);
     expect([undefined, 12, 24].includes(file.clock), "“clock” is 12 or 24");
     expect(file.name, "“name” is missing");
     expect(context.earlier.every((other) => context.read(other, "language").name !== file.name), `another language is called “${file.name}”`);

@@ -25,7 +25,9 @@ def button(dialog: Locator) -> Locator:
 
 
 def expect_preview(dialog: Locator, *items: str) -> None:
-    expect(dialog.locator(".import-item")).to_have_text(list(items), use_inner_text=True)
+    """A line is followed by its item, unless it shows all of that itself."""
+    shown = dialog.locator(".read-line[data-label=item] .read-words > :last-child")
+    expect(shown).to_have_text(list(items), use_inner_text=True)
 
 
 def finish(device: Device, dialog: Locator, name: str) -> str:

@@ -196,42 +196,6 @@ def test_a_method_that_lost_against_an_offline_edit_is_offered(device, person):
     expect(page.locator(".other-method")).to_have_count(0)
 
 
-def test_a_misread_recipe_is_corrected_before_it_is_imported(device, person):
-    dialog = open_import(device)
-    text = "# Fudge\n## Ingredients\n- 200 g sugar\n- 1 whisk\n## Method\nBoil it.\n2 tbsp cocoa"
-    dialog.locator("textarea").fill(text)
-    dialog.get_by_text("Correct the servings or ingredients").click()
-    dialog.get_by_label("Servings that it is written for").fill("6")
-    dialog.get_by_role("checkbox", name="1 whisk").uncheck()
-    dialog.get_by_role("checkbox", name="2 tbsp cocoa").check()
-    dialog.locator("textarea").fill(text.replace("200", "250"))
-    expect(dialog.get_by_role("checkbox", name="250 g sugar")).to_be_checked()
-    button(dialog).click()
-    equals(lambda: list(person.lists()), ["Fudge"], "it is imported")
-    fudge = person.lists()["Fudge"]
-    equals(lambda: rows(person, fudge, "text"), [("250 g sugar",), ("2 tbsp cocoa",)], "lines move")
-    stored = person.read(fudge)
-    assert (stored["servings"], stored["note"]) == (6, "1 whisk\nBoil it.")
-
-
-def test_several_lines_in_doubt_share_one_sentence(device):
-    dialog = open_import(device)
-    lines = ["1 leek, 2 carrots", "1 salmon fillet each"]
-    bullets = "".join(f"- {line}\n" for line in lines)
-    dialog.locator("textarea").fill(f"# Pie\n## Ingredients\n{bullets}## Method\nBake it.")
-    expect(dialog.locator(".import-doubts li")).to_have_text(lines)
-    expect(dialog.get_by_text("Please check whether")).to_have_count(1)
-
-
-def test_a_recipe_that_is_pasted_into_a_shopping_list_names_what_is_in_doubt(device, person):
-    device.open_list(person.create_list("Week", kind="shopping"))
-    lines = ["1 leek, 2 carrots", "1 salmon fillet each"]
-    text = "\n".join(["Pie", "Ingredients", "200 g flour", *lines, "Method", "Bake it."])
-    device.add_box().evaluate(PASTE, text)
-    doubts = device.page.get_by_role("dialog").locator(".import-doubts li")
-    expect(doubts).to_have_text(lines)
-
-
 def test_a_french_recipe_is_scaled_in_the_english_app(device, person):
     tart = person.create_list("Tarte", kind="recipe")
     text = "Pour 4 personnes\n200 g de farine\nle jus d'un citron"

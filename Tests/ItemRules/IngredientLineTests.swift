@@ -3,6 +3,7 @@ import ListCRDT
 import PlainText
 import TestSupport
 import Testing
+import TextReading
 
 @Suite("A line with several amounts, for three times its servings")
 struct IngredientLineTests {

@@ -2,6 +2,7 @@ import ItemRules
 import ListCRDT
 import PlainText
 import Testing
+import TextReading
 
 extension Language: CustomTestStringConvertible {
     package var testDescription: String { code.string }

@@ -5,6 +5,7 @@ import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
+import TextReading
 
 /// A device with its copy of a list, which follows the rules.
 struct Phone {

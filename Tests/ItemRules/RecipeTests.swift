@@ -4,6 +4,7 @@ import ListCommands
 import PlainText
 import TestSupport
 import Testing
+import TextReading
 
 @Suite("Cooking from recipes, and shopping for them")
 struct RecipeTests {

@@ -1,3 +1,4 @@
+import Foundation
 import ItemRules
 import PlainText
 import Testing
@@ -8,6 +9,22 @@ struct SamenessTests {
         for pair in pairs.lines.flatMap({ $0.split(";") }) {
             let things = pair.split("/").map(Sameness.thing)
             #expect((things[0] == things[1]) == same, "\(pair.string)")
+        }
+    }
+
+    @Test("A letter is the same in either case, and with its accents apart")
+    func letters() {
+        expect(
+            same: true, "mąka/ma\u{328}ka;Șuncă/șuncă;şuncă/șuncă;PHỞ/phở;Ґава/ґава;ΈΛΑΙΟΣ/έλαιος")
+        expect(same: false, "mąka/maka;мой/мои")
+        let ranges = [
+            0xC0...0x17F, 0x1A0...0x1A1, 0x1CD...0x21F, 0x386...0x3CE, 0x400...0x4BF,
+            0x1E00...0x1EF9,
+        ]
+        for letter in ranges.joined().compactMap({ Unicode.Scalar($0) }).map(String.init) {
+            let apart = letter.decomposedStringWithCanonicalMapping
+            guard apart.unicodeScalars.count > 1, letter != "ẛ" else { continue }
+            #expect(Text(letter).caseless == Text(apart.lowercased()).caseless, "\(letter)")
         }
     }
 

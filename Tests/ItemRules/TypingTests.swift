@@ -4,6 +4,7 @@ import ItemRules
 import ListCRDT
 import PlainText
 import Testing
+import TextReading
 
 let monday = CivilDate(daysSince1970: 20_514)  // 2026-03-02
 

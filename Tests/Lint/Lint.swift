@@ -66,8 +66,12 @@ enum Lint {
         ("Shared/Cluster/Ring/", ["ListCRDT"]),
         ("Shared/Reading/PlainText/", []),
         ("Shared/Lists/ItemRules/", ["ListCRDT", "PlainText", "Synchronization"]),
-        ("Shared/Lists/ListCommands/", ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore"]),
-        ("Shared/Reading/ListFiles/", ["ItemRules", "ListCRDT", "PlainText"]),
+        (
+            "Shared/Lists/ListCommands/",
+            ["ItemRules", "ListCRDT", "PlainText", "ReplicaCore", "TextReading"]
+        ),
+        ("Shared/Reading/TextReading/", ["ItemRules", "ListCRDT", "PlainText"]),
+        ("Shared/Reading/ListFiles/", ["ItemRules", "ListCRDT", "PlainText", "TextReading"]),
         // Foundation for JSON and base64.
         ("Shared/Adapters/SocketIO/", ["Foundation"]),
         ("Services/RingRouter/RouterCore", ["HeapModule", "ListCRDT", "Ring"]),

@@ -12,7 +12,7 @@ struct FieldPolicyTests {
     private static let ofOtherEntries: Set<Substring> = Set(
         """
         aisles trashed createdMilliseconds pinned archived template closed movedTo role memberName
-        invitationRole expiresMilliseconds invitedBy departed link linkRole timeZone kind servings usual
+        invitationRole expiresMilliseconds invitedBy departed link linkRole timeZone kind servings original usual
         uses lastUsed hidden mergedInto overruled username passwordVerifier userID administrator locked
         suspended registration identity allowsLinks tokenGeneration usedToken issuedTokens seenMilliseconds device
         address endedMilliseconds sessionsDocument receipt readOnly lists subscription storedBytes jobData

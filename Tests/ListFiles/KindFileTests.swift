@@ -3,6 +3,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import Testing
+import TextReading
 
 @Suite("Kinds of lists in files")
 struct KindFileTests {
@@ -45,8 +46,9 @@ struct KindFileTests {
             """
         let list = try #require(read(Array(html.utf8), "page.html").lists.first)
         #expect(list.name == "Mac & cheese" && list.drafts.map(\.name) == ["pasta", "½ cup milk"])
-        #expect(
-            list.settings.changes
-                == ListSettings(kind: .recipe, servings: 4, note: "Sauce:\nStir well.").changes)
+        let original = "Mac & cheese\n\n4\n\n200 g pasta\n½ cup milk\n\nSauce:\nStir well.\n"
+        let settings = ListSettings(
+            kind: .recipe, servings: 4, note: "Sauce:\nStir well.", original: original)
+        #expect(list.settings.changes == settings.changes)
     }
 }

@@ -11,20 +11,20 @@ struct OutlineTests {
             "a.csv", "Item,unit,weight,qty\nhooks,g,12,6",
             "hooks (0 of 6) !columns_guessed !column_left_out !column_left_out"
         ),
-        ("a.org", "* Deck\n- +rope+\n- [-] oar", "Deck: ✓rope; oar !heading_guessed"),
+        ("a.org", "* Deck\n- +rope+\n- [-] oar", "Deck: ✓rope; oar"),
         (
             "a.md", "- 2 sets oars\n- fix __MAP__",
-            "sets oars (0 of 2); fix MAP !item_in_doubt !mark_guessed"
+            "sets oars (0 of 2); fix MAP"
         ),
         (
             "a.org",
             "#+TITLE: Boat\n* Hull [1/2]\n** DONE sand\n** TODO paint\nDEADLINE: <2027-03-01 Mon>",
             "Boat: ✓sand #Hull; paint #Hull, due 2027-03-01"
         ),
-        ("a.org", "* Deck\n- [X] rope\n- [ ] oar", "Deck: ✓rope; oar !heading_guessed"),
+        ("a.org", "* Deck\n- [X] rope\n- [ ] oar", "Deck: ✓rope; oar"),
         (
             "a.taskpaper", "Deck:\n\t- scrub\u{A0}@done(2027-01-02)\n\t- oil @due(2027-03-01)",
-            "Deck: ✓scrub; oil, due 2027-03-01 !heading_guessed"
+            "Deck: ✓scrub; oil, due 2027-03-01"
         ),
         (
             "a.csv", "Item,Qty,,Item,Qty\nrope,2,,oar,4\nmap,1,,,",

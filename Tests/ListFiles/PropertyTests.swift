@@ -110,7 +110,7 @@ struct PropertyTests {
                 "\n", "\r", "\t", "99999999999", "e99", "/", ".", ":", "<", ">", "\\u", "0", "  ",
             ]
         for name in try FileManager.default.subpathsOfDirectory(atPath: samples.path).sorted()
-        where !["handmade", "outlines", "recipes"].contains(name) {
+        where !["corpus", "handmade", "outlines", "recipes"].contains(name) {
             let original = Array(try sample(name).prefix(5_000))
             for _ in 0..<rounds {
                 var bytes = original

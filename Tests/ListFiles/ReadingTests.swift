@@ -6,6 +6,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import Testing
+import TextReading
 
 let today = CivilDate(daysSince1970: 20_813)  // 2026-12-26
 let samples = Checkout.file("Tests/Imports")
@@ -19,7 +20,7 @@ func read(_ bytes: [UInt8], _ name: String, _ choose: (inout FileOptions) -> Voi
 {
     var options = FileOptions(today: today)
     choose(&options)
-    return FileReader(file: bytes, named: name, options: options)
+    return .converting(bytes, named: name, options: options, from: nil, language: options.language)
 }
 
 /// The items in one line, then the notices; or the problem.
@@ -92,7 +93,7 @@ struct ReadingTests {
                 "A: ✓Äpfel (0 of 2 kg); =x / B: Milch (0 of 1500 ml)"
             ),
             ("```csv\nItem,Qty\ntea,2\n```\n", "tea (0 of 2)"),
-            ("Foo,Bar\nnails,1", "nails (0 of 1) !row_left_out !columns_guessed"),
+            ("Foo,Bar\nnails,1", "nails (0 of 1) !columns_guessed !row_left_out"),
             ("Item,Price\ntea,2", "tea !column_left_out"),
             ("Item,Qty\n,3\ntea,\nTotal,3", "tea !row_left_out"),
             ("Item,Qty,Due\nsalt,a pinch,soon", "salt – Qty: a pinch\nDue: soon !kept_in_note"),
@@ -198,16 +199,31 @@ struct ReadingTests {
         ])
     func others(text: String, wanted: String) { #expect(told(text, "") == wanted) }
 
-    @Test("Character sets are recognised, and a damaged one is not guessed at")
-    func encodings() {
-        let files: [([UInt8], String?)] = [
-            ([0xCE, 0xC8, 0xD2], "خبز"), ([0x4B, 0x8A, 0x73, 0x65], "Käse"),
-            ([0xFE, 0xFF, 0, 0x4B, 0, 0xE4], "Kä"),
-            (Array("Käse\n".utf8) + [0xE4], nil),
-        ]
-        for (bytes, name) in files {
-            #expect(read(bytes, "a.txt").lists.first?.drafts.first?.name == name)
-        }
+    @Test(
+        "What Excel and Notepad save is read in the character set of the person's language",
+        arguments: [
+            ("ar", [0xCE, 0xC8, 0xD2], "خبز"), ("pl", [0x6D, 0xB9, 0x6B, 0x61], "mąka"),
+            ("de", [0x4B, 0xE4, 0x73, 0x65], "Käse"), ("fr", [0x9C, 0x75, 0x66], "œuf"),
+            ("es", [0x70, 0x69, 0xF1, 0x61], "piña"), ("pt", [0x70, 0xE3, 0x6F], "pão"),
+            ("it", [0x74, 0xE8], "tè"), ("nl", [0x70, 0x61, 0x74, 0xE9], "paté"),
+            ("en", [0x63, 0x61, 0x66, 0xE9], "café"), ("pl", [0xFE, 0xFF, 0, 0x4B, 0, 0xE4], "Kä"),
+            ("ar", [0xFF, 0xFE, 0x4B, 0, 0xE4, 0], "Kä"), ("pl", Array("Käse".utf8), "Käse"),
+        ] as [(Text, [UInt8], String)])
+    func encodings(language: Text, bytes: [UInt8], name: String) {
+        let reader = read(bytes, "a.txt") { $0.language = .named(language) }
+        #expect(reader.lists.first?.drafts.map(\.name) == [name])
+    }
+
+    @Test("An assumed character set is told, another can be chosen, and damaged Unicode is refused")
+    func otherEncodings() {
+        let mac: [UInt8] = [0x4B, 0x8A, 0x73, 0x65]
+        #expect(read(mac, "a.txt").notices.map(\.value) == ["windows-1252"])
+        let chosen = FileReader.converting(
+            mac, named: "a.txt", options: FileOptions(today: today), from: "macintosh",
+            language: nil)
+        #expect(chosen.lists.first?.drafts.map(\.name) == ["Käse"] && chosen.notices.isEmpty)
+        let damaged = read(Array("\u{FEFF}Käse\n".utf8) + [0xE4], "a.txt").problem
+        #expect(damaged?.code == .badEncoding && damaged?.row == 2)
     }
 
     @Test("A workbook that is damaged, or too large when unpacked, makes nothing")
@@ -233,11 +249,9 @@ struct FileLanguageTests {
         return FileReader(bytes, named: name, options: options).lists.flatMap(\.wishes).map(\.draft)
     }
 
-    @Test("A table of Polish Excel is recognised by its letters and headings")
+    @Test("A table of Polish Excel is recognised by its headings")
     func polish() {
-        let bytes = "Nazwa;Ilo\u{9C}\u{E6};Jednostka\nmas\u{B3}o;20;dag\n".unicodeScalars.map {
-            UInt8($0.value)
-        }
+        let bytes = Array("Nazwa;Ilość;Jednostka\nmasło;20;dag\n".utf8)
         var butter = ItemDraft(name: "masło", target: 200, unit: "g")
         butter.language = "pl"
         #expect(drafts(bytes, "a.csv") == [butter])

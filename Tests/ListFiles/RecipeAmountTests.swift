@@ -4,6 +4,7 @@ import ListFiles
 import PlainText
 import TestSupport
 import Testing
+import TextReading
 
 @Suite("Amounts that only an ingredient can have")
 struct RecipeAmountTests {
@@ -50,6 +51,10 @@ struct RecipeAmountTests {
             ("2 puonds beef", "2 lb | beef"), ("2 Essloeffel Saft", "2 EL | Saft"),
             ("2 lightly packed cups spinach", "2 cups | spinach (lightly packed)"),
             ("1,3/4 cups cream", "1¾ cups | cream"), ("2 ea. eggs", "2 | eggs"),
+            ("400g tin kidney beans", "1 tin | kidney beans (400g)"),
+            ("2 large garlic cloves, crushed", "2 cloves | garlic, crushed (large)"),
+            ("2-3 garlic cloves", "2–3 cloves | garlic"), ("2 whole cloves", "2 | whole cloves"),
+            ("200 g pack choi", "200 g | pack choi"), ("1 kg pot roast", "1 kg | pot roast"),
             ("2 each limes", "2 | limes"),
             ("1 Table Spoon oil", "1 tbsp | oil"), ("garlic ( 2 cloves)", "2 cloves | garlic"),
             ("2 rounds pita", "2 | rounds pita"), ("2 paper cups rice", "2 | paper cups rice"),
@@ -57,22 +62,6 @@ struct RecipeAmountTests {
         ])
     func respelled(line: String, expected: String) throws {
         #expect(try said(line) == expected)
-    }
-
-    @Test(
-        "A word that may be an unknown unit gets a notice",
-        arguments: [
-            ("1 dsp sugar", true), ("250 grammi flour", true), ("x¼ tsp salt", true),
-            ("2 lg eggs", false), ("2 ripe tomatoes", false), ("100 almonds, whole", false),
-        ])
-    func unknownUnit(line: String, isNamed: Bool) {
-        #expect(file(line).notices.contains { $0.code == .ingredientInDoubt } == isNamed)
-    }
-
-    @Test("A misspelled unit of another language gets a notice")
-    func misspelledUnit() {
-        let notices = file("1 cucchianino di sale", in: "it").notices
-        #expect(notices.map(\.code) == [.ingredientInDoubt])
     }
 
     @Test("The French “cc” stays a teaspoon")
@@ -158,9 +147,9 @@ struct RecipeAmountTests {
         #expect(try said(line, in: language) == expected)
     }
 
-    @Test("A food behind an apostrophe is recognised, and so gets no notice")
-    func elision() {
-        #expect(file("un peu d'huile d'olive", in: "fr").notices.isEmpty)
+    @Test("A food behind an apostrophe is recognised")
+    func elision() throws {
+        #expect(try said("un peu d'huile d'olive", in: "fr") == "none | un peu d'huile d'olive")
     }
 
     @Test(
@@ -172,18 +161,6 @@ struct RecipeAmountTests {
         ])
     func noAmount(line: String) throws {
         #expect(try said(line) == "none | " + line)
-    }
-
-    @Test(
-        "A number that may change the amount gets a notice",
-        arguments: [
-            "450 500 ml milk", "250 g to 300 gof mushrooms", "water to 500 g", "mango, one, sliced",
-            "shrimp (2 per roll)", "1 cup oil - 2 tsp vanilla", "1 leek, 2 carrots",
-            "1 salmon fillet each", "2 each eggs, beaten", "1 red and 1 green pepper",
-            "1 tsp salt + 1 tsp amchoor",
-        ])
-    func doubt(line: String) {
-        #expect(file(line).notices.map(\.code) == [.ingredientInDoubt])
     }
 
     @Test(

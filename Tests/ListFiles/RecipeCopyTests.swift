@@ -120,27 +120,13 @@ struct RecipeCopyTests {
     }
 
     @Test(
-        "What may be a recipe is not taken for a list without a notice",
-        arguments: [
-            "3 eggs\n100 g sugar\n250 g mascarpone\nmix it together",
-            "Serves 3\n2 onions\n400 g chicken\n1 leek",
-            "Ingredients:\nFlour: It gives the batter its body, so that it holds together.\nSteps:\n1. Fry it.",
-        ])
-    func asks(text: String) {
-        for kind in [nil, ListKind.shopping] {
-            let reader = read(Array(text.utf8), "a.txt") { $0.kind = kind }
-            let isRecipe = reader.lists.first?.settings.kind == .recipe
-            #expect(isRecipe != reader.notices.contains { $0.code == .mayBeRecipe })
-        }
-    }
-
-    @Test(
-        "A list gets no such notice",
+        "A list is no recipe",
         arguments: [
             "milk\n2 leeks\nbread\nwashing powder", "Call the dentist\nCut the hedge\nbuy milk",
+            "# Car\n- 2 cones\n- 1 jack\n\n## Advice\n1. Check the tyres for 10 minutes.\n2. Fill the tank.\n3. Cover the load.",
         ])
     func list(text: String) {
-        #expect(!read(Array(text.utf8), "a.txt").notices.contains { $0.code == .mayBeRecipe })
+        #expect(read(Array(text.utf8), "a.txt").lists.map(\.settings.kind) == [.unspecified])
     }
 
     @Test(
@@ -180,17 +166,5 @@ struct RecipeCopyTests {
             "Valise\n3 t-shirts\n2 pantalons\nbrosse à dents\ncrème solaire\nPréparation\nArroser les plantes\nFermer le gaz"
         let reader = read(Array(text.utf8), "a.txt")
         #expect(reader.lists.map(\.settings.kind) == [.unspecified])
-        #expect(!reader.notices.contains { $0.code == .mayBeRecipe })
-    }
-
-    @Test("The person is told if the name or the ingredients are not found")
-    func notFound() {
-        let prose =
-            "This is what my aunt always made for us when we came home from school in the winter."
-        let nameless = prose + "\n\nIngredients\n2 leeks\nMethod\nBoil them."
-        #expect(read(Array(nameless.utf8), "a.txt").notices.map(\.code) == [.nameNotFound])
-        let bare = "Soup\nIngredients\nMethod\nBoil it all for 20 minutes."
-        let reader = read(Array(bare.utf8), "a.txt") { $0.kind = .recipe }
-        #expect(reader.notices.contains { $0.code == .ingredientsNotFound })
     }
 }

@@ -111,21 +111,6 @@ struct RecipeLayoutTests {
         #expect(cake.settings.servings == nil)
     }
 
-    @Test(
-        "What is guessed is told",
-        arguments: [
-            ("# Dish\n## Ingredients\n- 1 egg\n- bay, one leaf", "ingredient_in_doubt"),
-            ("# Dish\n## Ingredients\n- 1 egg\n- a mat for rolling", "ingredient_in_doubt"),
-            (
-                "# Dish\n2 loaves in 70 minutes\n## Ingredients\n- 1 egg",
-                "servings_in_doubt"
-            ),
-            ("From my aunt\nEgg dish\nQuick supper\n\nIngredients\n- 1 egg", "name_guessed"),
-        ])
-    func guesses(opening: String, notice: String) {
-        #expect(notices(opening + "\n## Method\nFry.") == [notice])
-    }
-
     @Test("A text of more than 1,000 lines is a list")
     func longText() {
         let text = "# Stock\n## Ingredients\n" + (1...1_000).map { "- \($0) g salt\n" }.joined()
@@ -188,16 +173,6 @@ struct RecipeLayoutTests {
     }
 
     @Test(
-        "Ingredients that stand twice get a notice",
-        arguments: [
-            "- butter\n- 2 tbsp butter",
-            String(repeating: "- 1 egg\n- 1 leek\n- 1 onion\n", count: 2),
-        ])
-    func repeated(lines: String) {
-        #expect(notices("# Pie\n## Ingredients\n" + lines) == ["ingredient_in_doubt"])
-    }
-
-    @Test(
         "An ingredient without an amount is no heading",
         arguments: [
             "---\ntitle: Soup\ningredients:\n  - item: salt\n    amount: \"\"\n  - item: leeks\n    amount: 2\n---",
@@ -239,13 +214,6 @@ struct RecipeLayoutTests {
         #expect(try recipe(text).drafts.map(said) == ["2 eggs", "100 g flour"])
         let ticked = read(Array((text + "\n- [x] Heat the oven").utf8), "a.md")
         #expect(ticked.lists.first?.drafts.map(\.checked) == [false, false, false, true])
-    }
-
-    @Test("A title that has nothing in common with the dish of the file's name is asked about")
-    func otherTitle() {
-        let text = Array("# Roux\n## Ingredients\n- 2 tbsp flour\n## Method\nStir it.".utf8)
-        #expect(read(text, "chicken stew.md").notices.map(\.code) == [.nameGuessed])
-        #expect(read(text, "notes.md").notices.isEmpty)
     }
 
     @Test("An Arabic heading is known with its article")

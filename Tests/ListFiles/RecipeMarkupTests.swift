@@ -3,6 +3,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import Testing
+import TextReading
 
 @Suite("Recipes from site generators and copied pages")
 struct RecipeMarkupTests {
@@ -14,11 +15,6 @@ struct RecipeMarkupTests {
 
     private func lines(_ list: FileList) -> [String] {
         list.drafts.map { [$0.said.amount?.words ?? "", $0.said.name].phrase.string }
-    }
-
-    private func doubts(_ text: String) -> [String] {
-        let notices = read(Array(text.utf8), "a.md").notices
-        return notices.filter { $0.code == .ingredientInDoubt }.compactMap(\.value)
     }
 
     @Test(
@@ -120,38 +116,5 @@ struct RecipeMarkupTests {
         let text = "2 tsp cumin\n1 cup rice\n\nroast chicken with lemon"
         let list = read(Array(text.utf8), "a.txt") { $0.kind = .shopping }.lists.first
         #expect(list?.drafts.map(\.name) == ["cumin", "rice", "roast chicken with lemon"])
-    }
-
-    @Test("A line with two reasons for doubt is named once, with its amount")
-    func namedOnce() {
-        let text = "# Pie\n## Ingredients\n- 1 leek, 2 carrots\n> 1 red and 1 green pepper"
-        #expect(doubts(text) == ["1 red and 1 green pepper", "1 leek, 2 carrots"])
-    }
-
-    @Test("Each line in doubt is named, also if it was left in the method")
-    func namedDoubts() {
-        let text = """
-            # Pie
-            ## Ingredients
-            - 200 g flour
-            - paper towels
-            - 1 egg
-
-            You will also want 2 tomatoes, if the season has any of them.
-            ## Method
-            Bake it.
-            ### Topping
-            - salami
-            """
-        let tomatoes = "You will also want 2 tomatoes, if the season has any of them…"
-        #expect(doubts(text) == ["paper towels", tomatoes, "salami"])
-    }
-
-    @Test("Only eight lines in doubt are named, and the others counted")
-    func manyDoubts() {
-        let text =
-            "# Pie\n## Ingredients\n" + (1...12).map { "- \($0) g salt, 2 leeks \($0)\n" }.joined()
-        let notices = read(Array(text.utf8), "a.md").notices
-        #expect(notices.map(\.count) == [1, 1, 1, 1, 1, 1, 1, 5])
     }
 }

@@ -3,6 +3,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import Testing
+import TextReading
 
 @Suite("Recipes in the JSON-LD of saved pages")
 struct RecipePageTests {
@@ -117,8 +118,8 @@ struct RecipePageTests {
         #expect(soup.drafts.map(\.name) == ["leeks", "oil"])
         #expect(
             soup.settings.note
-                == "4.9 from 312 votes\n\n1. Fry the leeks.\n2. Simmer them.\n\nPrep time: 10 mins")
-        #expect(file.notices.map(\.code) == [.partLeftOut, .nameGuessed])
+                == "4.9 from 312 votes\nPrep time: 10 mins\n\n1. Fry the leeks.\n2. Simmer them.")
+        #expect(file.source.leftOut.first?.number == 1)
     }
 
     @Test(

@@ -3,6 +3,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import Testing
+import TextReading
 
 @Suite("What stands around a recipe")
 struct RecipeSurroundingsTests {
@@ -65,7 +66,6 @@ struct RecipeSurroundingsTests {
             """
         let reader = file(text)
         #expect(reader.lists.first?.name == "lemon tart")
-        #expect(reader.notices.map(\.code) == [.nameGuessed])
     }
 
     @Test("Ingredients may be a quotation, and their names may be bold")
@@ -74,7 +74,6 @@ struct RecipeSurroundingsTests {
             "# Biscuits\n\n> 4 eggs\n>\n> 200 g sugar\n>\n> Vanilla\n\nMix, and bake for 20 minutes.",
             named: "a.md")
         #expect(ingredients(quoted) == ["4 eggs", "200 g sugar", "Vanilla"])
-        #expect(!quoted.notices.contains { $0.value == "4 eggs" })
         let bold = file(
             "# Dip\n## Ingredients\n- 2 **cucumbers**\n- **garlic**\n- salt\n## Method\nBlend.",
             named: "a.md")
@@ -136,16 +135,12 @@ struct RecipeSurroundingsTests {
         #expect(ingredients(reader) == ["300 g peas", "1 leek", "1 tsp salt"])
     }
 
-    @Test("A last ingredient may stand apart, and an unknown part without amounts gets a notice")
+    @Test("A last ingredient may stand apart")
     func apart() {
         let last = file(
             "Cake\n\n100 g chocolate\n50 g butter\n\n70 g jam\n\nMelt it all, and bake for 20 minutes."
         )
         #expect(ingredients(last).last == "70 g jam")
-        let part = file(
-            "# Pie\n## Ingredients\n- 1 leek\n## Next time\n- olives\n## Method\nBake.",
-            named: "a.md")
-        #expect(part.notices.contains { $0.value == "olives" })
     }
 
     @Test(
@@ -156,15 +151,6 @@ struct RecipeSurroundingsTests {
     func name(opening: String) {
         let text = opening + "\n\nIngredients\n1 leek\n200 g flour\n\nMethod\nBake."
         #expect(file(text, named: "best leek pie.txt").lists.first?.name == "Leek pie")
-    }
-
-    @Test(
-        "Text that was encoded twice is repaired, and other text stays",
-        arguments: [("Â¾ TL GewÃ¼rz", "¾ TL Gewürz"), ("1 MAÇÃ", "1 MAÇÃ")])
-    func encodedTwice(line: String, expected: String) {
-        #expect(ingredients(file("Zutaten\n\(line)\nZubereitung\nBacken.")) == [expected])
-        let page = #"{"@type": "Recipe", "name": "A", "recipeIngredient": ["\#(line)"]}"#
-        #expect(ingredients(file(page, named: "a.json")) == [expected])
     }
 
     @Test("A pasted list with household goods is no recipe, though a line has a preparation")
@@ -239,16 +225,6 @@ struct RecipeSurroundingsTests {
         ])
     func yieldInWords(line: String, count: Int64) {
         #expect(crepes(above: line).lists.first?.settings.servings == count)
-    }
-
-    @Test(
-        "Servings that may be those of another batch get a notice",
-        arguments: [
-            "Half batch (the full recipe from the book makes 80, which is a lot for us)",
-            "Small tin (for 2 people)\n\nLarge tin (for 6 people)", "* Family of 5",
-        ])
-    func servingsOfOtherBatch(line: String) {
-        #expect(crepes(above: line).notices.contains { $0.code == .servingsInDoubt })
     }
 
     @Test("A title in capitals goes on below a conjunction")

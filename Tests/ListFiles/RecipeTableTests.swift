@@ -34,7 +34,7 @@ struct RecipeTableTests {
         let reader = file(
             "| Ingredient | Amount | kcal |\n|-|-|-|\n| rice | 50 g | 25 |\n| lettuce | | 35 |")
         #expect(lines(reader) == ["50 g rice", "lettuce"])
-        #expect(reader.notices.filter { $0.code == .partLeftOut }.map(\.value) == ["kcal"])
+        #expect(reader.notices.filter { $0.code == .columnLeftOut }.map(\.value) == ["kcal"])
     }
 
     @Test("A cell may have a unit without a number")

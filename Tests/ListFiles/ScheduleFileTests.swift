@@ -3,6 +3,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import Testing
+import TextReading
 import TimeZones
 
 @Suite("Times and schedules in files, read in Berlin in winter")

@@ -4,6 +4,7 @@ import ListCommands
 import PlainText
 import ReplicaStore
 import Testing
+import TextReading
 
 @Suite("Rows on the command line")
 struct RowEditingTests {

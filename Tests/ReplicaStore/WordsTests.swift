@@ -5,6 +5,7 @@ import ListFiles
 import PlainText
 import ReplicaStore
 import Testing
+import TextReading
 
 @Suite("Baskets, exports and names")
 struct WordsTests {

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "node:test";
 import { WasmModule } from "../../Services/WebApp/src/core/wasmModule";
+import { packs } from "../../Services/WebApp/src/groceries/packs";
 import { Files, formats } from "../../Services/WebApp/src/io/files";
 import { fileList, fileName, listDrafts } from "../../Services/WebApp/src/io/lists";
 import { wholeModule } from "../../Services/WebApp/src/io/patch";
@@ -74,6 +75,20 @@ test("JSON keeps the shops of a list and where it is, and tells who shares it", 
     assert.deepEqual(JSON.parse(text).members, [{ name: "ana", role: "owner" }]);
     const [draft] = listDrafts((await pasted(text)).lists, "", "Imported");
     assert.deepEqual([draft.name, draft.archived, draft.pinned, draft.shops], ["Market", true, undefined, shops]);
+});
+
+test("a file that is not UTF-8 is converted from the chosen character set, or else from that of the language", async () => {
+    const read = async (bytes, options) => {
+        const { lists, notices, problem } = await files.read(Uint8Array.from(bytes), "a.txt", today, options);
+        return problem?.code ?? [lists[0].items[0].name, ...notices.map(({ value }) => value)];
+    };
+    assert.deepEqual(await read([0x74, 0xe8]), ["tè", "windows-1252"]);
+    assert.deepEqual(await read([0xce, 0xc8, 0xd2], { encoding: "windows-1256" }), ["خبز"]);
+    assert.deepEqual(await read([0xff, 0xfe, 0x4b, 0, 0xe4, 0], { encoding: "windows-1250" }), ["Kä"]);
+    assert.equal(await read([0x74, 0xe8], { encoding: "utf-8" }), "bad_encoding");
+    packs.typist = "pl";
+    assert.deepEqual(await read([0x6d, 0xb9, 0x6b, 0x61]), ["mąka", "windows-1250"]);
+    packs.typist = "en";
 });
 
 test("a workbook whose packed bytes are damaged makes nothing", async () => {

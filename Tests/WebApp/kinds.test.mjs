@@ -45,26 +45,26 @@ const words = (drafts) => drafts.map(rules.said).map(({ name, amount }) => [amou
 
 test("a recipe is scaled to what can be measured", () => {
     const text = "Pancakes\nServes 3\n1 kg flour\n2 eggs\nFor the sauce:\n½ cup milk\n200 ml warm water\nsalt\nMethod\n1. Whisk 2 minutes";
-    const { recipe, unbought } = rules.lines(text, wednesday, { kind: "shopping" });
+    const { recipe, unbought } = rules.lines({ text }, wednesday, { kind: "shopping" });
     assert.deepEqual([recipe.name, recipe.servings, recipe.note, words(unbought)], ["Pancakes", 3, "1. Whisk 2 minutes", ["200 ml warm water"]]);
     assert.deepEqual(words(rules.ingredients(recipe, 2).drafts), ["667 g flour", "1⅓ eggs", "⅓ cup milk", "salt"]);
     assert.deepEqual(words(rules.ingredients(recipe, 12).drafts), ["4 kg flour", "8 eggs", "2 cups milk", "salt"]);
 });
 
 test("a pasted shopping list is no recipe", () => {
-    const { recipe, drafts } = rules.lines("Kombucha\n2 l water\n4 portions salmon", wednesday, { kind: "shopping" });
+    const { recipe, drafts } = rules.lines({ text: "Kombucha\n2 l water\n4 portions salmon" }, wednesday, { kind: "shopping" });
     assert.deepEqual([recipe, drafts.length], [undefined, 3]);
 });
 
 test("servings are found in a title or below their label, and a line that cannot be scaled says its factor", () => {
     for (const head of ["Cake (serves 2)", "Cake\nPrep Time:\n10 mins\nServings:\n2\nIngredients\n1x 2x 3x"]) {
-        const { drafts } = rules.lines(`${head}\n1 egg\noil for 1 tin\nMix everything.`, wednesday, { kind: "recipe", servings: 4 });
+        const { drafts } = rules.lines({ text: `${head}\n1 egg\noil for 1 tin\nMix everything.` }, wednesday, { kind: "recipe", servings: 4 });
         assert.deepEqual(drafts, [{ name: "eggs", target: 2 }, { name: "oil for 1 tin", note: "× 2" }]);
     }
 });
 
 test("JSON-LD keeps accents and comparisons", () => {
     const data = { name: "Cr&ecirc;pes", recipeYield: ["12 crêpes", "4 servings"], recipeIngredient: ["milk"], recipeInstructions: "At < 5 for > 1" };
-    const { recipe } = rules.lines(JSON.stringify(data), wednesday, { kind: "recipe" });
+    const { recipe } = rules.lines({ text: JSON.stringify(data) }, wednesday, { kind: "recipe" });
     assert.deepEqual([recipe.name.normalize(), recipe.servings, recipe.note], ["Crêpes", 4, "At < 5 for > 1"]);
 });

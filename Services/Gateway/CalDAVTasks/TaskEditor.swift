@@ -4,6 +4,7 @@ package import ListCommands
 internal import ListFiles
 package import PlainText
 internal import ReplicaCore
+internal import TextReading
 internal import TimeZones
 
 /// What a PUT or a DELETE says besides its body.

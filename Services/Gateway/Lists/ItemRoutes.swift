@@ -76,8 +76,10 @@ package struct ItemRoutes: Sendable {
         let wishes = handler.library.outline(of: reading.document, list).wishes(like: typed.drafts)
         var first = try answer(edited, caller)
         first.rows = ItemRow.all(wishes, today: today, kind: kind).map(RowAnswer.init)
-        first.leftOut =
-            typed.recipe == nil || kind.has(.servings) && mayDescribe ? nil : typed.leftOut
+        let keepsMethod = kind.has(.servings) && mayDescribe
+        let leftOut = typed.leftOut(keepingMethod: keepsMethod)
+        let isShoppedFor = typed.recipe != nil && !keepsMethod
+        first.leftOut = isShoppedFor || !leftOut.isEmpty ? leftOut : nil
         return first
     }
 

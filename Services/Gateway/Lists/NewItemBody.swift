@@ -5,6 +5,7 @@ package import ItemRules
 package import ListCRDT
 package import ListCommands
 internal import PlainText
+internal import TextReading
 
 /// The request body that creates items.
 package struct NewItemBody: Decodable, Sendable {
@@ -61,7 +62,7 @@ package struct NewItemBody: Decodable, Sendable {
             let draft = ItemDraft(name: try Require.name(name, of: "an item").text ?? "")
             items = NewItems(literal: [draft])
         } else {
-            items = NewItems(.texts([(try checkedText(), isRecipe)]))
+            items = NewItems(.texts([TypedText(try checkedText(), isRecipe: isRecipe)]))
         }
         items.details = try details(in: list)
         items.placement = try ItemPlacement(after: after, in: list)
@@ -75,7 +76,7 @@ package struct NewItemBody: Decodable, Sendable {
     func typed(in list: Document, _ today: CivilDate) -> PastedItems {
         Language.typing(in: language) {
             LineReader(for: list, today: today, now: now).items(
-                Text(text ?? ""), isRecipe: isRecipe, hasOwnDate: plan.due?.value != nil)
+                TypedText(Text(text ?? ""), isRecipe: isRecipe), hasOwnDate: plan.due?.value != nil)
         }
     }
 

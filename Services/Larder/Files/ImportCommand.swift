@@ -5,6 +5,7 @@ import ListCRDT
 import ListFiles
 import PlainText
 import ReplicaStore
+import TextReading
 
 struct ImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -14,7 +15,7 @@ struct ImportCommand: AsyncParsableCommand {
             """
             It reads tables (CSV, xlsx), text and Markdown with an item on each line, Org, TaskPaper, todo.txt, iCalendar tasks, recipes as text or a saved page, and \
             what Larder, Google Keep and Tasks, Todoist, Outlook, Home Assistant, Mealie and Paprika export. Names with commas \
-            between them and no headings are a list on each line. It says what it guesses or leaves out. An import \
+            between them and no headings are a list on each line. It says what it leaves out. An import \
             that was interrupted goes on where it stopped; a finished one is not done twice.
             """
     )
@@ -23,7 +24,8 @@ struct ImportCommand: AsyncParsableCommand {
     @Option(help: "Lists without a name are called by this and the number of their line.")
     var prefix = "Basket"
     @OptionGroup var reading: ReadingOptions
-    @Flag(help: "Show what would be imported, and make nothing.") var dryRun = false
+    @Flag(help: "Show what each line is taken for and what would be imported, and make nothing.")
+    var dryRun = false
     @Flag(help: "Make new lists though this file was imported before.") var again = false
     @Flag(help: "Do not send anything now.") var offline = false
     @Option(help: "Seconds to go on trying without any progress.") var patience: Int64 = 30
@@ -32,10 +34,12 @@ struct ImportCommand: AsyncParsableCommand {
         var lists, items, made, acknowledged, pending, refused: Int
         var seconds: Double
         var notices: [Notice]
+        var leftOut: [String]
     }
 
     private struct Preview: Encodable {
         var lists: [JSON]
+        var lines: JSON
         var proposedKind: String?
         var notices: [Notice]
     }
@@ -64,7 +68,9 @@ struct ImportCommand: AsyncParsableCommand {
             notices.append(Notice(code: "picture_left_out", message: words, count: unconverted))
         }
         if !device.json { for notice in notices { Terminal.err(Terminal.yellow(notice.message)) } }
-        guard !dryRun else { return try preview(lists, notices) }
+        guard !dryRun else { return try preview(lists, notices, of: reader.source) }
+        let leftOut = reader.source.leftOut.map(\.text.string)
+        if !device.json { for line in leftOut { Terminal.err("left out: \(line)") } }
         let store = try await device.open()
         let bar = ProgressBar(silent: device.json)
         let plan = ListImport(lists, prefix: prefix, username: store.username)
@@ -83,7 +89,8 @@ struct ImportCommand: AsyncParsableCommand {
             lists: lists.count, items: lists.reduce(0) { $0 + $1.wishes.count }, made: made,
             acknowledged: sent?.acknowledged ?? 0,
             pending: try await store.pendingCount(), refused: sent?.refused ?? 0,
-            seconds: Double((ContinuousClock.now - start).milliseconds) / 1_000, notices: notices
+            seconds: Double((ContinuousClock.now - start).milliseconds) / 1_000, notices: notices,
+            leftOut: leftOut
         )
         let size = "\(counted(report.lists, "list")) with \(counted(report.items, "item"))"
         let first = made == 0 ? "\(size): imported before" : "\(size) in \(report.seconds) s"
@@ -118,7 +125,7 @@ struct ImportCommand: AsyncParsableCommand {
         }
     }
 
-    private func preview(_ lists: [FileList], _ notices: [Notice]) throws {
+    private func preview(_ lists: [FileList], _ notices: [Notice], of source: SourceLines) throws {
         let plan = ListImport(lists, prefix: prefix, username: "")
         try plan.checkLimits()
         let named = lists.map { list in
@@ -127,7 +134,7 @@ struct ImportCommand: AsyncParsableCommand {
             return list
         }
         let writer = FileWriter(.app, today: .today)
-        let text = FileWriter.commandLine.write(named, as: .text).string
+        let text = Self.labels(of: source) + FileWriter.commandLine.write(named, as: .text).string
         let isOpen =
             named.count == 1 && named[0].settings.kind == .unspecified && reading.kind == nil
         let proposed =
@@ -135,7 +142,21 @@ struct ImportCommand: AsyncParsableCommand {
             ? ListKind(proposedFor: named[0].drafts, named: Text(named[0].name ?? "")).name : nil
         if let proposed, !device.json { Terminal.err(Terminal.dim("proposed: --kind \(proposed)")) }
         try device.write(
-            Preview(lists: named.map { writer.json($0) }, proposedKind: proposed, notices: notices),
+            Preview(
+                lists: named.map { writer.json($0) }, lines: source.json, proposedKind: proposed,
+                notices: notices),
             TerminalText(lines: text) + Terminal.dim("nothing was made"))
+    }
+
+    /// Each line behind its number and its label, and then a blank line.
+    private static func labels(of source: SourceLines) -> String {
+        let width = String(source.texts.count).count
+        let lines = source.numbers.map { number in
+            let margin = String(repeating: " ", count: width - String(number).count)
+            let label = source.label(of: number).word.string.padding(
+                toLength: 8, withPad: " ", startingAt: 0)
+            return "\(margin)\(number)  \(label)  \(source[number].lines.phrase.string)\n"
+        }
+        return lines.isEmpty ? "" : lines.joined() + "\n"
     }
 }

@@ -86,8 +86,10 @@ package struct ListImport: Sendable {
 
     /// Stored hashes are made of this, so it must stay as it is.
     private static func content(_ list: FileList) -> String {
-        list.line.map { "\($0.number):\($0.texts)" }
-            ?? FileWriter(.app, today: CivilDate(daysSince1970: 0)).json(list).written().string
+        if let line = list.line { return "\(line.number):\(line.texts)" }
+        var hashed = list
+        hashed.settings.original = nil
+        return FileWriter(.app, today: CivilDate(daysSince1970: 0)).json(hashed).written().string
     }
 
     private func make(_ list: FileList, _ writer: inout ReplicaWriter) throws {

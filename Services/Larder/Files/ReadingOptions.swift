@@ -5,12 +5,12 @@ import ListCRDT
 import ListFiles
 import PlainText
 import ReplicaStore
+import TextReading
 import TimeZones
 
 extension FileOptions.Layout: ExpressibleByArgument {}
 extension FileOptions.DateOrder: ExpressibleByArgument {}
-extension FileOptions.DecimalMark: ExpressibleByArgument {}
-extension FileEncoding: ExpressibleByArgument {}
+extension DecimalMark: ExpressibleByArgument {}
 
 /// The options that say what a file leaves open.
 struct ReadingOptions: ParsableArguments {
@@ -26,8 +26,12 @@ struct ReadingOptions: ParsableArguments {
     @Option(help: "Whether 03/04/2027 begins with the day or the month.")
     var dates: FileOptions.DateOrder?
     @Option(help: "The decimal mark, which decides what 1.500 is.")
-    var decimal: FileOptions.DecimalMark?
-    @Option(help: "The character set, unless it is UTF-16.") var encoding: FileEncoding?
+    var decimal: DecimalMark?
+    @Option(
+        help:
+            "The character set of a file that is not Unicode. (default: that of Windows in your language)"
+    )
+    var encoding: FileEncoding?
     @Option(help: "What the lists are for. --dry-run proposes it.") var kind: ListKind?
     @OptionGroup var language: LanguageOption
 
@@ -50,11 +54,22 @@ struct ReadingOptions: ParsableArguments {
         }
     }
 
+    /// As chosen, or else that of the locale: “pl” for `pl_PL.UTF-8`.
+    private var personsLanguage: Language? {
+        let environment = ProcessInfo.processInfo.environment
+        let locale = ["LC_ALL", "LC_CTYPE", "LANG"].compactMap { environment[$0] }.first {
+            !$0.isEmpty
+        }
+        return language.chosen ?? .named(locale.map { Text(String($0.prefix(while: \.isLetter))) })
+    }
+
     /// Throws if the file cannot be imported.
-    func read(_ path: String) throws -> (lists: [FileList], notices: [Remark<FileNotice>]) {
+    func read(_ path: String) throws -> (
+        lists: [FileList], notices: [Remark<FileNotice>], source: SourceLines
+    ) {
         var options = FileOptions(today: .today)
         (options.layout, options.columns, options.headings) = (layout, try named(), headings)
-        (options.dates, options.decimal, options.encoding) = (dates, decimal, encoding)
+        (options.dates, options.decimal) = (dates, decimal)
         (options.kind, options.language) = (kind, language.chosen)
         let zone = SystemTimeZone.current
         options.localClock = { zone.wallClock(whenZone: $1.string, shows: $0) }
@@ -71,7 +86,9 @@ struct ReadingOptions: ParsableArguments {
             }
             let end = ExportPart.end(in: window)
             let part = end.map { Array(window[..<$0]) + ExportPart.closing.utf8 } ?? window
-            let reader = FileReader(file: part, named: url.lastPathComponent, options: options)
+            let reader = FileReader.converting(
+                part, named: url.lastPathComponent, options: options,
+                from: encoding.map { Text($0.rawValue) }, language: personsLanguage)
             if let problem = reader.problem {
                 let isOfLimit = [.tooLarge, .tooLong, .tooMany].contains(problem.code)
                 throw DeviceError.refused(
@@ -79,7 +96,7 @@ struct ReadingOptions: ParsableArguments {
                     "Nothing was imported. \(problem.words)")
             }
             (lists, notices) = (lists + reader.lists, notices + reader.notices)
-            guard let end else { return (lists, notices) }
+            guard let end else { return (lists, notices, reader.source) }
             window.replaceSubrange(...end, with: ExportPart.opening.utf8)
         }
     }

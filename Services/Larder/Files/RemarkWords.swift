@@ -18,7 +18,8 @@ extension Remark<FileProblem> {
         case .notText: "The file is not text, and no workbook (xlsx) or archive with lists\(part)."
         case .otherSpreadsheet:
             "This kind of spreadsheet cannot be read. Save it as xlsx or CSV, without a password."
-        case .badEncoding: "\(place) is not valid UTF-8\(part). Name the file's --encoding."
+        case .badEncoding:
+            "\(place) has characters that cannot be read\(part). Name its --encoding, or save it as UTF-8."
         case .damaged: "The archive or workbook is damaged, or has a password\(part)."
         case .badJSON: "Line \(row ?? 1) is not valid JSON\(part)."
         case .cutOff: "The file is incomplete: its JSON or its calendar is cut off\(part)."
@@ -58,19 +59,6 @@ extension Remark<FileNotice> {
         case .partLeftOut: "\(quoted) is left out.\(more)"
         case .assigneeLeftOut:
             "\(place): \(quoted) is no member of the new list, and is not assigned.\(more)"
-        case .headingGuessed: "\(place): \(quoted) is read as a title or a category.\(more)"
-        case .markGuessed:
-            "\(place): part of \(quoted) is read as a tick, numbering or formatting.\(more)"
-        case .itemInDoubt:
-            "\(place): \(quoted) is read as one item. Check it for a heading, a remark or an amount.\(more)"
-        case .ingredientInDoubt: "Check whether \(quoted) is an ingredient, and its amount.\(more)"
-        case .nameGuessed: "The recipe's name is taken to be \(quoted)."
-        case .nameNotFound: "The text has no clear name, so check the one that the recipe gets."
-        case .mayBeRecipe: "This may be a recipe. If so, give --kind recipe."
-        case .ingredientsNotFound:
-            "No ingredients were found, so every line is read as one. Put each on a line of its own."
-        case .servingsInDoubt: "Check the servings. The text says \(quoted)."
-        case .methodGuessed: "The method is taken to begin at \(quoted)."
         case .recipeLeftOut: "The recipe \(quoted) is damaged or too long, and is left out.\(more)"
         }
     }

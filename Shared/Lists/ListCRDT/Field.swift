@@ -165,6 +165,8 @@ package struct Field: RawRepresentable, Hashable, Comparable, Sendable {
     /// shelf: true once the person has declined to choose one.
     package static let kind = Field(rawValue: 84)
     package static let servings = Field(rawValue: 85)
+    /// Set in the head of a recipe: the text from which it was read.
+    package static let original = Field(rawValue: 119)
 
     /// Set on a `Product` of ItemRules, like the next five.
     package static let usual = Field(rawValue: 65)
@@ -274,7 +276,7 @@ extension Field {
     }
 
     /// The fields of a list's head that editors may change.
-    package static var ofEditors: [Field] { [.name, .kind, .servings, .note, .photo] }
+    package static var ofEditors: [Field] { [.name, .kind, .servings, .note, .photo, .original] }
 
     /// Whether only the rules for items read it, so that a change of it is no news.
     package var isBookkeeping: Bool {
@@ -283,7 +285,7 @@ extension Field {
             || Field.guessedCategory ... .calendarProperties ~= self
             || Field.section ..< .rule ~= self || self == .progress || self == .scheduleMark
             || self == .concurrentTicks || self == .recipeID || self == .recipeAmount
-            || Field.takenOff ... .kept ~= self || self == .closedLink || self == .formerGuests
+            || Field.takenOff ... .original ~= self || self == .closedLink || self == .formerGuests
             || isOfSentTask
     }
 

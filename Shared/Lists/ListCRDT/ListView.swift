@@ -3,7 +3,7 @@ package struct ListView: Hashable, Sendable {
     package let name: String
     package let trashed: Bool
     /// As in the head. `ListSettings` of ItemRules interprets them.
-    package let kindName, note: String?
+    package let kindName, note, original: String?
     package let servings: Int64?
     package let photo: Identifier?
     package let createdMilliseconds: UInt64?
@@ -122,7 +122,7 @@ extension Document {
         }
         return ListView(
             name: head[.name]?.text ?? "", trashed: head[.trashed]?.truth ?? false,
-            kindName: head[.kind]?.text, note: head[.note]?.text,
+            kindName: head[.kind]?.text, note: head[.note]?.text, original: head[.original]?.text,
             servings: head[.servings]?.integer,
             photo: head[.photo]?.text.flatMap { Identifier(hex: $0) },
             createdMilliseconds: head[.createdMilliseconds]?.integer.flatMap(UInt64.init(exactly:)),

@@ -1,5 +1,6 @@
 internal import ItemRules
 internal import PlainText
+internal import TextReading
 
 /// A recipe in the JSON of Mealie or Paprika.
 struct AppRecipe {

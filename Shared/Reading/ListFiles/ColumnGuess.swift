@@ -1,5 +1,6 @@
 internal import ItemRules
 internal import PlainText
+internal import TextReading
 
 /// Finds the columns that no known heading names, by their cells and by single words of headings.
 struct ColumnGuess {

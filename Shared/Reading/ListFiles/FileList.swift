@@ -17,6 +17,8 @@ package struct FileList: Sendable {
     package var name: String?
     /// The ids of those that were read are zero.
     package var wishes: [Wish]
+    /// For each wish that was read from a line or a row, its number.
+    package private(set) var lineNumbers: [Int] = []
     package var settings = ListSettings()
     /// Whether it is from our own JSON, where a list without a kind has none.
     package var isExport = false
@@ -38,6 +40,11 @@ package struct FileList: Sendable {
 
     package var drafts: [ItemDraft] { wishes.map({ $0.draft }) }
 
+    mutating func add(_ wish: Wish, lineNumber: Int) {
+        wishes.append(wish)
+        lineNumbers.append(lineNumber)
+    }
+
     /// Only our JSON says which aisles were guessed.
     mutating func markGuessedAisles() {
         guard settings.kind == .shopping, !isExport else { return }
@@ -49,6 +56,7 @@ package struct FileList: Sendable {
     mutating func changeKind(to kind: ListKind, fileName: Text) {
         let old = settings.kind
         settings.kind = kind
+        if kind != .recipe, !isExport { settings.original = nil }
         guard old != .unspecified || isExport, old != kind else { return }
         // A list without a kind shows every category as it is, but has to know what is for a recipe.
         guard kind != .unspecified || old == .recipe else { return }

@@ -1,6 +1,7 @@
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// Makes an item of a row.
 extension FileReader {
@@ -17,7 +18,7 @@ extension FileReader {
         }
         let written = TextLine(name: table[line, .name].lines.phrase, isHandMade: table.isHandMade)
         let name = written.text
-        var draft = draft(named: written, row: line.number, of: table)
+        var draft = draft(named: written, of: table)
         draft.note = table[line, .note].nonEmpty?.string
         for note in written.notes { draft.add(note: note) }
         draft.category = table[line, .category].nonEmpty?.string
@@ -79,13 +80,11 @@ extension FileReader {
     }
 
     /// With a column for amounts, none is looked for in the name.
-    private mutating func draft(named written: TextLine, row: Int, of table: ItemTable) -> ItemDraft
-    {
+    private func draft(named written: TextLine, of table: ItemTable) -> ItemDraft {
         let name = written.text
         var draft =
             table.columns.contains(.target) ? ItemDraft(name: name.string) : ItemDraft(line: name)
-        if let code = written.notice { notice(code, row: row, written.raw) }
-        if table.isHandMade, draft.preferFactor(in: name) { notice(.itemInDoubt, row: row, name) }
+        if table.isHandMade { draft.preferFactor(in: name) }
         return draft
     }
 

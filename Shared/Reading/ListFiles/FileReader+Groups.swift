@@ -1,5 +1,6 @@
 internal import ItemRules
 internal import PlainText
+internal import TextReading
 
 extension Grid {
     /// The row of headings, if each column is a category with its items below: people group by
@@ -91,13 +92,16 @@ extension FileReader {
         for line in grid.lines[(top + 1)...]
         where line.cells.dropFirst(headings.cells.count).contains(where: { !$0.isEmpty }) {
             notice(
-                .rowLeftOut, row: line.number,
+                .partLeftOut, row: line.number,
                 Array(line.cells.dropFirst(headings.cells.count)).phrase)
         }
+        // The person may say that the first row names no categories.
+        let hasHeadings = source.chosenLabel(of: headings.number) ?? .heading == .heading
+        if hasHeadings { source.claim(headings.number, as: .heading) }
         for column in headings.cells.indices {
-            for line in grid.lines[(top + 1)...] where !line[column].isEmpty {
-                table.lines.append(
-                    Grid.Line(number: line.number, cells: [line[column], headings[column]]))
+            let category = hasHeadings ? headings[column] : ""
+            for line in grid.lines[(hasHeadings ? top + 1 : top)...] where !line[column].isEmpty {
+                table.lines.append(Grid.Line(number: line.number, cells: [line[column], category]))
             }
         }
         notice(.columnsGuessed)
@@ -105,7 +109,7 @@ extension FileReader {
     }
 
     /// Returns the category that begins in this row: one that stands alone, or before the first of its names.
-    mutating func section(at index: Int, of table: ItemTable) -> Text? {
+    func section(at index: Int, of table: ItemTable) -> Text? {
         let line = table.lines[index]
         guard table.isHandMade, options.columns == nil, index + 1 < table.lines.count,
             let words = line.filled.first
@@ -114,7 +118,6 @@ extension FileReader {
         if table.columns.contains(.category) {
             guard table.columns.first == .category, !line[0].isEmpty, !table.lines[0][0].isEmpty
             else { return nil }
-            if next[0].isEmpty { notice(.headingGuessed, row: line.number, words) }
             return words
         }
         guard line.filled.count == 1, words == line[0] || words == table[line, .name],
@@ -130,7 +133,6 @@ extension FileReader {
         guard words.last == ":" || isBeside || isApart || standsOut && next.filled.count > 1 else {
             return nil
         }
-        notice(.headingGuessed, row: line.number, words)
         return words.before(":") ?? words
     }
 }

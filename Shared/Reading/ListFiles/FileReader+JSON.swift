@@ -1,6 +1,7 @@
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// Reads JSON: our own, and that of Google Keep and Tasks, Home Assistant and Mealie. Items of
 /// other programs are read as the rows of a table, with their keys as headings.

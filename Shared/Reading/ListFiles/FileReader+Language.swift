@@ -1,5 +1,6 @@
 package import ItemRules
 package import PlainText
+internal import TextReading
 
 /// A file is read in the built-in languages and one other, which its first words tell.
 extension FileReader {

@@ -1,5 +1,6 @@
 internal import ItemRules
 internal import PlainText
+internal import TextReading
 
 /// Tells whether plain text is a table, a list on each line, or an item on each line.
 extension FileReader {
@@ -51,15 +52,36 @@ extension FileReader {
         {
             found = .table
         }
-        layout =
-            options.layout ?? (options.columns != nil || options.headings != nil ? .table : found)
+        // The columns of a Markdown table are chosen where it stands.
+        let hasChosenColumns = options.columns != nil || options.headings != nil
+        let isMarkdown = hasChosenColumns && text.lines.contains(where: MarkdownTable.isRule)
+        layout = options.layout ?? (hasChosenColumns && !isMarkdown ? .table : found)
         switch layout {
         case .table:
             if separator == nil { try Self.check(linesOf: text, areItems: true) }
-            try read(Grid(text, separator: separator))
-        case .lists: try read(listsInLines: Grid(text, separator: separator ?? 0x2C))
+            try read(corrected(Grid(text, separator: separator), separator: separator))
+        case .lists:
+            let divider = separator ?? 0x2C
+            try read(listsInLines: corrected(Grid(text, separator: divider), separator: divider))
         default: try read(lines: text, named: name)
         }
+    }
+
+    /// Makes the rows the lines of the preview, and returns them with the person's edits.
+    private mutating func corrected(_ grid: Grid, separator: UInt8?) throws(Unreadable) -> Grid {
+        source = SourceLines(grid.writtenRows, corrections: options.corrections)
+        return source.isEdited ? try Grid(source.text, separator: separator) : grid
+    }
+
+    /// The same for a sheet, whose rows are shown with semicolons between their cells.
+    mutating func corrected(sheet grid: Grid) throws(Unreadable) -> Grid {
+        guard let last = grid.lines.last?.number, last <= Self.rowsMax else { return grid }
+        var rows = [Text](repeating: "", count: last)
+        for line in grid.lines where rows.indices.contains(line.number - 1) {
+            rows[line.number - 1] = line.cells.map(FileWriter.quoted).joined("; ")
+        }
+        source = SourceLines(rows, corrections: options.corrections)
+        return source.isEdited ? try Grid(source.text, separator: 0x3B) : grid
     }
 
     /// The first rows, up to an open quote, which is reported if the text proves to be a table.
@@ -115,14 +137,15 @@ extension FileReader {
 
     private mutating func read(listsInLines grid: Grid) throws(Unreadable) {
         if options.layout == nil { notice(.listALine) }
-        for line in grid.lines {
+        for line in grid.lines where source.chosenLabel(of: line.number) ?? .item == .item {
+            source.claim(line.number, as: .item)
             var (list, seen): (FileList, Set<Text>) = (FileList(name: nil), [])
             list.line = (line.number, line.filled.map({ $0.string }))
             for text in line.filled {
                 let draft = ItemDraft(line: text)
                 let isNew = seen.insert(Text(draft.name).caseless).inserted
                 if isNew || draft.said.amount != nil {
-                    list.wishes.append(try wish(draft, row: line.number))
+                    list.add(try wish(draft, row: line.number), lineNumber: line.number)
                 }
             }
             lists.append(list)

@@ -1,6 +1,7 @@
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// Reads a recipe's text or page, and the collections of Mealie and Paprika.
 extension FileReader {
@@ -11,10 +12,10 @@ extension FileReader {
         list.settings = recipe.settings
         list.picture = picture
         for part in recipe.missingParts { notice(.partLeftOut, part) }
-        let named = notices.filter { $0.code == .ingredientInDoubt }.map { Text($0.value ?? "") }
-        for draft in recipe.ingredients { list.wishes.append(try wish(draft, row: nil)) }
-        for line in recipe.linesWithUnreadAmounts(besides: named) {
-            notice(.ingredientInDoubt, line)
+        source = recipe.source
+        for (index, draft) in recipe.ingredients.enumerated() {
+            let number = recipe.lineNumbers.dropFirst(index).first
+            list.add(try wish(draft, row: number), lineNumber: number ?? 0)
         }
         _ = try wish(ItemDraft(name: list.name ?? "", note: list.settings.note), row: nil)
         lists.append(list)
@@ -35,18 +36,11 @@ extension FileReader {
         let read = RecipeText(text, fileName: name)
         guard !isChecklist || read.hasBothHeadings else { return false }
         // Who has chosen another kind gets a recipe only if its headings say so.
-        let isTaken = read.isWholeRecipe && (options.kind == nil || read.hasHeadings)
-        guard isSure ? !read.recipe.ingredients.isEmpty : isTaken else {
-            if read.mayBeRecipe { notice(isSure ? .ingredientsNotFound : .mayBeRecipe) }
+        guard isSure || read.isWholeRecipe && (options.kind == nil || read.hasHeadings) else {
             return false
         }
-        for line in read.leftOut { notice(.partLeftOut, line) }
-        for line in read.doubts { notice(.ingredientInDoubt, line) }
-        if let name = read.guessedName { notice(.nameGuessed, name) }
-        if read.mayHideName { notice(.nameNotFound) }
-        if let line = read.unclearServings { notice(.servingsInDoubt, line) }
-        if let step = read.guessedStep { notice(.methodGuessed, step) }
-        try self.read(read.recipe)
+        for column in read.leftOutColumns { notice(.columnLeftOut, column) }
+        try self.read(read.recipe(correctedBy: options.corrections))
         return true
     }
 
@@ -64,7 +58,8 @@ extension FileReader {
             let first = Recipe(linkedData: text)
         else { return false }
         try withLanguage(of: first.sample) { reader throws(Unreadable) in
-            try reader.read(Recipe(linkedData: text) ?? first)
+            try reader.read(
+                Recipe(linkedData: text, corrections: reader.options.corrections) ?? first)
         }
         return true
     }

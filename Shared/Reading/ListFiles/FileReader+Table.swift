@@ -1,6 +1,7 @@
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// A table whose columns are known.
 struct ItemTable {
@@ -10,7 +11,7 @@ struct ItemTable {
     /// False for our exports and for JSON, whose rows are taken as they are.
     var isHandMade = false
     var dates: FileOptions.DateOrder?
-    var decimal: FileOptions.DecimalMark?
+    var decimal: DecimalMark?
 
     subscript(line: Grid.Line, column: FileColumn) -> Text { line[columns.firstIndex(of: column)] }
 
@@ -24,15 +25,6 @@ struct ItemTable {
     }
 
     func heading(_ column: FileColumn) -> Text { headings?[columns.firstIndex(of: column)] ?? "" }
-
-    /// Whether an amount may be left in the name, or a remark has become a unit: “1 beaten”.
-    func hasDoubtfulAmount(_ draft: ItemDraft) -> Bool {
-        guard isHandMade else { return false }
-        if draft.isInDoubt { return true }
-        if draft.said.amount == nil, ListWords.mayHaveAmount(Text(draft.name)) { return true }
-        return columns.contains(.target) && !columns.contains(.unit)
-            && draft.unit.map { Amount.isUnit(Text($0)) } == false
-    }
 
     /// Whether most rows have their words elsewhere than in the column of names.
     var lacksNames: Bool {
@@ -53,8 +45,10 @@ extension FileReader {
     private static let english: Vocabulary = "due duedate dueon deadline date when"
 
     /// - Parameter name: for the items that are on no other list.
-    mutating func read(_ grid: Grid, named name: Text? = nil) throws(Unreadable) {
+    mutating func read(_ grid: Grid, named given: Text? = nil) throws(Unreadable) {
         guard !grid.lines.isEmpty else { return }
+        let name =
+            grid.lines.first { source.chosenLabel(of: $0.number) == .name }?.filled.phrase ?? given
         if options.columns == nil, options.headings != false, let stacked = grid.stackingTables {
             try read(stacked, named: name)
             // Its columns are not those of the file, so nobody can choose among them.
@@ -69,6 +63,7 @@ extension FileReader {
         }
         var (table, above) = arranged(grid)
         if options.columns == nil, let tasks = Todoist(table) {
+            source = SourceLines()
             return try read(tasks, named: name)
         }
         let shown = ((table.headings.map { [$0] } ?? []) + table.lines.prefix(5))
@@ -85,20 +80,36 @@ extension FileReader {
         {
             throw Remark(.extraCells, row: long.number)
         }
-        for cell in table.headings?.cells.prefix(100) ?? [] where Headings.isValue(cell) {
-            notice(.rowLeftOut, row: table.headings?.number, cell)
+        let opening = above + [table.headings].compactMap { $0 }
+        table.lines = opening.filter { source.chosenLabel(of: $0.number) != nil } + table.lines
+        if let headings = table.headings, source.chosenLabel(of: headings.number) == nil {
+            // Unknown headings may be an item whose amount is a word.
+            let areKnown = options.headings == true || Headings.find(in: grid) != nil
+            if areKnown { source.claim(headings.number, as: .heading) } else { leaveOut(headings) }
+            for cell in headings.cells.prefix(100) where Headings.isValue(cell) {
+                notice(.partLeftOut, row: headings.number, cell)
+            }
         }
         try read(table, named: title(above, or: name))
     }
 
     /// A single cell above a table names its list. Other rows there are left out.
-    private mutating func title(_ above: [Grid.Line], or name: Text?) -> Text? {
-        if name == nil, above.count == 1, above[0].filled.count == 1 { return above[0].filled[0] }
-        for line in above { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+    private mutating func title(_ rows: [Grid.Line], or name: Text?) -> Text? {
+        let above = rows.filter { source.chosenLabel(of: $0.number) == nil }
+        if name == nil, above.count == 1, above[0].filled.count == 1 {
+            source.claim(above[0].number, as: .name)
+            return above[0].filled[0]
+        }
+        for line in above { leaveOut(line) }
         return name
     }
 
-    private mutating func rowOfHeadings(_ grid: Grid) -> Int? {
+    /// A row of the source is told of by its label.
+    private mutating func leaveOut(_ line: Grid.Line) {
+        if source.texts.isEmpty { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+    }
+
+    private func rowOfHeadings(_ grid: Grid) -> Int? {
         var index = options.headings == false ? nil : Headings.find(in: grid)?.index
         if index == nil, options.headings != false {
             // Unknown headings are words above a column of amounts or dates.
@@ -114,10 +125,6 @@ extension FileReader {
                 !line[0].isEmpty
                 && below.prefix(200).contains { $0[0] == line[0] && $0.cells != line.cells }
             if options.headings == true || isWords && isAbove && !recurs { index = first }
-            // It may be an item whose amount is a word.
-            if index != nil, options.headings == nil {
-                notice(.rowLeftOut, row: line.number, line.filled.phrase)
-            }
         }
         return index
     }
@@ -129,7 +136,6 @@ extension FileReader {
         let hasTitle =
             index == nil && options.headings == nil && grid.lines.count > 1 && first.count == 1
             && ListWords.isTitle(first[0])
-        if hasTitle { notice(.headingGuessed, row: grid.lines[0].number, first[0]) }
         let top = index ?? (hasTitle ? 1 : 0)
         let headings = index.map { grid.lines[$0] }
         let lines = Array(grid.lines[(index == nil ? top : top + 1)...])
@@ -168,21 +174,15 @@ extension FileReader {
         var isLeftOut: [Bool] = []
         var category: Text?
         let extra = table.extraColumns
-        for (index, line) in table.lines.enumerated() where line.filled != table.headings?.filled {
-            if let section = section(at: index, of: table) {
-                category = section
-                if line.filled.count == 1 { continue }
-            }
-            let words = table[line, .name]
-            let isTotal =
-                table.isHandMade
-                && (ListWords.isTotal(words)
-                    || Headings.isValue(words) && ListWords.isTotal(line[0]))
-            guard !words.isEmpty, !isTotal else {
-                let isEmptyBox =
-                    line.filled.count == 1
-                    && CellTruth.value(table[line, .checked].nonEmpty ?? "x") == false
-                if !isEmptyBox { notice(.rowLeftOut, row: line.number, line.filled.phrase) }
+        for (index, line) in table.lines.enumerated() {
+            switch label(ofRowAt: index, in: table, category: &category) {
+            case .item: source.claim(line.number, as: .item)
+            case .note:
+                addToLastNote(line)
+                continue
+            case .leftOut, .servings: continue
+            case let other:
+                source.claim(line.number, as: other)
                 continue
             }
             for index in line.cells.indices {
@@ -197,6 +197,7 @@ extension FileReader {
             if place == lists.count { lists.append(FileList(name: list.nonEmpty?.string)) }
             places[list] = place
             var draft = draft(line, of: table, time: TimeOfDay(line[extra[0]].string))
+            if table[line, .name].isEmpty { draft = ItemDraft(line: line.filled.phrase) }
             draft.category = draft.category ?? category?.string
             if extra != [nil, nil, nil] {
                 if draft.time == nil, !line[extra[0]].isEmpty {
@@ -207,17 +208,49 @@ extension FileReader {
                         kind: ListKind(named: kind.string), servings: line[extra[2]].integer)
                 }
             }
-            if table.hasDoubtfulAmount(draft) {
-                notice(.itemInDoubt, row: line.number, line.filled.phrase)
-            }
             let item = try wish(draft, row: line.number)
-            lists[place].wishes.append(item)
+            lists[place].add(item, lineNumber: line.number)
         }
         for index in isLeftOut.indices
         where isLeftOut[index] && !extra.contains(index) && index >= options.columns?.count ?? 0 {
             notice(
                 .columnLeftOut, table.headings?[index].nonEmpty ?? Text(number: Int64(index + 1)))
         }
+    }
+
+    /// The label that the person has chosen, or else the guess. A row may also begin a category.
+    private mutating func label(ofRowAt index: Int, in table: ItemTable, category: inout Text?)
+        -> LineLabel
+    {
+        let line = table.lines[index]
+        if let chosen = source.chosenLabel(of: line.number) {
+            let words = line.filled.phrase
+            if chosen == .heading { category = words.before(":") ?? words }
+            return chosen
+        }
+        if line.filled == table.headings?.filled { return .heading }
+        if let section = section(at: index, of: table) {
+            category = section
+            if line.filled.count == 1 { return .heading }
+        }
+        let words = table[line, .name]
+        let isTotal =
+            table.isHandMade
+            && (ListWords.isTotal(words) || Headings.isValue(words) && ListWords.isTotal(line[0]))
+        if !words.isEmpty, !isTotal { return .item }
+        let isEmptyBox =
+            line.filled.count == 1
+            && CellTruth.value(table[line, .checked].nonEmpty ?? "x") == false
+        if isEmptyBox { source.erase(line.number) } else { leaveOut(line) }
+        return .leftOut
+    }
+
+    private mutating func addToLastNote(_ line: Grid.Line) {
+        guard let list = lists.indices.last, let item = lists[list].wishes.indices.last else {
+            return
+        }
+        lists[list].wishes[item].draft.add(note: line.filled.phrase)
+        source.claim(line.number, as: .note)
     }
 
     /// Finds out how the table writes numbers and dates, from those cells that show it.

@@ -1,12 +1,12 @@
 package import ItemRules
 package import ListCRDT
-internal import PlainText
+package import PlainText
+package import TextReading
 
 /// What a person says about a file. What they leave open is found out, or asked.
 package struct FileOptions: Sendable {
     package enum Layout: String, CaseIterable, Sendable { case lines, table, lists }
     package enum DateOrder: String, CaseIterable, Sendable { case dmy, mdy }
-    package enum DecimalMark: String, CaseIterable, Sendable { case comma, point }
 
     package var layout: Layout?
     /// Of all its lists, whatever the file says.
@@ -16,7 +16,9 @@ package struct FileOptions: Sendable {
     package var headings: Bool?
     package var dates: DateOrder?
     package var decimal: DecimalMark?
-    package var encoding: FileEncoding?
+    /// The character set from which the host has converted the file, if the person has not chosen it.
+    package var assumedEncoding: Text?
+    package var corrections: [LineCorrection] = []
     package var language: Language?
     package var today: CivilDate
     package var localClock: ClockTime.Conversion = { seconds, zone in zone == "UTC" ? seconds : nil
@@ -33,13 +35,13 @@ package struct FileReader: Sendable {
     /// The cells of a table, or the lines of a text.
     static let partsMax = 2_000_000
     private static let noticesMax = 40
-    /// Further ones are only counted.
-    private static let namedDoubtsMax = 8
 
     /// None if there is a problem.
     package internal(set) var lists: [FileList] = []
     package internal(set) var notices: [Remark<FileNotice>] = []
     package private(set) var problem: Unreadable?
+    /// The lines of a text or the rows of a table, also with a problem. None for a file that needs no guess.
+    package internal(set) var source = SourceLines()
     /// How the file was read, if another layout is possible.
     package internal(set) var layout: FileOptions.Layout?
     /// The first rows of a single table, and how they were taken.
@@ -77,8 +79,10 @@ package struct FileReader: Sendable {
             if lists.contains(where: { $0.wishes.count > ListLimits.items }) {
                 throw Self.tooMany
             }
+            noticeLeftOutLines()
         } catch {
             (lists, problem) = ([], error)
+            if error.code == .tooMany { source = SourceLines() }
         }
     }
 
@@ -105,10 +109,12 @@ package struct FileReader: Sendable {
             do throws(Unreadable) {
                 try read(file.bytes, named: name)
             } catch {
+                source = SourceLines()
                 guard error.code == .noItems || error.code == .unknownJSON else {
                     throw Remark(error.code, row: error.row, error.value.map { Text($0) } ?? name)
                 }
             }
+            forgetSource()
             if lists.count == first { notice(.partLeftOut, file.name) }
             for index in first..<lists.count where lists[index].name == nil {
                 // Todoist adds the project's number in brackets.
@@ -127,12 +133,12 @@ package struct FileReader: Sendable {
         let whole = raw.hasPrefix("BEGIN:VCALENDAR") ? raw.replacing("\r\n ", with: "") : raw
         // Some sites pad their pages with zeros.
         let clean = whole.contains("application/ld+json") ? whole.replacing("\0", with: "") : whole
-        let (decoded, assumed) = try FileEncoding.text(clean.bytes, options.encoding)
+        let decoded = try Self.text(in: clean)
         // Chats put what they write between fences.
         var fenced = decoded.trimmed.after("```")?.before("```")
         _ = fenced?.popLine()
         let text = fenced ?? decoded
-        if let assumed { notice(.encoding, Text(assumed.rawValue)) }
+        if let assumed = options.assumedEncoding { notice(.encoding, assumed) }
         guard text.bytes.count(where: { $0 == 10 || $0 == 13 }) <= Self.partsMax else {
             throw Remark(.tooComplex)
         }
@@ -148,7 +154,10 @@ package struct FileReader: Sendable {
         if options.layout == nil {
             if opening.hasPrefix("begin:vcalendar") { return try read(calendar: text) }
             if start.after(any: ["{", "[", "<"]) != nil, try read(linkedData: text) { return }
-            if ending == "json" || Self.isJSON(start) { return try read(json: text) }
+            if ending == "json" || Self.isJSON(start) {
+                try read(json: text)
+                return forgetSource()
+            }
             if let list = HomeAssistantYAML.json(text) { return try read(json: list.written()) }
             if ending == "org" || ending == "taskpaper" {
                 layout = .lines
@@ -176,15 +185,25 @@ package struct FileReader: Sendable {
 
     mutating func notice(_ code: FileNotice, row: Int? = nil, _ value: Text? = nil) {
         let remark = Remark(code, row: row, value)
-        let namesLine =
-            code == .ingredientInDoubt && notices.count { $0.code == code } < Self.namedDoubtsMax
-        let namesEach = code == .columnLeftOut || code == .recipeLeftOut || namesLine
+        let namesEach = code == .columnLeftOut || code == .recipeLeftOut
         let known = notices.lastIndex {
             $0.code == code
                 && (!namesEach || Text($0.value ?? "") == Text(remark.value ?? "")
                     || notices.count >= Self.noticesMax)
         }
         if let known { notices[known].count += 1 } else { notices.append(remark) }
+    }
+
+    /// For a part of a larger file, whose lines no preview shows.
+    private mutating func forgetSource() {
+        noticeLeftOutLines()
+        source = SourceLines()
+    }
+
+    /// A recipe loses none, since it keeps its text.
+    private mutating func noticeLeftOutLines() {
+        guard lists.last?.settings.original == nil else { return }
+        for line in source.leftOut { notice(.rowLeftOut, row: line.number, line.text) }
     }
 
     /// Words that were not understood are not lost.

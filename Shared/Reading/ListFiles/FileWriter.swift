@@ -1,6 +1,7 @@
 package import ItemRules
 package import ListCRDT
 package import PlainText
+internal import TextReading
 
 package enum FileFormat: String, CaseIterable, Sendable { case json, csv, text, markdown }
 
@@ -167,7 +168,7 @@ package struct FileWriter: Sendable {
     }
 
     /// Semicolons and tabs too, since a spreadsheet may divide the line there.
-    private static func quoted(_ cell: Text) -> Text {
+    static func quoted(_ cell: Text) -> Text {
         let needsQuotes = cell.contains {
             ["\"", ",", ";", "\t", "\r", "\n", "\u{85}", "\u{2028}", "\u{2029}"].contains($0)
         }
@@ -176,17 +177,9 @@ package struct FileWriter: Sendable {
 
     // MARK: Text and Markdown
 
-    /// Whether a name needs no “#” to be told from an item, or from the beginning of another format.
-    static func canBeTitle(_ name: Text) -> Bool {
-        let line = MarkedLine(name)
-        return line.mark == .none && !line.text.isEmpty
-            && ItemDraft(exported: name).said.amount == nil
-            && name.folded.after(any: ["{", "[", "<", "sep=", "\"sep=", "begin:", "```"]) == nil
-    }
-
     private func lines(_ list: FileList, isMarkdown: Bool, isAlone: Bool) -> [Text] {
         let (name, items) = (Text(list.name ?? "").squeezed, items(list))
-        let isBare = style == .commandLine && Self.canBeTitle(name)
+        let isBare = style == .commandLine && ItemLine.canBeTitle(name)
         var lines: [Text] =
             isMarkdown
             ? ["# " + name, ""]

@@ -16,6 +16,8 @@ struct Grid {
     private(set) var lines: [Line] = []
     /// Whether a row cannot be longer than the headings, unless a separator was misread.
     private(set) var isSeparated = false
+    /// Of separated values: each row as it is written, also an empty one.
+    private(set) var writtenRows: [Text] = []
 
     init() {}
 
@@ -32,6 +34,7 @@ struct Grid {
     init(_ text: Text, separator: UInt8?, most: Int = .max) throws(Unreadable) {
         isSeparated = true
         var (rest, line, count) = (text.bytes, Line(number: 1), 0)
+        var fromRow = text
         while lines.count < most {
             line.cells.append(
                 FormulaGuard.unguarded(try Self.cell(&rest, separator, row: line.number)))
@@ -40,9 +43,11 @@ struct Grid {
             let end = rest.popFirst()
             if end != nil, end == separator { continue }
             add(line)
+            writtenRows.append(fromRow.dropLast(rest.count + (end == nil ? 0 : 1)))
             guard end != nil else { return }
             if end == 13, rest.first == 10 { rest = rest.dropFirst() }
             line = Line(number: line.number + 1)
+            fromRow = Text(bytes: rest)
         }
     }
 

@@ -1,5 +1,6 @@
 internal import ItemRules
 internal import PlainText
+internal import TextReading
 
 /// Finds out what the columns of a table hold by their headings, and what their cells are.
 enum Headings {

@@ -43,7 +43,7 @@ package enum FileProblem: String, Sendable {
     case mealieBackup = "mealie_backup"
 }
 
-/// What was guessed or left out.
+/// What is lost, and the guesses that an option can change. Lines have labels instead.
 package enum FileNotice: String, Sendable {
     case encoding
     case listALine = "list_a_line"
@@ -55,16 +55,6 @@ package enum FileNotice: String, Sendable {
     case ruleNotRepeated = "rule_not_repeated"
     case partLeftOut = "part_left_out"
     case assigneeLeftOut = "assignee_left_out"
-    case headingGuessed = "heading_guessed"
-    case markGuessed = "mark_guessed"
-    case itemInDoubt = "item_in_doubt"
-    case ingredientInDoubt = "ingredient_in_doubt"
-    case nameGuessed = "name_guessed"
-    case nameNotFound = "name_not_found"
-    case mayBeRecipe = "may_be_recipe"
-    case ingredientsNotFound = "ingredients_not_found"
-    case servingsInDoubt = "servings_in_doubt"
-    case methodGuessed = "method_guessed"
     case recipeLeftOut = "recipe_left_out"
 }
 

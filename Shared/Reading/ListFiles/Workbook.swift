@@ -1,5 +1,6 @@
 internal import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// The sheets of an Excel workbook (ECMA-376), with cells as text. A formula is the value that was
 /// saved with it.
@@ -150,7 +151,9 @@ extension FileReader {
                 filled.append(sheet)
             }
         }
-        guard filled.count > 1 else { return try read(filled.first?.grid ?? Grid()) }
+        guard filled.count > 1 else {
+            return try read(corrected(sheet: filled.first?.grid ?? Grid()))
+        }
         for (name, grid) in filled {
             let first = lists.count
             do throws(Unreadable) {

@@ -32,29 +32,21 @@ extension Unicode.Scalar {
     var lowered: Unicode.Scalar {
         let distance: UInt32 =
             switch value {
-            case 0x41...0x5A, 0xC0...0xD6, 0xD8...0xDE, 0x391...0x3A9, 0x410...0x42F: 0x20
+            case 0x41...0x5A, 0xC0...0xD6, 0xD8...0xDE, 0x391...0x3AB, 0x410...0x42F: 0x20
             case 0x400...0x40F: 0x50
-            case 0x100...0x12F, 0x132...0x137, 0x14A...0x177: 1 - value % 2
-            case 0x139...0x148, 0x179...0x17E: value % 2
+            case 0x100...0x12F, 0x132...0x137, 0x14A...0x177, 0x1A0...0x1A5, 0x1DE...0x1EF,
+                0x1F4...0x1F5, 0x1F8...0x21F, 0x222...0x233, 0x460...0x481, 0x48A...0x4BF,
+                0x4D0...0x52F, 0x1E00...0x1E95, 0x1EA0...0x1EFF:
+                1 - value % 2
+            case 0x139...0x148, 0x179...0x17E, 0x1AF, 0x1CD...0x1DC, 0x4C1...0x4CE: value % 2
+            case 0x386: 0x26
+            case 0x388...0x38A: 0x25
+            case 0x38C: 0x40
+            case 0x38E, 0x38F: 0x3F
             default: 0
             }
-        return Unicode.Scalar(value + distance) ?? self
+        return self == "Ÿ" ? "ÿ" : Unicode.Scalar(value + distance) ?? self
     }
-
-    /// A small letter of Latin-1 as its base and its accent.
-    var decomposed: (base: Unicode.Scalar, accent: Unicode.Scalar)? {
-        guard 0xE0...0xFF ~= value else { return nil }
-        let base = Self.bases.bytes[Int(value - 0xE0)]
-        guard base != 0x20, let accent = Unicode.Scalar(0x300 + Self.accents[Int(value - 0xE0)])
-        else { return nil }
-        return (Unicode.Scalar(base), accent)
-    }
-
-    private static let bases: Text = "aaaaaa ceeeeiiii nooooo  uuuuy y"
-    private static let accents: [UInt32] = [
-        0, 1, 2, 3, 8, 10, 0, 0x27, 0, 1, 2, 8, 0, 1, 2, 8, 0, 3, 0, 1, 2, 3, 8, 0, 0, 0, 1, 2, 8,
-        1, 0, 8,
-    ]
 }
 
 extension Text {
@@ -174,14 +166,24 @@ extension Text {
             case 0x622, 0x623, 0x625: result.append("\u{627}")
             case 0x629: result.append("\u{647}")
             case 0x649: result.append("\u{64A}")
+            case 0x130: result += "i\u{307}"
+            // Romanians write “ș” and “ş” for one another.
+            case 0x326: result.append("\u{327}")
+            case 0x3C2: result.append("σ")
+            case 0..<0x80: result.append(scalar)
             default:
-                let parts = scalar.decomposed
-                result.append(parts?.base ?? scalar)
-                if let parts { result.append(parts.accent) }
+                if let parts = Accents.decomposition(of: scalar) {
+                    result += parts.caseless
+                } else {
+                    result.append(scalar)
+                }
             }
         }
         return result
     }
+
+    package var beginsWithCapital: Bool { first?.lowered != first }
+    package var hasCapitals: Bool { contains { $0.lowered != $0 } }
 
     /// Caseless and without accents, to look words up.
     @inline(never) package var folded: Text {

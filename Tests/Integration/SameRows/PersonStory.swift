@@ -59,8 +59,13 @@ struct StoryWriter {
         "3 apples", "½ apple", "2 tbsp milk", "6 egs", "3 cans peaches", "passport tomorrow",
         "milk every Monday", "2 eggs\n1 l milk\ntoothpaste", "- [x] eggs\n- [ ] apples",
         "Pancakes\nServes 4\n3 eggs\n250 ml milk\n1 l water",
+        "* 2 kg apples", "[x] milk", "1. milk", "☐ toothpaste", "• eggs\n• 2 garlic cloves",
+        "Pancakes\nServes 4\n2 eggs\n100 ml milk",
+        "# Omelette\n## Ingredients\n- 4 eggs\n- 400g tin beans\n## Method\nFry it.",
     ]
-    private static let linesWithHeadings = ["Mia:\nsun cream\n2 apples", "Market:\neggs\nmilk"]
+    private static let linesWithHeadings = [
+        "Mia:\nsun cream\n2 apples", "Market:\neggs\nmilk", "## Mia\n- [ ] passport",
+    ]
     private static let ids = [DocumentID(high: 0, low: 1), DocumentID(high: 0, low: 2)]
 
     private var random: SeededRandom

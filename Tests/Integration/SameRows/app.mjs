@@ -22,13 +22,6 @@ function textOf({ name, checked, quantity, unit, amounts, note, category, due, w
     return [checked ? "✓" : "", `${amount} ${name}`.trim(), remaining, note, category, due, ...recipes].join("|");
 }
 
-function add(model, list, text) {
-    const { kind, servings } = model.peek(list);
-    if (!text.includes("\n")) return model.addItems(list, [rules.line(text, today(), { kind })]);
-    const { drafts, recipe } = rules.lines(text, today(), { kind, servings });
-    return model.addItems(list, drafts, undefined, recipe);
-}
-
 function addIngredients(model, list, recipe) {
     const { name, servings, wishes, kind } = model.peek(recipe);
     return model.addItems(list, rules.ingredients({ name, servings, items: rules.afresh(wishes, today(), kind) }, 2).drafts);
@@ -37,7 +30,7 @@ function addIngredients(model, list, recipe) {
 function perform(model, { action, row, text }, list, other) {
     const id = model.peek(list).items.find((item) => textOf(item) === row)?.id;
     switch (action) {
-        case "add": return add(model, list, text);
+        case "add": return model.addText(list, { text });
         case "addIngredients": return addIngredients(model, list, other);
         case "clear": return model.clearCompleted(list);
         case "startAgain": return model.startAgain(list);

@@ -2,6 +2,7 @@ import ItemRules
 import ListCRDT
 import ListFiles
 import PlainText
+import TextReading
 
 /// As `ClockTime.Conversion`, by the browser's zones. NaN if there is no such zone.
 @_extern(wasm, module: "host", name: "localClock") @_extern(c)
@@ -44,7 +45,9 @@ private func split(_ bytes: [UInt8], as request: JSON) -> (file: [UInt8], inflat
 
 private func read(_ request: JSON, _ bytes: [UInt8], today: CivilDate) -> JSON {
     var options = FileOptions(today: today)
-    (options.layout, options.encoding) = (request["layout"].choice(), request["encoding"].choice())
+    options.layout = request["layout"].choice()
+    options.assumedEncoding = request["assumedEncoding"].text
+    options.corrections = LineCorrection.all(in: request["corrections"])
     (options.dates, options.decimal) = (request["dates"].choice(), request["decimal"].choice())
     options.columns = request["columns"].elements?.map { $0.choice() }
     (options.headings, options.kind) = (
@@ -66,7 +69,13 @@ private func read(_ request: JSON, _ bytes: [UInt8], today: CivilDate) -> JSON {
             ("headings", .bool(table.headings)),
         ])
     }
+    let encoding = FileReader.encoding(
+        of: file, chosen: request["encoding"].text, language: .typist)
+    let conversion = JSON(members: [
+        ("from", .string(encoding.name)), ("isAssumed", .bool(encoding.isAssumed)),
+    ])
     return JSON(members: [
+        ("conversion", reader.needsConversion ? conversion : .null), ("lines", reader.source.json),
         ("lists", .array(reader.lists.map(JSON.init(list:)))),
         ("notices", .array(reader.notices.map { JSON(remark: $0, $0.code.rawValue) })),
         ("problem", reader.problem.map { JSON(remark: $0, $0.code.rawValue) } ?? .null),
@@ -123,6 +132,10 @@ extension JSON {
                 ("aisles", .array($0.aisles.map { JSON($0) })),
             ])
         }
+        let items = list.wishes.indices.map { index in
+            JSON(
+                draft: list.wishes[index].draft, line: list.lineNumbers.dropFirst(index).first ?? 0)
+        }
         self.init(
             members: [
                 ("name", JSON(list.name)), ("line", JSON(count: list.line?.number)),
@@ -130,7 +143,7 @@ extension JSON {
                 ("pinned", JSON(flag: list.pinned)), ("trashed", JSON(flag: list.trashed)),
                 ("shops", shops.isEmpty ? .null : .array(shops)),
                 ("products", list.productsJSON), ("photos", list.photosJSON),
-                ("items", .array(list.wishes.map { JSON(draft: $0.draft) })),
+                ("items", .array(items)),
                 ("isExport", JSON(flag: list.isExport)),
                 ("picture", list.picture.map { .string($0) } ?? .null),
             ] + list.settings.members)

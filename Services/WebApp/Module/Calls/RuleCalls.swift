@@ -2,6 +2,7 @@ import ListCommands
 import ItemRules
 import ListCRDT
 import PlainText
+import TextReading
 
 func ruleAnswer(to request: JSON) -> JSON? {
     let (text, unit) = (request["text"].text ?? "", request["unit"].text ?? "")
@@ -16,6 +17,9 @@ func ruleAnswer(to request: JSON) -> JSON? {
         let (name, amount) = request["draft"].draft.said
         let spoken = amount.map { JSON(members: said($0)) }
         return JSON(members: [("name", .string(name)), ("amount", spoken ?? .null)])
+    case "amountMark":
+        let parts = AmountMark.parts(of: text, readAs: request["draft"].draft)
+        return .array((parts ?? [text]).map { .string($0) })
     case "spoken":
         let (number, unit, scale) = amount.spoken
         return JSON(members: [
@@ -59,20 +63,12 @@ private func answer(to request: JSON, today: CivilDate) -> JSON? {
     var reader = LineReader(kind, today: today, now: TimeOfDay(request["now"].string ?? ""))
     reader.members = request["members"].all.map { ($0["user"].id, $0["name"].text ?? "") }
     reader.servings = ListSettings(request).servings
-    if let ahead = request["clockChangesIn"].integer, let by = request["clockChangesBy"].integer {
-        reader.clockChange = ClockChange(
-            minutesAhead: Int(clamping: ahead), minutes: Int(clamping: by))
-    }
+    reader.clockChange = request.clockChange
     reader.isMonthFirst = request["isMonthFirst"].truth
     switch request["call"].text ?? "" {
-    case "line": return JSON(draft: reader.item(text))
-    case "lines":
-        let pasted = reader.items(text, isRecipe: request["isRecipe"].truth)
-        let doubts: [JSON.Member] = [
-            ("linesInDoubt", .array(pasted.linesInDoubt.map { .string($0) })),
-            ("unclearServings", JSON(words: pasted.unclearServings ?? "")),
-        ]
-        return JSON(members: (JSON(pasted: pasted).members ?? []) + doubts)
+    case "line":
+        return JSON(draft: reader.items(text).drafts.first ?? ItemDraft(name: text.squeezed.string))
+    case "lines": return JSON(pasted: reader.items(TypedText(request)))
     case "rows": return .array(ItemRow.all(wishes, today: today, kind: kind).map(JSON.init(row:)))
     case "firstDate":
         let repetition = Repetition(rule: text.string)
@@ -146,7 +142,6 @@ extension JSON {
     }
 
     var kind: ListKind { ListKind(named: self["kind"].string) }
-    var truth: Bool? { isNull ? nil : isTrue }
 
     fileprivate var recipe: Recipe {
         var recipe = Recipe(name: self["name"].text)
@@ -163,10 +158,19 @@ extension JSON {
                 members: [("name", .string($0.name ?? "")), ("items", array($0.ingredients))]
                     + $0.settings.members)
         }
+        let items = pasted.items.map {
+            (draft: JSON(draft: $0.draft, line: $0.lineNumber), isWanted: $0.isWanted)
+        }
         self.init(members: [
-            ("drafts", array(pasted.drafts)), ("unbought", array(pasted.unbought)),
-            ("recipe", recipe ?? .null),
+            ("drafts", .array(items.filter { $0.isWanted }.map { $0.draft })),
+            ("unbought", .array(items.filter { !$0.isWanted }.map { $0.draft })),
+            ("recipe", recipe ?? .null), ("lines", pasted.source.json),
         ])
+    }
+
+    /// With the number of the line from which it was read.
+    init(draft: ItemDraft, line: Int) {
+        self.init(draft: draft, and: [("line", JSON(number: line > 0 ? Int64(line) : nil))])
     }
 
     init(words: Text) { self = words.isEmpty ? .null : .string(words) }

@@ -5,7 +5,7 @@ import { readDot, readOperation, readViews, type DocumentPart, type Dot, type Ke
 import type { ListSettings } from "./kinds";
 import { calls, wasm } from "./listModule";
 import type { Product, ProductDraft } from "./products";
-import type { Draft } from "./rules";
+import type { Draft, Reader as TextReader, TypedText } from "./rules";
 import type { StoredDevice } from "./syncMachine";
 
 /** By the numbers of the fields. */
@@ -25,9 +25,15 @@ export type RowCommand = { call: "tick" | "skip" | "untick" | "startAgain" | "re
     | { call: "transfer"; to: string; isCopy: boolean }
     | RowEdit & ({ call: "edit" } | { call: "resolve"; disputed: readonly string[] } | { call: "reorder"; after: string | null });
 
+/** Where the person adds: under a heading, on the tab of a shop, or among what is due. A line may say otherwise. */
+export type Place = Pick<Draft, "category" | "shops" | "due">;
+
+/** `rows` are those of a recipe that is read again. */
+export type Added = { drafts: readonly Draft[]; recipe?: ListSettings } | TypedText & TextReader & Place & { rows?: readonly (readonly string[])[] };
+
 export type ListCommand = { list: string } & (
     | RowCommand & { rows: readonly (readonly string[])[]; shownDates?: readonly (string | null)[] }
-    | { call: "add"; drafts: readonly Draft[]; recipe?: ListSettings; isGuest: boolean } | { call: "insert"; drafts: readonly Draft[] }
+    | Added & { call: "add"; isGuest: boolean } | { call: "insert"; drafts: readonly Draft[] }
     | { call: "addTemplate"; template: string } | { call: "changeSettings"; set: Settings }
     | { call: "editProduct"; name: string; draft: ProductDraft } | { call: "hideProduct"; name: string; hidden: boolean }
     | { call: "forgetProduct"; name: string } | { call: "importProducts"; products: readonly Product[] }

@@ -80,6 +80,7 @@ export const fieldNumbers = {
     timeZone: 94,
     kind: 84,
     servings: 85,
+    original: 119,
     usual: 65,
     uses: 66,
     lastUsed: 67,

@@ -12,6 +12,8 @@ export interface ListSettings {
     note?: string | null;
     /** The id of a recipe's photo. */
     photo?: string | null;
+    /** The text from which a recipe was read. */
+    original?: string | null;
 }
 
 export type Traits = Readonly<Record<keyof typeof traits, boolean>>;

@@ -31,6 +31,8 @@ export interface Draft {
     guessed?: boolean;
     /** That of its name, unless it is English or unknown. */
     language?: string;
+    /** In a preview: the number of the line from which it was read. */
+    line?: number;
     /** Only the rules read the rest. */
     section?: string;
     aisle?: string;
@@ -102,23 +104,49 @@ export interface Recipe extends ListSettings {
     items: readonly Draft[];
 }
 
+export type LineLabel = "name" | "servings" | "heading" | "item" | "note" | "left out";
+
+/** A line of a text that is not blank, and what it is taken for. */
+export interface SourceLine {
+    number: number;
+    text: string;
+    label: LineLabel;
+}
+
+/** As `LineCorrection`. */
+export interface Correction {
+    number: number;
+    label?: LineLabel;
+    words?: string;
+    isWanted?: boolean;
+}
+
+/** As `TypedText`. */
+export interface TypedText {
+    text: string;
+    isRecipe?: boolean;
+    corrections?: readonly Correction[];
+    recipeName?: string;
+    wanted?: number | null;
+}
+
 /** As `PastedItems`. */
 export interface Pasted {
     drafts: Draft[];
     unbought: Draft[];
     recipe?: Recipe;
-    /** Only `lines` gives these two. */
-    linesInDoubt?: string[];
-    unclearServings?: string;
+    lines: SourceLine[];
 }
 
 export const call = <Answer>(name: string, request: object): Answer => wasm.json(name, request);
 
 export const rules = {
-    /** Reads a typed line. */
+    /** What adding a typed line would make. */
     line: (text: string, today: string, reader?: Reader): Draft => call("line", { ...reader, text, today }),
-    /** Reads pasted lines. Bullets and headings make no items. */
-    lines: (text: string, today: string, reader?: Reader, isRecipe?: boolean): Pasted => call("lines", { ...reader, text, today, isRecipe }),
+    /** What adding a text would make, and the label of each of its lines. */
+    lines: (typed: TypedText, today: string, reader?: Reader): Pasted => call("lines", { ...reader, ...typed, today }),
+    /** The line in three parts, of which the second is the draft's amount, or else whole. */
+    amountMark: (text: string, draft: Draft): [before: string, amount?: string, after?: string] => call("amountMark", { text, draft }),
     /** What is to be bought for so many servings. */
     ingredients: (recipe: Recipe, wanted?: number): Pasted => call("ingredients", { ...recipe, wanted }),
     /** The lines to cook from. */

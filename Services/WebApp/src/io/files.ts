@@ -2,7 +2,7 @@
 import type { WasmModule } from "../core/wasmModule";
 import type { Kind, ListSettings } from "../core/kinds";
 import type { Product } from "../core/products";
-import type { Draft } from "../core/rules";
+import type { Correction, Draft, SourceLine } from "../core/rules";
 import { packs } from "../groceries/packs";
 
 export const formats = ["json", "csv", "text", "markdown"] as const;
@@ -45,6 +45,7 @@ export interface Options {
     dates?: "dmy" | "mdy";
     decimal?: "comma" | "point";
     encoding?: "utf-8" | "windows-1252" | "windows-1250" | "windows-1256" | "macintosh";
+    corrections?: readonly Correction[];
 }
 
 /** What a remark is about: the first such place, and how many there are. See Shared/Reading/ListFiles/Remark.swift. */
@@ -89,16 +90,6 @@ export type Notice = Remark<
     | "kept_in_note" // row, value, count: a date, amount, tick or repetition that was not understood
     | "part_left_out" // value: a file of an archive or a sheet; count
     | "assignee_left_out" // row, value, count
-    | "heading_guessed" // row, value, count
-    | "mark_guessed" // row, value, count: a tick, the number of a line, or Markdown
-    | "item_in_doubt" // row, value, count: it may be a heading, a remark, or several items
-    | "ingredient_in_doubt" // value, count; one notice for each of the first eight lines
-    | "name_guessed" // value
-    | "name_not_found"
-    | "may_be_recipe"
-    | "ingredients_not_found"
-    | "servings_in_doubt" // value: the line that may have them
-    | "method_guessed" // value: its first line
     | "recipe_left_out" // value; one notice for each recipe
 >;
 
@@ -109,6 +100,10 @@ export interface Reading {
     problem?: Problem;
     /** Those that the file seems to be in. */
     languages: string[];
+    /** Those of a text, or the rows of a table, also with a problem. None for a file that needs no guess. */
+    lines: SourceLine[];
+    /** If the file is not UTF-8: the character set to convert it from. */
+    conversion?: { from: string; isAssumed: boolean };
     /** How a text file was read, if another layout is possible. */
     layout?: Options["layout"];
     /** Of a single table, also with a problem: its first rows from the headings on, and how they were taken. */
@@ -151,6 +146,15 @@ export class Files {
 
     /** `name` is empty for pasted text. */
     async read(bytes: Uint8Array, name: string, today: string, options: Options = {}): Promise<Reading> {
+        const reading = await this.readBytes(bytes, name, today, options);
+        if (!reading.conversion) return reading;
+        const { from, isAssumed } = reading.conversion;
+        const text = decoded(bytes, from);
+        if (text === null) return reading;
+        return this.readBytes(new TextEncoder().encode(text), name, today, { ...options, assumedEncoding: isAssumed ? from : undefined });
+    }
+
+    private async readBytes(bytes: Uint8Array, name: string, today: string, options: Options & { assumedEncoding?: string }): Promise<Reading> {
         const parts: Uint8Array[] = [];
         for (const part of this.module.json<Packed[]>("packed", {}, bytes)) parts.push(await inflated(bytes, part));
         const joined = async (): Promise<Uint8Array> => new Uint8Array(await new Blob([bytes, ...parts]).arrayBuffer());
@@ -166,6 +170,16 @@ export class Files {
         const missing = first.languages.filter((code) => !packs.loaded.has(code));
         await Promise.all(missing.map(packs.request));
         return missing.some((code) => packs.loaded.has(code)) ? read() : first;
+    }
+}
+
+/** Null if the bytes are no text in that character set. */
+function decoded(bytes: Uint8Array, encoding: string): string | null {
+    try {
+        return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    } catch (error) {
+        if (error instanceof TypeError) return null;
+        throw error;
     }
 }
 

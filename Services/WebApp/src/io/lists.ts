@@ -10,7 +10,7 @@ export const mediaTypes: Record<Format, string> = {
 
 export function fileList(list: ListContent, { template, archived, pinned, trashed }: ListSummary): FileList {
     return {
-        name: list.name, kind: list.kind, servings: list.servings, note: list.note, photo: list.photo,
+        name: list.name, kind: list.kind, servings: list.servings, note: list.note, photo: list.photo, original: list.original,
         template, archived, pinned, trashed,
         members: list.members.map(({ name, role }) => ({ name, role })), shops: list.shops.filter(isStored),
         items: list.wishes,
@@ -51,11 +51,11 @@ export function itemsFor(shops: readonly Shop[], { items, shops: filed = [] }: L
 export function listDrafts(lists: readonly FileList[], file: string, unnamed: string): ListDraft[] {
     const title = file.replace(/\.[^.]*$/, "").replace(/^\.+/, "").trim() || unnamed;
     return lists.map(({
-        name, line, template, archived, pinned, trashed, shops, items, products, photos, kind, servings, note, photo, picture,
+        name, line, template, archived, pinned, trashed, shops, items, products, photos, kind, servings, note, photo, original, picture,
     }) => ({
         name: name || (line === undefined ? title : `${title} ${line}`), template, archived, pinned, trashed,
         shops: shops?.map((shop) => ({ ...shop, name: shop.name ?? null })),
-        products, photos: jpegs(photos), kind, servings, note, photo, picture,
+        products, photos: jpegs(photos), kind, servings, note, photo, original, picture,
         // An item without the key would get a category that the preview did not show.
         items: items.map((item) => ({ category: null, ...item })),
     }));

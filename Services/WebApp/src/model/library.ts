@@ -79,7 +79,7 @@ export class Library {
         const head = this.documents.get(list)?.views.get(headText);
         return {
             kind: kinds.find((kind) => kind === text(head, fields.kind)) ?? null, servings: integer(head, fields.servings),
-            note: text(head, fields.note), photo: photoIn(head) ?? null,
+            note: text(head, fields.note), photo: photoIn(head) ?? null, original: text(head, fields.original),
         };
     }
 

@@ -7,7 +7,7 @@ export type Overlay =
     | { kind: "rename" | "copy" | "saveTemplate" | "useTemplate" | "share"; list: ID }
     /** Arranges the categories of a list as its shop has them. */
     | { kind: "aisles"; list: ID }
-    | { kind: "shops" | "products" | "kind"; list: ID }
+    | { kind: "shops" | "products" | "kind" | "readAgain"; list: ID }
     /** Adds the ingredients of recipes to a shopping list. */
     | { kind: "recipes"; lists: readonly ID[]; onDone?: () => void }
     | { kind: "photo"; photo: ID; name: string }

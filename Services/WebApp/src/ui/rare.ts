@@ -16,5 +16,6 @@ export { SharedDialog } from "./shared/SharedDialog";
 export { TokensDialog } from "./settings/TokensDialog";
 export { HistoryDialog } from "./list/history/HistoryDialog";
 export { CookPage } from "./recipes/CookPage";
+export { ReadAgainDialog } from "./recipes/ReadAgainDialog";
 export { Recipes } from "./recipes/Recipes";
 export { ShopDialog } from "./recipes/ShopDialog";

@@ -3,6 +3,7 @@ internal import GRDB
 package import ItemRules
 package import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// Finds the rows that people name, and runs their commands.
 extension ReplicaWriter {

@@ -5,13 +5,13 @@ package import PlainText
 package struct Amount: Hashable, Sendable {
     /// Numbers are counted in these parts of one, so that thirds, sixteenths and thousandths add up
     /// exactly.
-    static let parts: Int64 = 6_000
+    package static let parts: Int64 = 6_000
 
-    var low, high: Int64
+    package var low, high: Int64
     /// Empty for a count.
     package internal(set) var unit: Text
 
-    init(low: Int64, high: Int64, unit: Text) {
+    package init(low: Int64, high: Int64, unit: Text) {
         (self.low, self.high, self.unit) = (low, high, unit)
     }
 
@@ -20,7 +20,7 @@ package struct Amount: Hashable, Sendable {
             low: target.times(Self.parts), high: target.times(Self.parts), unit: Text(unit ?? ""))
     }
 
-    init(_ number: TypedNumber, _ unit: ItemUnit?) {
+    package init(_ number: TypedNumber, _ unit: ItemUnit?) {
         let factor = unit?.factor ?? 1
         self.init(
             low: number.low.times(factor), high: number.high.times(factor),
@@ -94,13 +94,23 @@ package struct Amount: Hashable, Sendable {
 
 extension Int64 {
     /// Numbers come from other devices, and may be any. Results stop at the ends of the type.
-    func times(_ other: Int64) -> Int64 {
+    package func times(_ other: Int64) -> Int64 {
         let (product, isTooLarge) = multipliedReportingOverflow(by: other)
         return isTooLarge ? ((self < 0) == (other < 0) ? .max : .min) : product
     }
 
-    func plus(_ other: Int64) -> Int64 {
+    package func plus(_ other: Int64) -> Int64 {
         let (sum, isTooLarge) = addingReportingOverflow(other)
         return isTooLarge ? (self < 0 ? .min : .max) : sum
     }
+}
+
+extension Amount {
+    package func roundedUp(to step: Int64) -> Amount {
+        Amount(low: low.roundedUp(to: step), high: high.roundedUp(to: step), unit: unit)
+    }
+}
+
+extension Int64 {
+    package func roundedUp(to step: Int64) -> Int64 { plus(step - 1) / step * step }
 }

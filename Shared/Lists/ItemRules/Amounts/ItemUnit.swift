@@ -2,7 +2,7 @@ package import PlainText
 
 /// A unit of measure or a package, in the languages of the app.
 package struct ItemUnit: Sendable {
-    enum Kind {
+    package enum Kind {
         /// It may touch its number: “500g”.
         case symbol
         /// A cup, a pinch.
@@ -11,21 +11,21 @@ package struct ItemUnit: Sendable {
         case package
     }
 
-    let kind: Kind
+    package let kind: Kind
     /// How it is stored after an amount of at most one, and after more.
-    let one, many: Text
+    package let one, many: Text
     /// Units of one dimension add up. `size` is how many of its smallest unit make this one.
-    let dimension: Text
-    let size: Int64
+    package let dimension: Text
+    package let size: Int64
     /// Whether it was written in the singular.
-    var isSingular = false
+    package var isSingular = false
     /// How many of the stored unit make one of the typed: 10 for “dag”, which is stored as grams.
-    var factor: Int64 = 1
+    package var factor: Int64 = 1
 
     /// The dimensions of those measures by which shops sell.
     private static let sold: Vocabulary = "pcs pint quart gallon Pfund"
 
-    func spelled(for parts: Int64) -> Text { parts > Amount.parts ? many : one }
+    package func spelled(for parts: Int64) -> Text { parts > Amount.parts ? many : one }
 
     /// Whether a number means as much in both: “can” and “cans”.
     package func counts(as other: ItemUnit) -> Bool {
@@ -43,7 +43,7 @@ package struct ItemUnit: Sendable {
     }
 
     /// Whether it counts things, such as eggs, cans or cloves.
-    var isBoughtWhole: Bool {
+    package var isBoughtWhole: Bool {
         size == 1 && (kind == .package || ["pcs", "clove"].contains(dimension))
     }
 
@@ -63,7 +63,7 @@ package struct ItemUnit: Sendable {
     }
 
     /// Also knows the typist's spellings.
-    @inline(never) static func typed(_ words: Text) -> ItemUnit? {
+    @inline(never) package static func typed(_ words: Text) -> ItemUnit? {
         words.count > 60 ? nil : Language.typingWords?.units[key(words)] ?? named(words)
     }
 
@@ -73,7 +73,7 @@ package struct ItemUnit: Sendable {
     }
 
     /// A capital G or M alone is no unit: “5G router”. Recipes tell T from t.
-    static func named(_ words: Text) -> ItemUnit? {
+    package static func named(_ words: Text) -> ItemUnit? {
         switch words.before(".") ?? words {
         case "G", "M": nil
         case "T": known["tbsp"]
@@ -83,7 +83,7 @@ package struct ItemUnit: Sendable {
     }
 
     /// The longest unit with which the text begins.
-    static func first(in text: Text) -> (unit: ItemUnit, rest: Text)? {
+    package static func first(in text: Text) -> (unit: ItemUnit, rest: Text)? {
         var (rest, found): (Text, (unit: ItemUnit, rest: Text)?) = (text, nil)
         for _ in 0..<4 where !rest.isEmpty {
             _ = rest.pop(while: { $0.isSpace })
@@ -103,7 +103,7 @@ package struct ItemUnit: Sendable {
     }
 
     /// The unit in which fractions of this one are counted.
-    var finer: Text? {
+    package var finer: Text? {
         switch one {
         case "kg": "g"
         case "g": "mg"

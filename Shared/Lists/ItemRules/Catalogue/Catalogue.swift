@@ -15,7 +15,7 @@ package final class Catalogue: @unchecked Sendable {  // guard: only `init` chan
         package let language: Language
 
         /// The aisles of food and drink come first.
-        var isEdible: Bool {
+        package var isEdible: Bool {
             !Catalogue.aisles.prefix(aisle + 1).contains { $0.0 == "health-beauty" }
         }
 
@@ -53,7 +53,7 @@ package final class Catalogue: @unchecked Sendable {  // guard: only `init` chan
     private static let phraseWordsMax = 8
 
     /// What the first language has that knows it: the typist's, or a built-in one.
-    @inline(never) static func first(_ find: (Catalogue) -> Good?) -> Good? {
+    @inline(never) package static func first(_ find: (Catalogue) -> Good?) -> Good? {
         first(in: Language.all.filter { $0 == .typist } + Language.builtIn, find)
     }
 

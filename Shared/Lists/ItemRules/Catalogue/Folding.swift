@@ -43,7 +43,7 @@ package enum Folding {
 
     /// The folded words, without the Arabic article. Numbers and what belongs to them are left
     /// out, such as “3,5 %”.
-    static func words(_ text: Text) -> [Text] {
+    package static func words(_ text: Text) -> [Text] {
         var (words, rest): ([Text], Text) = ([], folded(text))
         while !rest.isEmpty {
             var hasDigit = false
@@ -59,7 +59,7 @@ package enum Folding {
         return words
     }
 
-    static func isLetter(_ scalar: Unicode.Scalar) -> Bool {
+    package static func isLetter(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0x2600...0x2BFF, 0x3000...0x303F, 0xFFFD, 0x1F000...0x1FFFF: false
         default: scalar.isLetter

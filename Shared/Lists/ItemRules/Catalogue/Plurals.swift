@@ -41,7 +41,7 @@ package struct Plurals: Sendable {
 
     /// A caseless name with its goods in the singular, and single spaces. What only describes
     /// stays: “bowl for olives”.
-    static func singular(_ name: Text) -> Text {
+    package static func singular(_ name: Text) -> Text {
         var words = name.words
         if words.count <= 4, let first = forms[words.joined(" ")] { words = first.words }
         if words.count == 1, let one = goods.alone[words[0]] { return one }

@@ -1,10 +1,10 @@
-internal import PlainText
+package import PlainText
 
 /// What a recipe says to do with a thing at home. Words for how it is sold do not belong here:
 /// “canned”, “dried”, “ground”, “cooked”.
-enum Preparation {
+package enum Preparation {
     /// Whether a remark behind a name says nothing else.
-    static func isOne(_ remark: Text, of name: Text) -> Bool {
+    package static func isOne(_ remark: Text, of name: Text) -> Bool {
         let words = remark.replacing(",", with: " ").replacing("،", with: " ").words
             .map { $0.before(".") ?? $0 }
         guard words.contains(where: isStep), words.allSatisfy({ isStep($0) || fillers.has($0) })
@@ -13,13 +13,13 @@ enum Preparation {
     }
 
     /// Whether one of its first words is a preparation, whatever follows: “each cut into 4”.
-    static func begins(_ remark: Text, of name: Text) -> Bool {
+    package static func begins(_ remark: Text, of name: Text) -> Bool {
         remark.words.prefix(2).contains { isOne($0, of: name) }
     }
 
-    static func isFiller(_ word: Text) -> Bool { fillers.has(word) }
+    package static func isFiller(_ word: Text) -> Bool { fillers.has(word) }
 
-    static func isStep(_ word: Text) -> Bool { has(steps, word) || has(mincing, word) }
+    package static func isStep(_ word: Text) -> Bool { has(steps, word) || has(mincing, word) }
 
     /// Portuguese participles are listed in the masculine singular, Arabic ones also without “و”.
     private static func has(_ known: Vocabulary, _ word: Text) -> Bool {

@@ -5,7 +5,7 @@ internal import PlainText
 extension ItemDraft {
     private static let signaturesMax = 12
 
-    var storedUnit: ItemUnit { ItemUnit(stored: said.amount?.unit ?? Text(unit ?? "")) }
+    package var storedUnit: ItemUnit { ItemUnit(stored: said.amount?.unit ?? Text(unit ?? "")) }
     var signatures: [Text] { Text(amendedBy ?? "").words }
     var isUneven: Bool { (target ?? 0) <= 0 && said.amount != nil }
 

@@ -6,10 +6,13 @@ extension ItemDraft {
     package init(line: Text) {
         let words = line.squeezed
         self.init(name: words.string)
+        guard let typed = TypedItem(words), typed.isStorable else { return }
+        if let reordered = typed.withUnitFromName(of: words) {
+            say(reordered.name, reordered.amount)
+            return
+        }
         // A fraction stays as typed only if every device knows its words.
-        guard let typed = TypedItem(words), typed.isStorable,
-            typed.amount.whole != nil || Language.typingWords != nil
-        else { return }
+        guard typed.amount.whole != nil || Language.typingWords != nil else { return }
         say(typed.name, typed.amount)
     }
 
@@ -34,6 +37,11 @@ extension ItemDraft {
     }
 
     package var thing: Text { Sameness.thing(said.name) }
+
+    /// Equal for the items of one recipe.
+    package var recipeKey: Text? {
+        recipe.isBlank ? nil : recipeID.map { Text($0.hex) } ?? recipe.words
+    }
 
     /// What is still wanted of its target, at least 0.
     package var remaining: Int64? { target.map { Counted($0, unit, acquired: acquired).remaining } }

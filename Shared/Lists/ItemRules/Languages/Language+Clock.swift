@@ -1,4 +1,4 @@
-internal import PlainText
+package import PlainText
 
 extension Language {
     /// The names of days in the built-in languages that have a 24-hour clock.
@@ -11,7 +11,7 @@ extension Language {
     private var hasTwentyFourHours: Bool { details["clock"].integer == 24 }
 
     /// Whether “6:15” is in the morning for whoever has typed this line.
-    static func hasTwentyFourHours(in line: [Text]) -> Bool {
+    package static func hasTwentyFourHours(in line: [Text]) -> Bool {
         typist?.hasTwentyFourHours == true
             || line.contains { daysOfTwentyFourHours.has($0.trimming { !$0.isLetter }) }
     }

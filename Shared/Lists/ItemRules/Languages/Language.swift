@@ -46,7 +46,7 @@ package final class Language: Equatable, Sendable {
     #endif
 
     /// What the typist's language adds to the built-in ones.
-    @inline(never) static var typingWords: TypingWords? {
+    @inline(never) package static var typingWords: TypingWords? {
         guard let typist, !typist.isBuiltIn else { return nil }
         return typist.cachedWords.value { TypingWords(typist) }
     }

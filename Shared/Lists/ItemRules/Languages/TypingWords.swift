@@ -1,7 +1,7 @@
-internal import PlainText
+package import PlainText
 
 /// The words of a language that is not built in. They are used for typed text, and never for stored items.
-final class TypingWords: Sendable {
+package final class TypingWords: Sendable {
     private static let phraseWordsMax = 4
     /// What the built-in languages say in tasks with other words than English would.
     private static let taskPhrases = synonyms(
@@ -32,7 +32,9 @@ final class TypingWords: Sendable {
     var imports: WordTables { cachedImports.value { WordTables(language.imports) } }
 
     /// The English words for each phrase.
-    @inline(never) static func synonyms(_ objects: [JSON], key: (Text) -> Text) -> [Text: Text] {
+    @inline(never) package static func synonyms(_ objects: [JSON], key: (Text) -> Text) -> [Text:
+        Text]
+    {
         var all: [Text: Text] = [:]
         for object in objects {
             for (english, others) in object.members ?? [] where !english.trimmed.isEmpty {
@@ -44,12 +46,13 @@ final class TypingWords: Sendable {
 
     /// Translates the typist's words for dates, so that the English grammar reads them. Both results are equally
     /// long: “tous les mardis” gives `["every", "tuesday"]` and `["tous les", "mardis"]`.
-    @inline(never) static func translateDates(in words: [Text]) -> (english: [Text], typed: [Text])
-    {
+    @inline(never) package static func translateDates(in words: [Text]) -> (
+        english: [Text], typed: [Text]
+    ) {
         Language.typingWords.map { translate(words, by: $0.synonyms) } ?? (words, words)
     }
 
-    static func translateTask(_ words: [Text]) -> (english: [Text], typed: [Text]) {
+    package static func translateTask(_ words: [Text]) -> (english: [Text], typed: [Text]) {
         translate(words, by: Language.typingWords?.synonyms ?? taskPhrases)
     }
 
@@ -79,7 +82,7 @@ final class TypingWords: Sendable {
         return (english, typed)
     }
 
-    @inline(never) static func translateDates(in text: Text) -> Text {
+    @inline(never) package static func translateDates(in text: Text) -> Text {
         Language.typingWords == nil ? text : translateDates(in: text.words).english.phrase
     }
 }

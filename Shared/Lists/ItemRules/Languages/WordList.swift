@@ -11,12 +11,12 @@ package final class WordList: Sendable {
     let builtIn: WordTable
     private let tables: @Sendable (TypingWords) -> WordTables
 
-    @inline(never) init(_ key: Text) {
+    @inline(never) package init(_ key: Text) {
         (self.key, builtIn, tables) = (key, WordTable(Self.values(of: key)), { $0.words })
     }
 
     /// For words that are looked up without their accents.
-    @inline(never) init(folding key: Text) {
+    @inline(never) package init(folding key: Text) {
         self.key = key
         builtIn = WordTable(Self.values(of: key), addsPlainSpellings: true)
         tables = { $0.words }
@@ -28,7 +28,7 @@ package final class WordList: Sendable {
         )
     }
 
-    static func values(of key: Text) -> [JSON] { wordsFiles.map { $0[key] } }
+    package static func values(of key: Text) -> [JSON] { wordsFiles.map { $0[key] } }
 
     @inline(never) var typists: WordTable? { Language.typingWords.flatMap { tables($0)[key] } }
     @inline(never) private var words: [Text] {
@@ -38,7 +38,7 @@ package final class WordList: Sendable {
     @inline(never) package func has(_ word: Text) -> Bool { rank(word) != nil }
 
     /// Also if a long word has one letter more, less or different, as “Ingrediants” has.
-    @inline(never) func hasSimilar(to word: Text) -> Bool {
+    @inline(never) package func hasSimilar(to word: Text) -> Bool {
         if has(word) { return true }
         guard word.count >= Self.misspelledBytesMin else { return false }
         return words.contains { Self.differsByOneLetter(Folding.folded($0), word) }
@@ -58,7 +58,7 @@ package final class WordList: Sendable {
     }
 
     /// Which string of an array has the word, such as 0 for “January”.
-    @inline(never) func index(of word: Text) -> Int? {
+    @inline(never) package func index(of word: Text) -> Int? {
         rank(word).map { $0 / WordTable.stringWordsMax }
     }
 
@@ -67,7 +67,7 @@ package final class WordList: Sendable {
     }
 
     /// The text without the first listed word with which it begins. Case counts. “d'” and “~” need no space.
-    @inline(never) func dropping(from text: Text) -> Text? {
+    @inline(never) package func dropping(from text: Text) -> Text? {
         for word in words {
             guard let rest = text.after(word) else { continue }
             if word.last == "'" || word.last == "’" || word == "~" {

@@ -139,6 +139,6 @@ package struct ItemRow: Sendable {
 extension String? {
     /// Comparing a string, even to nil, would bring Unicode's tables into WebAssembly.
     package var isNil: Bool { map { _ in false } ?? true }
-    var isBlank: Bool { self?.isEmpty ?? true }
-    var words: Text? { flatMap { Text($0).nonEmpty } }
+    package var isBlank: Bool { self?.isEmpty ?? true }
+    package var words: Text? { flatMap { Text($0).nonEmpty } }
 }

@@ -13,26 +13,26 @@ package enum CalendarWords {
         weekdays.index(of: TypingWords.translateDates(in: word))
     }
 
-    static let workdays = WordList("dates.workdays")
+    package static let workdays = WordList("dates.workdays")
     private static let shortDays: Vocabulary = "mon tue wed thu fri sat sun"
-    static let and = WordList("dates.and")
+    package static let and = WordList("dates.and")
     private static let until = WordList("dates.through")
 
-    static let weekend = WordList("dates.weekend")
+    package static let weekend = WordList("dates.weekend")
     private static let usuallyOn = WordList("dates.usuallyOn")
     private static let adverbs = WordList("dates.weekdayAdverbs")
 
     /// The day that comes once a week. Of a weekend that is Saturday.
-    static func weekly(_ text: Text) -> Int? { weekend.has(text) ? 5 : weekday(text) }
+    package static func weekly(_ text: Text) -> Int? { weekend.has(text) ? 5 : weekday(text) }
 
     /// Reads “Mondays”, also before a comma.
-    static func plural(_ word: Text) -> Int? {
+    package static func plural(_ word: Text) -> Int? {
         let day = word.before(",") ?? word
         return day.before("s").flatMap { weekday($0) ?? weekday(day) }
     }
 
     /// Reads “on weekdays”, “montags” and “Mondays and Thursdays”. One day without “on” may be a name.
-    static func habit(_ words: [Text]) -> Repetition? {
+    package static func habit(_ words: [Text]) -> Repetition? {
         if words.count > 1, usuallyOn.has(words[0]) {
             let text = Array(words.dropFirst()).phrase
             if weekend.has(text) { return words[1].hasSuffix("s") ? Repetition(days: 1 << 5) : nil }
@@ -43,7 +43,7 @@ package enum CalendarWords {
     }
 
     /// Reads “weekday”, “Monday, Wednesday and Friday” and “Monday to Thursday”.
-    static func days(_ text: Text) -> Repetition? {
+    package static func days(_ text: Text) -> Repetition? {
         if workdays.has(text) { return Repetition(days: 0b11111) }
         let words = text.replacing(",", with: " ").replacing("،", with: " ").words
         var (days, last, isRange, isOpen): (UInt8, Int?, Bool, Bool) = (0, nil, false, true)
@@ -63,7 +63,7 @@ package enum CalendarWords {
         return isOpen ? nil : Repetition(days: days)
     }
 
-    static func span(_ word: Text) -> Repetition.Unit? {
+    package static func span(_ word: Text) -> Repetition.Unit? {
         spans.index(of: word).map(Repetition.unit)
     }
 

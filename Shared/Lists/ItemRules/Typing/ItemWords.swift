@@ -1,13 +1,13 @@
-internal import PlainText
+package import PlainText
 
 /// The words by which `TypedItem` tells an amount from a number that belongs to a name.
-enum ItemWords {
-    static let roughly = WordList("amounts.approximately")
-    static let linking = WordList("amounts.of")
-    static let fractionOf = WordList("amounts.fractionOf")
+package enum ItemWords {
+    package static let roughly = WordList("amounts.approximately")
+    package static let linking = WordList("amounts.of")
+    package static let fractionOf = WordList("amounts.fractionOf")
 
     /// They may stand between a number and its unit.
-    static let sizes = WordList("amounts.unitSizes")
+    package static let sizes = WordList("amounts.unitSizes")
 
     private static let compounds = WordList("amounts.namesAfterUnit")
 
@@ -22,16 +22,16 @@ enum ItemWords {
     }
 
     /// A word before such a text is no unit.
-    static func endsUnit(_ text: Text) -> Bool {
+    package static func endsUnit(_ text: Text) -> Bool {
         endsCompound(text) || beginsSum(text)
     }
 
-    static func beginsSum(_ text: Text) -> Bool { sums.has(text.words.first ?? "") }
+    package static func beginsSum(_ text: Text) -> Bool { sums.has(text.words.first ?? "") }
 
     private static let sums = WordList("amounts.plus")
 
     /// Whether a number before this word says which one, when or how large: “60 watt bulb”.
-    static func saysWhich(_ word: Text) -> Bool {
+    package static func saysWhich(_ word: Text) -> Bool {
         var rest = word
         let letters = rest.pop { $0.isLetter || $0 == "'" || $0 == "’" }
         // A letter may begin a name, as in “3 T-shirts”.
@@ -48,7 +48,7 @@ enum ItemWords {
     private static let settings = Vocabulary(StoredWords.all("degreesAndTimes"))
 
     /// A number after one of these is no amount.
-    static let beforeNoAmount = WordList("amounts.notAfter")
+    package static let beforeNoAmount = WordList("amounts.notAfter")
 
     /// Behind a name they say which one, or a price: “cable 2 m”, “ibuprofen 400 mg”.
     static let unitsOfKinds: Vocabulary = "mg m cm pound pounds c t pt"

@@ -6,17 +6,22 @@ package struct Plan: Sendable {
     package var due: CivilDate
     package var repetition: Repetition?
 
-    static let near = WordList("dates.nearDays")
+    package static let near = WordList("dates.nearDays")
     private static let by = WordList("dates.by")
-    static let on = WordList("dates.on")
-    static let every = WordList("dates.every")
+    package static let on = WordList("dates.on")
+    package static let every = WordList("dates.every")
     /// The first words of a plan that is longer than `wordsMax`, besides days.
     private static let begins = WordList("dates.repetitionStarts")
     /// A line that breaks off so says something else: “a paper for every day”, “jeden morgen”.
     private static let dangling = WordList("dates.notAfter")
     private static let wordsMax = 4
     /// Of a list of days.
-    static let dayWordsMax = 9
+    package static let dayWordsMax = 9
+
+    package init(due: CivilDate, repetition: Repetition?) {
+        self.due = due
+        self.repetition = repetition
+    }
 
     /// Nil if the words mean anything else, or may.
     package init?(_ text: Text, today: CivilDate) {
@@ -66,12 +71,12 @@ package struct Plan: Sendable {
         }
     }
 
-    static func mayBegin(_ word: Text) -> Bool {
+    package static func mayBegin(_ word: Text) -> Bool {
         begins.has(word) || CalendarWords.plural(word) != nil
     }
 
     /// Takes the plan off the end of a line.
-    static func ending(_ line: Text, today: CivilDate) -> (plan: Plan, rest: Text)? {
+    package static func ending(_ line: Text, today: CivilDate) -> (plan: Plan, rest: Text)? {
         let (words, typed) = TypingWords.translateDates(in: line.words)
         for start in words.indices.suffix(dayWordsMax) where start > 0 && !typed[start].isEmpty {
             guard words.count - start <= wordsMax || mayBegin(words[start]),
@@ -87,12 +92,12 @@ package struct Plan: Sendable {
 extension Repetition {
     static let units: [Unit] = [.day, .week, .month, .year]
     /// Arabic has a form of its own for two.
-    static let pairs = WordList("dates.twoSpans")
-    static let adverbs = WordList("dates.everySpan")
+    package static let pairs = WordList("dates.twoSpans")
+    package static let adverbs = WordList("dates.everySpan")
 
-    static func unit(_ index: Int) -> Unit { units[index % units.count] }
+    package static func unit(_ index: Int) -> Unit { units[index % units.count] }
 
-    static let other = WordList("dates.everyOther")
+    package static let other = WordList("dates.everyOther")
 
     /// What an item is given to repeat so, or not at all.
     package static func changes(to repetition: Repetition?) -> [FieldChange] {
@@ -137,16 +142,6 @@ extension CivilDate {
         let weekday = CalendarWords.weekday(word).map { today.adding(days: 1).next(weekday: $0) }
         let plan = Plan(word, today: today).flatMap { $0.repetition == nil ? $0.due : nil }
         guard let date = CivilDate(text) ?? weekday ?? plan else { return nil }
-        self = date
-    }
-
-    /// Also reads the dates of tasks, such as “9 June”.
-    package init?(typed text: String, today: CivilDate) {
-        let found = ScheduleScanner.whole(Text(text), today: today) { $0.day() }
-        let isDay = found?.partOfDay == nil
-        guard let date = CivilDate(near: text, today: today) ?? (isDay ? found?.date : nil) else {
-            return nil
-        }
         self = date
     }
 }

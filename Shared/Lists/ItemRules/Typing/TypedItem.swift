@@ -1,9 +1,9 @@
 package import PlainText
 
 /// A line that has an amount: “2 kg apples” are 2 kg of “apples”. In doubt it has none.
-struct TypedItem {
-    let name: Text
-    let amount: Amount
+package struct TypedItem {
+    package let name: Text
+    package let amount: Amount
 
     private static let targetMax: Int64 = 99_999
     /// A larger number without a unit is a year or a kind: “2027 calendar”, “flour 405”.
@@ -11,7 +11,7 @@ struct TypedItem {
     private static let countBehindMax: Int64 = 99
 
     /// - Parameter line: with single spaces between its words.
-    init?(_ line: Text) {
+    package init?(_ line: Text) {
         let words = line.hasPrefix("كيلو ") ? "1 " + line : line
         let front = Self.front(words)
         guard let found = front ?? Self.behind(line),
@@ -27,7 +27,7 @@ struct TypedItem {
     }
 
     /// Whether `ItemDraft.said` finds the amount again. It does not for a fraction of a unit that only the typist knows.
-    var isStorable: Bool {
+    package var isStorable: Bool {
         Language.typingWords == nil || amount.whole != nil
             || Self.stored([amount.words, name].phrase)?.amount == amount
     }

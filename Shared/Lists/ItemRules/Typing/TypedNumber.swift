@@ -1,20 +1,20 @@
-internal import PlainText
+package import PlainText
 
 /// A number or a range as people write it at the beginning of a text: “2”, “1,5”, “1 1/2”, “2–3”.
-struct TypedNumber {
+package struct TypedNumber {
     /// In `Amount.parts`.
-    var low, high: Int64
-    var rest: Text
+    package var low, high: Int64
+    package var rest: Text
 
-    var isCount: Bool { low == high && low % Amount.parts == 0 }
+    package var isCount: Bool { low == high && low % Amount.parts == 0 }
 
-    static let signs: [(sign: Text, above: Int64, below: Int64)] = [
+    package static let signs: [(sign: Text, above: Int64, below: Int64)] = [
         ("½", 1, 2), ("⅓", 1, 3), ("⅔", 2, 3), ("¼", 1, 4), ("¾", 3, 4), ("⅛", 1, 8), ("⅜", 3, 8),
         ("⅝", 5, 8), ("⅞", 7, 8), ("⅙", 1, 6), ("⅚", 5, 6), ("⅕", 1, 5),
     ]
-    static let until = WordList("amounts.rangeTo")
-    static let and = WordList("amounts.andFraction")
-    static let andAHalf = WordList("amounts.andAHalf")
+    package static let until = WordList("amounts.rangeTo")
+    package static let and = WordList("amounts.andFraction")
+    package static let andAHalf = WordList("amounts.andAHalf")
     private static let counts = WordList("amounts.oneToTwelve")
     private static let fractions = WordList("amounts.halfThirdQuarter")
 
@@ -25,6 +25,7 @@ struct TypedNumber {
         _ = rest.pop { $0.digit != nil }
         return rest.contains { $0.digit != nil }
             || !rest.isEmpty && text.first?.digit != nil && rest.hasPrefix(" e ")
+            || text.first?.digit != nil && andAHalf.dropping(from: rest.trimmed) != nil
             || text.first == "."
             || text.contains { 0xB2...0xBE ~= $0.value || 0x2070...0x215E ~= $0.value }
             || text.cut(at: " ").map { halves.has($0.head) } ?? false
@@ -34,7 +35,7 @@ struct TypedNumber {
     private static let halves = Vocabulary(fractions.builtIn.words.map { $0.words[0] }.phrase)
 
     /// Nil also if it is in doubt: “007”, or “1.500”, which is another number in another country.
-    init?(_ text: Text) {
+    package init?(_ text: Text) {
         guard let (value, rest) = Self.single(text) else { return nil }
         (low, high, self.rest) = (value, value, rest)
         // “1- 150 g” is a numbered line.
@@ -48,7 +49,7 @@ struct TypedNumber {
     }
 
     /// Reads “two”, “half a”, “meio”.
-    init?(words text: Text) {
+    package init?(words text: Text) {
         guard let (first, after) = text.cut(at: " ") else { return nil }
         for said in [after.cut(at: " ").map { text.dropLast($0.tail.count + 1) } ?? first, first] {
             guard let value = Self.value(of: said) else { continue }

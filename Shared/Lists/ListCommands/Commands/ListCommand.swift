@@ -100,7 +100,7 @@ package struct ListCommandResult: Sendable {
     }
 
     package var added: [AddedItem] = []
-    /// The lines of a recipe that were not added.
+    /// The lines of a text that were not stored.
     package var leftOut: [String] = []
     /// The items or the shop that the command has made, and moved items by their new ids.
     package var created: [EntryID] = []

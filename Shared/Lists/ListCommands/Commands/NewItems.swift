@@ -1,14 +1,13 @@
 package import ItemRules
 package import ListCRDT
 package import PlainText
+package import TextReading
 
 /// What somebody adds to a list.
 package struct NewItems: Sendable {
     package enum Source: Sendable {
         /// Typed or pasted texts, with bullets, headings and recipes.
-        ///
-        /// - Parameter isRecipe: nil if the person has not said.
-        case texts([(text: Text, isRecipe: Bool?)])
+        case texts([TypedText])
         /// One line that is an item, whatever it begins with.
         case line(Text)
         /// Items that a preview has shown. An empty category means that there is to be none.
@@ -37,6 +36,10 @@ package struct NewItems: Sendable {
     /// The time on the person's clock. See `LineReader.now`.
     package var now: TimeOfDay?
     package var clockChange: ClockChange?
+    /// See `LineReader.isMonthFirst`.
+    package var isMonthFirst: Bool?
+    /// The rows of a recipe whose text is read again. They give way, and so does its method.
+    package var replacedRows: [ShownRow]?
     /// Each becomes an item as it is: it gets no aisle, joins no row, and replaces nothing.
     package var isLiteral = false
     /// Whether a list that is a recipe may take a pasted recipe's servings and method, and a link as its
@@ -45,7 +48,7 @@ package struct NewItems: Sendable {
 
     package init(_ source: Source) { self.source = source }
 
-    package init(text: Text) { source = .texts([(text, nil)]) }
+    package init(text: Text) { source = .texts([TypedText(text)]) }
 
     package init(literal drafts: [ItemDraft]) {
         source = .drafts(drafts)
@@ -69,6 +72,8 @@ package struct GivenDetails: Sendable {
     package var series: Series?
     /// For a line without a date.
     package var defaultDue: CivilDate?
+    /// For a line without a heading.
+    package var defaultCategory: String?
 
     package init() {}
 
@@ -88,7 +93,7 @@ package struct GivenDetails: Sendable {
         draft.acquired = acquired ?? line.acquired
         draft.checked = isChecked ?? line.checked
         draft.note = note ?? line.note
-        draft.category = category ?? line.category
+        draft.category = category ?? line.category ?? defaultCategory
         if !category.isNil { draft.isCategoryGuessed = false }
         draft.recipe = recipe ?? line.recipe
         draft.calendarProperties = calendarProperties ?? line.calendarProperties

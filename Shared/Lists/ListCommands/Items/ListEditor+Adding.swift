@@ -2,24 +2,30 @@ internal import ItemRules
 internal import ListCRDT
 internal import PlainText
 internal import ReplicaCore
+internal import TextReading
 
 extension ListEditor {
     func add(_ items: NewItems, to list: DocumentID) throws(CommandError) -> ListCommandResult {
         let read = try read(items, for: list)
+        if let rows = items.replacedRows { remove(rows, from: list) }
+        let keepsMethod = items.mayDescribeList && kind(of: list) == .recipe
         var leftOut: [String] = []
         for text in read {
-            if let recipe = text.recipe, items.mayDescribeList, kind(of: list) == .recipe {
-                describe(list, as: recipe.settings)
-            } else {
-                leftOut += text.leftOut
+            if let recipe = text.recipe, keepsMethod {
+                if items.replacedRows == nil {
+                    describe(list, as: recipe.settings)
+                } else {
+                    describeAnew(list, as: recipe.settings)
+                }
             }
+            leftOut += text.leftOut(keepingMethod: keepsMethod)
         }
         if items.mayDescribeList, case .drafts(_, let settings?) = items.source {
             describe(list, as: settings)
         }
 
         let isWrittenByPerson = items.source.isNew && !items.isLiteral
-        let takesSource = isWrittenByPerson && items.mayDescribeList && kind(of: list) == .recipe
+        let takesSource = isWrittenByPerson && keepsMethod
         var drafts: [ItemDraft] = []
         for line in read.flatMap({ $0.drafts }) {
             if takesSource, Recipe.isLink(Text(line.name)) {

@@ -1,6 +1,7 @@
 internal import ItemRules
 internal import ListCRDT
 internal import PlainText
+internal import TextReading
 
 /// Turns the source of an add into drafts for a list of its kind.
 extension ListEditor {
@@ -9,8 +10,8 @@ extension ListEditor {
         switch items.source {
         case .texts(let texts):
             let reader = reader(of: items, for: list)
-            let read = texts.map { text, isRecipe in
-                var pasted = reader.items(text, isRecipe: isRecipe, hasOwnDate: hasOwnDate)
+            let read = texts.map { text in
+                var pasted = reader.items(text, hasOwnDate: hasOwnDate)
                 pasted.identifyRecipe(pastedBy: author)
                 return pasted
             }
@@ -29,7 +30,10 @@ extension ListEditor {
     private func reader(of items: NewItems, for list: DocumentID) -> LineReader {
         var reader = LineReader(kind(of: list), today: author.today, now: items.now)
         reader.clockChange = items.clockChange
-        reader.servings = ListSettings(head: store.entry(.head, in: list)).servings
+        reader.isMonthFirst = items.isMonthFirst
+        if items.replacedRows == nil {
+            reader.servings = ListSettings(head: store.entry(.head, in: list)).servings
+        }
         if reader.kind == .tasks { reader.members = members(of: list) }
         return reader
     }

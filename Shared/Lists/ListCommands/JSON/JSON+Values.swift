@@ -8,6 +8,13 @@ extension JSON {
     package var identifier: Identifier? { string.flatMap { Identifier(hex: $0) } }
     package var id: Identifier { identifier ?? .zero }
     package var ids: [Identifier] { all.map { $0.id } }
+    package var truth: Bool? { isNull ? nil : isTrue }
+
+    package var clockChange: ClockChange? {
+        guard let ahead = self["clockChangesIn"].integer, let by = self["clockChangesBy"].integer
+        else { return nil }
+        return ClockChange(minutesAhead: Int(clamping: ahead), minutes: Int(clamping: by))
+    }
 
     package init(ids: [Identifier]) { self = .array(ids.map { JSON($0.hex) }) }
 

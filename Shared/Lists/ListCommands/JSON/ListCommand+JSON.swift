@@ -2,6 +2,7 @@ internal import ItemRules
 internal import ListCRDT
 package import PlainText
 internal import ReplicaCore
+internal import TextReading
 
 /// Commands as JSON, for the web app and for transcripts. `ListCommand` in the app's `core/commands.ts`
 /// has their fields.
@@ -81,6 +82,12 @@ extension JSON {
     fileprivate var newItems: NewItems {
         var items = NewItems(source)
         items.now = TimeOfDay(self["now"].string ?? "")
+        items.clockChange = clockChange
+        items.isMonthFirst = self["isMonthFirst"].truth
+        items.details.defaultCategory = self["category"].string
+        items.details.defaultDue = self["due"].date
+        items.details.shops = self["shops"].string.flatMap { ShopSet($0) }
+        items.replacedRows = self["rows"].isNull ? nil : shownRows
         items.mayDescribeList = !self["isGuest"].isTrue
         return items
     }
@@ -95,7 +102,7 @@ extension JSON {
     }
 
     private var source: NewItems.Source {
-        if let text = self["text"].text { return .texts([(text, nil)]) }
+        if !self["text"].isNull { return .texts([TypedText(self)]) }
         return .drafts(
             self["drafts"].all.map { $0.givenDraft }, recipe: ListSettings(self["recipe"]))
     }

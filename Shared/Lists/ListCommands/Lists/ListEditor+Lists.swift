@@ -26,14 +26,26 @@ extension ListEditor {
     /// Keeps what a pasted recipe says besides its ingredients. Servings and a method that the list has stay.
     func describe(_ list: DocumentID, as pasted: ListSettings) {
         let own = ListSettings(head: store.entry(.head, in: list))
-        let (old, new) = (Text(own.note ?? ""), Text(pasted.note ?? ""))
-        let note = new.isEmpty || old.contains(new) ? nil : (old + "\n\n" + new).trimmed.string
         let changes = ListSettings(
-            servings: own.servings == nil ? pasted.servings : nil, note: note
+            servings: own.servings == nil ? pasted.servings : nil,
+            note: appending(pasted.note, to: own.note),
+            original: appending(pasted.original, to: own.original)
         ).changes
         if own.kind == .recipe, !changes.isEmpty {
             write(.change(changes), to: .head, in: list)
         }
+    }
+
+    /// Nil if the text has it already.
+    private func appending(_ more: String?, to text: String?) -> String? {
+        let (old, new) = (Text(text ?? ""), Text(more ?? ""))
+        return new.isEmpty || old.contains(new) ? nil : (old + "\n\n" + new).trimmed.string
+    }
+
+    /// The same for a recipe that is read again. Only servings that its text does not say stay.
+    func describeAnew(_ list: DocumentID, as read: ListSettings) {
+        let changes = ListSettings(servings: read.servings, original: read.original).changes
+        write(.change(changes + [.text(.note, read.note)]), to: .head, in: list)
     }
 
     /// The new shop begins with the order of aisles that `model` has.

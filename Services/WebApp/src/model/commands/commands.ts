@@ -1,4 +1,6 @@
 // What the screens can do: the accounts of this browser, and the commands of a replica.
+import type { Place } from "../../core/commands";
+import type { TypedText } from "../../core/rules";
 import type { History, Reverted, RevertRequest } from "../history";
 import type { LargeWrite, StorageStatus, SyncPolicy, SyncStatus } from "../status";
 import type {
@@ -114,6 +116,10 @@ export interface Model {
      * keeps the servings and the method of `recipe`.
      */
     addItems(list: ID, drafts: readonly ItemDraft[], photos?: readonly Uint8Array[], recipe?: ListSettings): Promise<readonly ID[]>;
+    /** The same for typed or pasted text, which is read as by the API and the command line. */
+    addText(list: ID, typed: TypedText, place?: Place): Promise<readonly ID[]>;
+    /** Replaces a recipe's ingredients and method by those of the text, as one undo step. */
+    replaceRecipe(list: ID, typed: TypedText): Promise<readonly ID[]>;
     /**
      * Adds the items of another list, such as a template. A row that asks for as much already stays
      * as it is.

@@ -1,16 +1,15 @@
 // Turns what people do to the rows on their screen into list commands. Each acts on the wishes that a row
 // had when it was called, and on none that arrive later.
 import type { CommandResult, RowCommand } from "../../core/commands";
-import { rowsOfDrafts } from "../../core/draftRows";
 import { fields } from "../../core/forms";
-import { learnThings, shownName } from "../../core/things";
 import type { ReplicaWriter } from "../storage/replicaWriter";
-import { hasProgress, isClearable, type ID, type Item, type ItemDraft, type ListSettings, type Model } from "../types";
-import { checked, checkedTexts, detailsOf } from "./input";
+import { hasProgress, isClearable, type ID, type Item, type Model } from "../types";
+import { addCommands } from "./addCommands";
+import { checkedTexts, detailsOf } from "./input";
 import { noteTick } from "./shopCommands";
 import type { Label, Steps } from "./steps";
 
-export type ItemCommands = Pick<Model, "addItems" | "addItemsOf" | "editItem" | "editItems" | "editWish"
+export type ItemCommands = Pick<Model, "addItems" | "addText" | "replaceRecipe" | "addItemsOf" | "editItem" | "editItems" | "editWish"
     | "setChecked" | "skip" | "take" | "step"
     | "startAgain" | "removeItems" | "removeWish" | "takeOffRecipe" | "clearCompleted" | "moveItems" | "transferItems" | "resolveConflict">;
 
@@ -24,8 +23,6 @@ function tellNextDate(label: Label, due: string | null | undefined): void {
 
 export function itemCommands(steps: Steps): ItemCommands {
     const { library } = steps;
-    /** Ends when the last items that were added are on the screen, where the next ones look for their things. */
-    let adding: Promise<unknown> = Promise.resolve();
 
     /** Runs a command on the rows that have these wishes. */
     async function act(
@@ -48,11 +45,7 @@ export function itemCommands(steps: Steps): ItemCommands {
     };
 
     return {
-        addItems(list, drafts, photos, recipe) {
-            const added = adding.then(() => add(steps, list, drafts, photos, recipe));
-            adding = added.catch(() => []);
-            return added;
-        },
+        ...addCommands(steps),
         async addItemsOf(template, list) {
             const label: Label = { kind: "add", list, params: { count: library.items(template).length } };
             await steps.perform(label, { call: "addTemplate", list, template }, ({ added }) => {
@@ -102,24 +95,4 @@ export function itemCommands(steps: Steps): ItemCommands {
             return act("resolve", list, disputed, { call: "resolve", disputed, ...choice });
         },
     };
-}
-
-async function add(
-    steps: Steps, list: ID, given: readonly ItemDraft[], photos?: readonly Uint8Array[], recipe?: ListSettings,
-): Promise<readonly ID[]> {
-    const { library } = steps;
-    learnThings(given);
-    const drafts = given.map(checkedTexts).map((draft) => draft.category === null ? { ...draft, category: "" } : draft);
-    const isGuest = Boolean(library.device.guest);
-    if (recipe?.note && !isGuest) checked(`${library.settings(list).note ?? ""}\n\n${recipe.note}`, "note");
-
-    // A recipe also has its items, which the command does not need.
-    const settings = recipe && { servings: recipe.servings, note: recipe.note };
-    // As in their preview, the ingredients of recipes are counted by the rows that they make.
-    const count = drafts.some((draft) => draft.recipe) ? rowsOfDrafts(drafts).length : drafts.length;
-    const params = { count, name: drafts[0] ? shownName(drafts[0]) : "" };
-    let ids: ID[] = [];
-    const keepIds = ({ added }: CommandResult): unknown => ids = added.map(({ id }) => id);
-    await steps.perform({ kind: "add", list, params }, { call: "add", list, drafts, recipe: settings, isGuest }, keepIds, photos);
-    return ids.map((id) => library.item(list, id)?.id ?? id);
 }

@@ -21,9 +21,9 @@ const trash = (list: ID, isTrashed = true): ListCommand => ({ call: "write", lis
 
 function creation({ device: { user: owner, username, shelf }, now }: ReplicaWriter, list: ID, draft: ListDraft): ListCommand[] {
     const places = (["template", "archived", "pinned"] as const).filter((place) => draft[place]);
-    const { name, kind, servings, note, photo } = checkedTexts(draft);
+    const { name, kind, servings, note, photo, original } = checkedTexts(draft);
     return [
-        { call: "createList", list, name, kind, servings, note, photo, owner, username, shelf, now },
+        { call: "createList", list, name, kind, servings, note, photo, original, owner, username, shelf, now },
         ...places.map((place) => writeShelf(shelf, list, { [fields[place]]: true })),
         { call: "insert", list, drafts: draft.items.map(checkedTexts) },
         ...(draft.shops ?? []).map(({ id, aisles, name }) => writeShop(list, id, aisles, name ?? undefined)),

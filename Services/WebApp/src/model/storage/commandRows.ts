@@ -16,6 +16,7 @@ const refusals: Record<number, string> = {
     [commandErrors.tooManyItems]: "too_many",
     [commandErrors.invalidAmount]: "invalid",
     [commandErrors.shopExists]: "shop_exists",
+    [commandErrors.noItems]: "empty_name",
 };
 
 /** Runs the commands again until all rows that they ask for are loaded. Most need one run. */
@@ -24,7 +25,7 @@ export async function runCommands(writer: ReplicaWriter, commands: readonly Comm
     const rowsOf = (id: string): LoadedRows => lists.get(id) ?? lists.set(id, new LoadedRows(writer, id)).get(id)!;
     for (const command of commands) {
         if ("list" in command) rowsOf(command.list).entry(keyText(headKey));
-        if ("rows" in command) for (const id of command.rows.flat()) rowsOf(command.list).entry(collections.items + id);
+        if ("rows" in command) for (const id of command.rows?.flat() ?? []) rowsOf(command.list).entry(collections.items + id);
     }
     const moves = writeMoves(await writer.moves.all());
     const read = (query: Reader): Writer | undefined => {

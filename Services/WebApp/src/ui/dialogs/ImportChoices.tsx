@@ -15,11 +15,11 @@ type Question = keyof typeof answers;
 const aboutLayout: readonly (Problem["code"] | undefined)[] = ["open_quote", "extra_cells", "no_name_column", "too_long"];
 
 /** For each question that is raised: the answer that was assumed, or "" if there is none. */
-function assumed({ problem, notices, layout, lists }: Reading): Record<Question, string | undefined> {
+function assumed({ problem, notices, layout, lists, lines }: Reading): Record<Question, string | undefined> {
     const notice = (wanted: string) => notices.find(({ code }) => code === wanted);
     const mayHaveCells = layout === "lines" && lists.some(({ items }) => items.some(({ name }) => /[,;|]/.test(name)));
     // Choosing "lines" turns these guesses off, so it must not look chosen.
-    const hasGuesses = layout === "lines" && (problem?.code === "mostly_text" || ["heading_guessed", "mark_guessed", "row_left_out"].some(notice));
+    const hasGuesses = layout === "lines" && (problem?.code === "mostly_text" || lines.some(({ label }) => label !== "item"));
     return {
         encoding: problem?.code === "bad_encoding" ? "" : notice("encoding")?.value?.toLowerCase(),
         layout: hasGuesses ? "" : mayHaveCells || notice("list_a_line") || notice("columns_guessed") || aboutLayout.includes(problem?.code) ? layout : undefined,
@@ -31,7 +31,7 @@ function assumed({ problem, notices, layout, lists }: Reading): Record<Question,
 export function ImportChoices({ reading, options, onChoose }: { reading: Reading; options: Options; onChoose: (options: Options) => void }) {
     const raised = assumed(reading);
     // What was said about the columns is about the table as it was read before.
-    const choose = (question: Question, answer: string) => onChoose({ [question]: answer, ...question === "layout" && { columns: undefined, headings: undefined } });
+    const choose = (question: Question, answer: string) => onChoose({ [question]: answer, ...question === "layout" && { columns: undefined, headings: undefined, corrections: undefined } });
     return <>
         {(Object.keys(answers) as Question[]).map((question) => {
             const value = options[question] ?? raised[question];

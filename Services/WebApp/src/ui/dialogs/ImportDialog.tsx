@@ -17,9 +17,10 @@ import { Notice, Progress } from "../kit/Show";
 import { useStore } from "../kit/store";
 import { textFor } from "../kinds/words";
 import { closeOverlay } from "../overlay";
+import { movedCorrections, withCorrection } from "../reading/corrections";
+import { LinePreview } from "../reading/LinePreview";
 import { navigate } from "../router";
 import { withPhotos } from "../recipes/pictures";
-import { useCorrections } from "../recipes/useCorrections";
 import { run } from "../run";
 import { ImportChoices } from "./ImportChoices";
 import { ImportColumns } from "./ImportColumns";
@@ -44,8 +45,7 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
     const reading = outcome?.reading;
     const found = useMemo(() => outcome?.reading ? listDrafts(outcome.reading.lists, nameOf(outcome.source), t("import.unnamed")) : [], [outcome]);
     const isExport = reading?.lists[0]?.isExport === true;
-    const corrections = useCorrections(found.length === 1 && found[0].kind === "recipe" && !isExport ? found[0] : undefined);
-    const single = found.length === 1 ? corrections.recipe ?? found[0] : null;
+    const single = found.length === 1 ? found[0] : null;
     // The file is read again with the proposal, since recipes and tasks are read differently.
     const proposes = single !== null && outcome?.source === source && !source.options.kind && !single.kind && !isExport;
     useEffect(() => {
@@ -64,6 +64,15 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
     const sharing = useSharing(model, { isPrivateAtFirst: isExport });
 
     const choose = (options: Options) => setSource({ ...source, options: { ...source.options, ...options } });
+    const { corrections = [] } = source.options;
+    const retype = (content: string) =>
+        setSource({ content, options: { ...recipeText && { kind: "recipe" }, corrections: movedCorrections(corrections, text, content) } });
+    const drafts = useMemo(() => found.flatMap(({ items }) => items), [found]);
+    const isRecipe = (single?.kind ?? source.options.kind) === "recipe";
+    const lines = reading && reading.lines.length > 0 && (
+        <LinePreview lines={reading.lines} drafts={drafts} purpose={isRecipe ? "recipe" : "list"}
+            onCorrect={(added) => choose({ corrections: withCorrection(corrections, added, isRecipe) })} />
+    );
     const submit = async () => {
         if (!isReady || busy) return;
         setBusy(true);
@@ -87,23 +96,22 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
                     <span>{t(recipeText ? "kind.recipe" : "import.paste")}</span>
                     <textarea className="input" rows={nameOf(source) ? 1 : 4} dir={text ? "auto" : undefined} value={text}
                         placeholder={nameOf(source) ? undefined : t("import.example")}
-                        onChange={(event) => setSource({ content: event.target.value, options: {} })} />
+                        onChange={(event) => retype(event.target.value)} />
                 </label>
                 {outcome?.error && <Notice icon="alert" kind="danger">{outcome.error}</Notice>}
                 {reading && <ImportRemarks reading={reading} />}
                 {reading && <ImportChoices reading={reading} options={source.options} onChoose={choose} />}
                 {reading?.table && <ImportColumns table={reading.table} options={source.options} onChoose={choose} />}
-                {found.length > 0 && <>
-                    {fresh.length < found.length && (
-                        <Checkbox label={t("import.skipsKept", { count: found.length - fresh.length })} checked={skipsKept} onChange={setSkipsKept} />
-                    )}
-                    <ImportPreview lists={single ? [single] : wanted} />
-                    {corrections.fields}
+                {fresh.length < found.length && (
+                    <Checkbox label={t("import.skipsKept", { count: found.length - fresh.length })} checked={skipsKept} onChange={setSkipsKept} />
+                )}
+                {(lines || found.length > 0) && <ImportPreview lists={single ? [single] : wanted}>{lines}</ImportPreview>}
+                {found.length > 0 && (
                     <Select label={t("import.where")} value={into} onChange={setInto} options={[
                         { value: "", label: single ? t("import.new") : t("import.newSeveral", { count: wanted.length }) },
                         ...choices.map((other) => ({ value: other.id, label: other.name })),
                     ]} />
-                </>}
+                )}
                 {found.length > 0 && !into && (single || !isExport && !isCollection) && (
                     <Select label={t("kind.title")} value={source.options.kind ?? single?.kind ?? "none"} onChange={(kind) => choose({ kind: kind as Options["kind"] })}
                         options={[...kinds, "none"].map((value) => ({ value, label: t(`kind.${value}`) }))} />

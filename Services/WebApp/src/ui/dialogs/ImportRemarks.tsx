@@ -5,28 +5,17 @@ import { Notice } from "../kit/Show";
 
 export function ImportRemarks({ reading: { problem, notices } }: { reading: Pick<Reading, "problem" | "notices"> }) {
     const leftOut = notices.filter(({ code }) => code === "column_left_out");
-    const doubts = notices.filter(({ code }) => code === "ingredient_in_doubt");
-    // Several lines share one sentence, so that the preview stays in sight on a phone.
-    const grouped = doubts.length > 1 ? doubts : [];
-    const unnamed = grouped.reduce((sum, { count = 1 }) => sum + count - 1, 0);
     // A task app's export has dozens of columns that a list has no use for.
     const told = [
-        ...notices.filter((notice) => !leftOut.includes(notice) && !grouped.includes(notice)),
+        ...notices.filter((notice) => !leftOut.includes(notice)),
         ...leftOut.slice(0, 1).map(({ code }) => ({ code, value: leftOut.map(({ value }) => value).join(", ") })),
     ];
     return <>
         {problem && <Notice icon="alert" kind="danger">{words(`import.problem.${problem.code}`, problem)}</Notice>}
-        {told.length + grouped.length > 0 && (
+        {told.length > 0 && (
             <Notice icon="info" kind="warning">
                 <ul className="import-notices">
                     {told.map((notice, index) => <li key={index}>{words(`import.notice.${notice.code}`, notice)}</li>)}
-                    {grouped.length > 0 && (
-                        <li>
-                            {t("import.linesInDoubt")}
-                            <ul className="import-doubts">{grouped.map(({ value }, index) => <li key={index}><bdi>{value}</bdi></li>)}</ul>
-                            {unnamed > 0 && t("import.others", { count: unnamed })}
-                        </li>
-                    )}
                 </ul>
             </Notice>
         )}

@@ -16,6 +16,7 @@ import { PhotoDialog } from "../photos/Photo";
 
 const NotificationsDialog = onDemand("NotificationsDialog");
 const ProductsDialog = onDemand("ProductsDialog");
+const ReadAgainDialog = onDemand("ReadAgainDialog");
 const ShopDialog = onDemand("ShopDialog");
 const ShopsDialog = onDemand("ShopsDialog");
 const ExportDialog = onDemand("ExportDialog");
@@ -33,6 +34,7 @@ export function Overlays({ model, accounts }: { model: Model; accounts: Accounts
     case "notifications": return <NotificationsDialog model={model} list={shown.list} />;
     case "aisles": return <AislesDialog model={model} list={shown.list} />;
     case "kind": return <KindDialog model={model} list={shown.list} />;
+    case "readAgain": return <ReadAgainDialog model={model} list={shown.list} />;
     case "recipes": return <ShopDialog model={model} lists={shown.lists} onDone={shown.onDone} />;
     case "shops": return <ShopsDialog model={model} list={shown.list} />;
     case "products": return <ProductsDialog model={model} list={shown.list} />;

@@ -1,52 +1,30 @@
 // The preview of pasted text. On a shopping list it asks whether that is a recipe, which can be scaled and kept.
 import { useMemo, useState } from "react";
 import type { ReactElement, ReactNode } from "react";
-import { nextClockChange, timeNow, today } from "../../core/dates";
+import { today } from "../../core/dates";
+import { rowsOfDrafts } from "../../core/draftRows";
 import { traitsOf } from "../../core/kinds";
-import { randomHex } from "../../core/random";
+import { readerOf } from "../../core/reader";
 import { rules } from "../../core/rules";
-import type { Pasted, Reader, Recipe } from "../../core/rules";
+import type { Correction, Draft, Reader, Recipe, TypedText } from "../../core/rules";
 import { t } from "../../i18n/i18n";
-import type { Notice as ImportNotice } from "../../io/files";
-import type { ID, ItemDraft, Model } from "../../model/types";
-import { ImportRemarks } from "../dialogs/ImportRemarks";
+import type { ID, Model } from "../../model/types";
 import { useSharing } from "../dialogs/useSharing";
 import { Checkbox, Field, Notice, toast } from "../kit";
+import { AddDialog } from "../list/adding/AddDialog";
 import { showOverlay } from "../overlay";
-import { Note } from "../list/rows/Note";
-import { PasteDialog } from "../list/adding/PasteDialog";
+import { withCorrection } from "../reading/corrections";
+import { LinePreview } from "../reading/LinePreview";
 import { ServingsField } from "../recipes/ServingsField";
-import { useCorrections } from "../recipes/useCorrections";
 import { run } from "../run";
 import { textFor } from "./words";
-
-const isMonthFirst = /12.*31/.test(new Date(2000, 11, 31).toLocaleDateString());
-
-export const readerOf = ({ kind, servings, members }: Reader): Reader =>
-    ({ kind, servings, members, now: timeNow(), ...nextClockChange(), isMonthFirst });
-
-/** A recipe that says its servings is scaled to those of the list. */
-function pastedInto(list: Reader, recipe: Recipe): Pasted {
-    const wanted = recipe.servings ? list.servings ?? undefined : undefined;
-    return { drafts: rules.scaled(recipe, wanted), unbought: [], recipe };
-}
-
-/** As many as an import names. */
-const namedLinesMax = 8;
-
-function noticesOf({ linesInDoubt = [], unclearServings }: Pasted): ImportNotice[] {
-    const lines = [...new Set(linesInDoubt)];
-    const notices = lines.slice(0, namedLinesMax).map((value): ImportNotice => ({ code: "ingredient_in_doubt", value }));
-    if (lines.length > namedLinesMax) notices[namedLinesMax - 1].count = lines.length - namedLinesMax + 1;
-    return unclearServings ? [{ code: "servings_in_doubt", value: unclearServings }, ...notices] : notices;
-}
 
 interface PastedTextProps {
     model: Model;
     list: Reader & { id?: ID };
     text: string;
-    /** `recipe` is given if the list is to keep its servings and method. */
-    onAdd: (chosen: readonly ItemDraft[], recipe?: Recipe) => void;
+    /** `drafts` are what adding `typed` makes. */
+    onAdd: (typed: TypedText, drafts: readonly Draft[]) => void;
     onClose: () => void;
     children?: ReactNode;
 }
@@ -57,13 +35,19 @@ export function PastedText({ model, list, text, onAdd, onClose, children }: Past
     const [name, setName] = useState<string>();
     const [wanted, setWanted] = useState<number | null>();
     const [keeps, setKeeps] = useState(false);
-    const first = useMemo(() => rules.lines(text, today(), readerOf(list), isRecipe), [text, list.kind, list.servings, isRecipe]);
-    const corrections = useCorrections(first.recipe);
-    const read = corrections.recipe && corrections.recipe !== first.recipe ? pastedInto(list, corrections.recipe) : first;
+    const [corrections, setCorrections] = useState<readonly Correction[]>([]);
+    /** By the numbers of the lines. They are no corrections yet, so that a tick does not read the text again. */
+    const [ticks, setTicks] = useState<ReadonlyMap<number | undefined, boolean>>(new Map());
+    const read = useMemo(
+        () => rules.lines({ text, isRecipe, corrections, wanted }, today(), readerOf(list)),
+        [text, list.kind, list.servings, isRecipe, corrections, wanted],
+    );
     const recipe = takesRecipes && read.recipe && { ...read.recipe, name: (name ?? read.recipe.name).trim() || t("kind.recipe") };
-    const [id] = useState(() => randomHex(16));
-    const { drafts, unbought } = recipe ? rules.ingredients({ ...recipe, id }, wanted ?? undefined) : read;
+    const all = useMemo(() => [...read.drafts, ...read.unbought], [read]);
+    const isChosen = (draft: Draft): boolean => ticks.get(draft.line) ?? !read.unbought.includes(draft);
+    const chosen = all.filter(isChosen);
     const sharing = useSharing(model, { source: list.id });
+
     const keep = async (kept: Recipe): Promise<void> => {
         const made = await run(model.createLists([kept]));
         if (!made) return;
@@ -73,36 +57,40 @@ export function PastedText({ model, list, text, onAdd, onClose, children }: Past
         const action = { label: t("lists.share"), onSelect: () => showOverlay({ kind: "share", list: made[0] }) };
         if (needsLink) toast({ text: t("recipe.keptPrivately", { name: kept.name }), action });
     };
-    const add = (chosen: readonly ItemDraft[]): void => {
+    const add = (): void => {
         if (recipe && keeps) void keep(recipe);
         setKeeps(false);
-        onAdd(chosen, recipe ? undefined : read.recipe);
+        const choices = [...ticks].map(([number = 0, isWanted]) => ({ number, isWanted }));
+        onAdd({ text, isRecipe, corrections: [...corrections, ...choices], wanted, recipeName: recipe ? recipe.name : undefined }, chosen);
     };
+    const checkbox = (line: number, drafts: readonly Draft[]): ReactElement => (
+        <label>
+            <input type="checkbox" className="checkbox" aria-label={drafts.map((draft) => rules.said(draft).name).join(", ")}
+                checked={drafts.some(isChosen)} onChange={({ target }) => setTicks(new Map(ticks).set(line, target.checked))} />
+        </label>
+    );
+
     const keepsMethod = recipe ? keeps : !model.account.guestOf;
-    // Text that has only headings is one item.
-    const shown = drafts.length + unbought.length > 0 ? drafts : [{ name: text.replace(/\s+/gu, " ") }];
+    const fields = <>
+        {children}
+        {takesRecipes && <Checkbox label={t("recipe.is")} checked={Boolean(recipe)} onChange={setRecipe} />}
+        {recipe && <>
+            <div className="field-pair">
+                <Field label={t("list.field.name")} placeholder={recipe.name} maxLength={500}
+                    value={name ?? read.recipe!.name} onChange={({ target }) => setName(target.value)} />
+                {recipe.servings && (
+                    <ServingsField label={t("recipe.servings")} value={wanted === undefined ? recipe.servings : wanted} onChange={setWanted} />
+                )}
+            </div>
+            {!model.account.guestOf && <Checkbox label={t("recipe.keep")} checked={keeps} onChange={setKeeps} />}
+            {keeps && sharing.fields}
+        </>}
+        {read.recipe?.note && !keepsMethod && <Notice icon="info">{t("recipe.methodNotKept")}</Notice>}
+    </>;
     return (
-        <PasteDialog drafts={shown} unbought={unbought} addsUp={Boolean(recipe)} hint={textFor(list, "list.pasteText")}
-            onAdd={add} onClose={onClose} after={<>
-                {corrections.fields}
-                {read.recipe?.note && <><h3>{t("recipe.method")}</h3><Note text={read.recipe.note} /></>}
-            </>}>
-            {children}
-            {takesRecipes && <Checkbox label={t("recipe.is")} checked={Boolean(recipe)} onChange={setRecipe} />}
-            {recipe && <>
-                <div className="field-pair">
-                    <Field label={t("list.field.name")} placeholder={recipe.name} maxLength={500}
-                        value={name ?? read.recipe!.name} onChange={({ target }) => setName(target.value)} />
-                    {recipe.servings && (
-                        <ServingsField label={t("recipe.servings")} value={wanted === undefined ? recipe.servings : wanted}
-                            onChange={setWanted} />
-                    )}
-                </div>
-                {!model.account.guestOf && <Checkbox label={t("recipe.keep")} checked={keeps} onChange={setKeeps} />}
-                {keeps && sharing.fields}
-            </>}
-            <ImportRemarks reading={{ notices: noticesOf(first) }} />
-            {read.recipe?.note && !keepsMethod && <Notice icon="info">{t("recipe.methodNotKept")}</Notice>}
-        </PasteDialog>
+        <AddDialog count={(recipe ? rowsOfDrafts(chosen) : chosen).length} hint={textFor(list, "list.pasteText")} fields={fields} onAdd={add} onClose={onClose}>
+            <LinePreview lines={read.lines} drafts={all} purpose={read.recipe ? "recipe" : "items"} choiceOf={checkbox}
+                onCorrect={(added) => setCorrections(withCorrection(corrections, added, Boolean(read.recipe)))} />
+        </AddDialog>
     );
 }

@@ -5,10 +5,8 @@ import type { ReactNode } from "react";
 import { startTimer } from "../../activity";
 import { today } from "../../core/dates";
 import { traitsOf } from "../../core/kinds";
-import { rules } from "../../core/rules";
 import { compareNames, t } from "../../i18n/i18n";
 import type { ID, Item, ListContent, Model } from "../../model/types";
-import { readerOf } from "../kinds/PastedText";
 import { textFor } from "../kinds/words";
 import { announce, Button, Empty, useHotkey, useMinute } from "../kit";
 import { useLayer } from "../kit/layers";
@@ -103,7 +101,7 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
     });
 
     const tryOut = (example: string) => {
-        void run(model.addItems(id, [rules.line(example, today(), readerOf(content))]));
+        void run(model.addText(id, { text: example }));
         addInput.current?.focus();
     };
     const show = (ids: readonly ID[]) => {
@@ -166,6 +164,9 @@ export function ListBoard({ model, content, readOnly, banner }: ListBoardProps) 
                 <div className="recipe-method">
                     {content.note && <Note text={content.note} />}
                     {!readOnly && !model.account.guestOf && <Button icon="edit" label={t("recipe.edit")} onClick={() => showOverlay({ kind: "kind", list: id })} />}
+                    {!readOnly && !model.account.guestOf && content.original && (
+                        <Button icon="restore" label={t("recipe.readAgain")} onClick={() => showOverlay({ kind: "readAgain", list: id })} />
+                    )}
                 </div>
             )}
             {selection.ids && <SelectionBar model={model} content={content} selection={selection} ids={selection.ids} />}

@@ -8,13 +8,13 @@ import type { ID, ItemDraft, Model } from "../../model/types";
 import { takesItems } from "../dialogs/TransferDialog";
 import { useSharing } from "../dialogs/useSharing";
 import { Field, Select } from "../kit";
-import { PasteDialog } from "../list/adding/PasteDialog";
 import { usePreference } from "../list/usePreference";
 import { cut } from "../list/words";
 import { closeOverlay } from "../overlay";
 import { navigate } from "../router";
 import { done, run } from "../run";
 import { chosenServings, recipeOf } from "./cooking";
+import { IngredientsDialog } from "./IngredientsDialog";
 import { ServingsField } from "./ServingsField";
 import { useRecipeLanguages } from "./useRecipeLanguages";
 
@@ -44,7 +44,7 @@ export function ShopDialog({ model, lists, onDone }: { model: Model; lists: read
         navigate(`/list/${to}`);
     };
     return (
-        <PasteDialog addsUp drafts={parts.flatMap(({ drafts }) => drafts)} unbought={parts.flatMap(({ unbought }) => unbought)}
+        <IngredientsDialog drafts={parts.flatMap(({ drafts }) => drafts)} unbought={parts.flatMap(({ unbought }) => unbought)}
             onAdd={(chosen) => void add(chosen)} onClose={closeOverlay}>
             <Select label={t("template.into")} value={target} options={options} onChange={setTarget} />
             {target === "new" && <>
@@ -59,6 +59,6 @@ export function ShopDialog({ model, lists, onDone }: { model: Model; lists: read
                         onChange={(count) => setWanted(wanted.map((old, other) => other === index ? count : old))} />
                 );
             })}
-        </PasteDialog>
+        </IngredientsDialog>
     );
 }

@@ -1,8 +1,9 @@
 // Shows text from another app in the preview for pasted lines, with the choice of a list.
 import { useRef, useState } from "react";
 import type { ReactElement } from "react";
+import type { TypedText } from "../../core/rules";
 import { t } from "../../i18n/i18n";
-import type { ID, ItemDraft, ListSettings, Model } from "../../model/types";
+import type { ID, Model } from "../../model/types";
 import { takesItems } from "../dialogs/TransferDialog";
 import { PastedText } from "../kinds/PastedText";
 import { Dialog, Field, Select, useStore } from "../kit";
@@ -24,21 +25,21 @@ export function SharedDialog({ model, text }: { model: Model; text: string }): R
     const target = (options.find(({ value }) => value === chosen) ?? options.at(0))?.value;
     if (!target) return <Dialog title={t("list.add")} onClose={close}><p>{t("shared.noList")}</p></Dialog>;
 
-    const addTo = async (list: ID | undefined, wanted: readonly ItemDraft[], recipe?: ListSettings) => {
+    const addTo = async (list: ID | undefined, typed: TypedText) => {
         if (!list) return;
         setChosen(list);
-        if (!await done(model.addItems(list, wanted, undefined, recipe))) return;
+        if (!await done(model.addText(list, typed))) return;
         close();
         navigate(`/list/${list}`);
     };
-    const add = async (wanted: readonly ItemDraft[], recipe?: ListSettings) => {
+    const add = async (typed: TypedText) => {
         if (isAdding.current) return;
         isAdding.current = true;
-        await addTo(target === "new" ? await run(model.createList(name.trim() || t("create.example"))) : target, wanted, recipe);
+        await addTo(target === "new" ? await run(model.createList(name.trim() || t("create.example"))) : target, typed);
         isAdding.current = false;
     };
     return (
-        <PastedText model={model} list={model.peek(target) ?? {}} text={text} onAdd={(wanted, recipe) => void add(wanted, recipe)} onClose={close}>
+        <PastedText model={model} list={model.peek(target) ?? {}} text={text} onAdd={(typed) => void add(typed)} onClose={close}>
             <Select label={t("template.into")} value={target} options={options} onChange={setChosen} />
             {target === "new" && (
                 <Field label={t("create.name")} placeholder={t("create.example")} value={name} maxLength={500} autoComplete="off"

@@ -5,11 +5,13 @@ import { useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
 import type { ClipboardEvent, FormEvent, KeyboardEvent, MouseEvent, Ref } from "react";
 import { today } from "../../../core/dates";
 import { traitsOf } from "../../../core/kinds";
+import { readerOf } from "../../../core/reader";
 import { rules } from "../../../core/rules";
+import type { TypedText } from "../../../core/rules";
 import { groceries } from "../../../groceries/catalogue";
 import { t } from "../../../i18n/i18n";
-import type { ID, ItemDraft, ListContent, ListSettings, Model } from "../../../model/types";
-import { PastedText, readerOf } from "../../kinds/PastedText";
+import type { ID, ItemDraft, ListContent, Model } from "../../../model/types";
+import { PastedText } from "../../kinds/PastedText";
 import { textFor } from "../../kinds/words";
 import { announce, Icon, IconButton, useStore } from "../../kit";
 import { offerReminders } from "../../notifications/offer";
@@ -86,11 +88,12 @@ export function AddBox({ model, content, screen, section, onSection, shop, shops
         else setAgain(null);
     };
     const place = { ...section && { category: section }, ...shop && { shops: shop }, ...screen === "today" && { due: today() } };
-    const add = async (drafts: readonly ItemDraft[], recipe?: ListSettings) => {
+    /** Without `typed`, the drafts are added as they are. */
+    const add = async (drafts: readonly ItemDraft[], typed?: TypedText) => {
         const entered = { text, literal };
         unsaved.current = entered;
         change("");
-        const added = await run(model.addItems(list, drafts.map((draft) => ({ ...place, ...draft })), undefined, recipe));
+        const added = await run(typed ? model.addText(list, typed, place) : model.addItems(list, drafts.map((draft) => ({ ...place, ...draft }))));
         if (unsaved.current === entered) unsaved.current = null;
         if (!added) return setText((now) => now || text);
         onAdded(added);
@@ -103,7 +106,7 @@ export function AddBox({ model, content, screen, section, onSection, shop, shops
         if (heading && onSection) {
             onSection(heading[1].trim());
             change("");
-        } else if (draft.name !== "") void add([draft]);
+        } else if (draft.name !== "") void add([draft], literal ? undefined : { text });
     };
     const paste = (event: ClipboardEvent<HTMLInputElement>) => {
         const pasted = event.clipboardData.getData("text");
@@ -111,13 +114,11 @@ export function AddBox({ model, content, screen, section, onSection, shop, shops
         event.preventDefault();
         const { selectionStart, selectionEnd } = event.currentTarget;
         const whole = text.slice(0, selectionStart ?? 0) + pasted + text.slice(selectionEnd ?? text.length);
-        const { drafts } = rules.lines(whole, today(), readerOf(content));
-        if (drafts.length === 0) return change(whole.replace(/\s+/gu, " ").trim());
         setPreviewed(whole);
     };
-    const addPreviewed = (chosen: readonly ItemDraft[], recipe?: ListSettings) => {
+    const addPreviewed = (typed: TypedText, drafts: readonly ItemDraft[]) => {
         setPreviewed(null);
-        void add(chosen, recipe);
+        void add(drafts, typed);
     };
     useEffect(() => {
         if (!again) return;
