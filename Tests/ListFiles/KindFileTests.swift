@@ -46,7 +46,7 @@ struct KindFileTests {
             """
         let list = try #require(read(Array(html.utf8), "page.html").lists.first)
         #expect(list.name == "Mac & cheese" && list.drafts.map(\.name) == ["pasta", "½ cup milk"])
-        let original = "Mac & cheese\n\n4\n\n200 g pasta\n½ cup milk\n\nSauce:\nStir well.\n"
+        let original = "Mac & cheese\n\n4\n\n200 g pasta\n½ cup milk\n\nSauce:\nStir well."
         let settings = ListSettings(
             kind: .recipe, servings: 4, note: "Sauce:\nStir well.", original: original)
         #expect(list.settings.changes == settings.changes)

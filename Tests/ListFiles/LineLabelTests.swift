@@ -164,7 +164,7 @@ struct LineLabelTests {
         #expect(items(try file("week.xlsx", [edit(last, row)])) == ["500 g lentils", "3 plums"])
         let page =
             #"{"name": "Soup", "recipeIngredient": ["2 leeks"], "recipeInstructions": "Boil."}"#
-        let soup = text(page, "a.json", edit(4, "3 leeks"))
+        let soup = text(page, "a.json", edit(3, "3 leeks"))
         #expect(items(soup) == ["3 leeks"] && labels(soup) == ["name", "item", "note"])
         #expect(soup.lists[0].settings.original?.contains("3 leeks") == true)
     }

@@ -119,7 +119,7 @@ struct RecipePageTests {
         #expect(
             soup.settings.note
                 == "4.9 from 312 votes\nPrep time: 10 mins\n\n1. Fry the leeks.\n2. Simmer them.")
-        #expect(file.source.leftOut.first?.number == 1)
+        #expect(file.source.leftOut.first == 1)
     }
 
     @Test(

@@ -11,6 +11,13 @@ import { fileList, fileName, listDrafts } from "../../Services/WebApp/src/io/lis
 import { wholeModule } from "../../Services/WebApp/src/io/patch";
 import "./withPacks.mjs";
 
+// Node 20 decodes Windows-1252 as Latin-1, and so loses “€”, unless it is a stream.
+globalThis.TextDecoder = class extends TextDecoder {
+    decode(bytes) {
+        return super.decode(bytes, { stream: true }) + super.decode();
+    }
+};
+
 const file = (...path) => readFileSync(join(process.env.LARDER_ROOT, ...path));
 const files = new Files(await WasmModule.load(await wholeModule(file(".build/wasm/larder.wasm"), file(".build/wasm/files.wasm")), "files"));
 const words = JSON.parse(file("Shared/Languages/en/messages.json"));

@@ -59,7 +59,8 @@ test("a pasted shopping list is no recipe", () => {
 test("servings are found in a title or below their label, and a line that cannot be scaled says its factor", () => {
     for (const head of ["Cake (serves 2)", "Cake\nPrep Time:\n10 mins\nServings:\n2\nIngredients\n1x 2x 3x"]) {
         const { drafts } = rules.lines({ text: `${head}\n1 egg\noil for 1 tin\nMix everything.` }, wednesday, { kind: "recipe", servings: 4 });
-        assert.deepEqual(drafts, [{ name: "eggs", target: 2 }, { name: "oil for 1 tin", note: "× 2" }]);
+        const line = head.split("\n").length + 1;
+        assert.deepEqual(drafts, [{ name: "eggs", target: 2, line }, { name: "oil for 1 tin", note: "× 2", line: line + 1 }]);
     }
 });
 

@@ -8,7 +8,8 @@ const SOUP = "Soup\nServes 2\nIngredients\n2 leeks\n1 whisk\nMethod\nBoil them."
 const rows = (model, list) => model.peek(list).items.map(({ name, quantity, checked }) => [name, quantity?.target, checked]);
 
 test("a typed line loses its bullet, box or number", async () => {
-    const { model, list } = await oneDevice();
+    const { model } = await oneDevice();
+    const list = await model.createList("Week", false, "shopping");
     for (const text of ["* 2 apples", "[x] milk", "1. tea"]) await model.addText(list, { text });
     assert.deepEqual(rows(model, list), [["apples", 2, false], ["milk", undefined, true], ["tea", undefined, false]]);
     await assert.rejects(model.addText(list, { text: "---" }), { code: "empty_name" });

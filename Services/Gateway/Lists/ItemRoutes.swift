@@ -8,6 +8,7 @@ internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
 internal import Ring
+internal import TextReading
 internal import TimeZones
 
 /// The routes `/v1/lists/{list}/items` and `/v1/lists/{list}/items/{item}`.

@@ -69,7 +69,7 @@ struct ImportCommand: AsyncParsableCommand {
         }
         if !device.json { for notice in notices { Terminal.err(Terminal.yellow(notice.message)) } }
         guard !dryRun else { return try preview(lists, notices, of: reader.source) }
-        let leftOut = reader.source.leftOut.map(\.text.string)
+        let leftOut = reader.source.leftOut.map { reader.source[$0].trimmed.string }
         if !device.json { for line in leftOut { Terminal.err("left out: \(line)") } }
         let store = try await device.open()
         let bar = ProgressBar(silent: device.json)

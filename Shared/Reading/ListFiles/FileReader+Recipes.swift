@@ -22,7 +22,7 @@ extension FileReader {
     }
 
     /// Returns false unless the text is a whole recipe, or the person has said that it is one.
-    mutating func read(recipeText text: Text, named name: Text) throws(Unreadable) -> Bool {
+    mutating func read(recipeText text: Text) throws(Unreadable) -> Bool {
         let isSure = options.kind == .recipe
         guard text.count <= Self.recipeBytesMax else {
             if isSure { throw Remark(.tooComplex) }
@@ -33,7 +33,7 @@ extension FileReader {
         let isChecklist = Self.isChecklist(text)
         // A recipe would lose the ticks.
         guard !isChecklist || !text.contains("[x] ") else { return false }
-        let read = RecipeText(text, fileName: name)
+        let read = RecipeText(text)
         guard !isChecklist || read.hasBothHeadings else { return false }
         // Who has chosen another kind gets a recipe only if its headings say so.
         guard isSure || read.isWholeRecipe && (options.kind == nil || read.hasHeadings) else {

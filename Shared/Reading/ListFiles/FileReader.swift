@@ -174,7 +174,7 @@ package struct FileReader: Sendable {
             return try read(lines: text, named: name.folded)
         }
         let mayBeRecipe = options.layout == nil && !isTable
-        if mayBeRecipe, try read(recipeText: text, named: name) { return }
+        if mayBeRecipe, try read(recipeText: text) { return }
         try read(plain: text, named: name.folded, isTable: isTable)
     }
 
@@ -203,7 +203,7 @@ package struct FileReader: Sendable {
     /// A recipe loses none, since it keeps its text.
     private mutating func noticeLeftOutLines() {
         guard lists.last?.settings.original == nil else { return }
-        for line in source.leftOut { notice(.rowLeftOut, row: line.number, line.text) }
+        for number in source.leftOut { notice(.rowLeftOut, row: number, source[number]) }
     }
 
     /// Words that were not understood are not lost.

@@ -158,12 +158,13 @@ extension JSON {
                 members: [("name", .string($0.name ?? "")), ("items", array($0.ingredients))]
                     + $0.settings.members)
         }
-        let items = pasted.items.map {
-            (draft: JSON(draft: $0.draft, line: $0.lineNumber), isWanted: $0.isWanted)
+        var (drafts, unbought): ([JSON], [JSON]) = ([], [])
+        for item in pasted.items {
+            let draft = JSON(draft: item.draft, line: item.lineNumber)
+            if item.isWanted { drafts.append(draft) } else { unbought.append(draft) }
         }
         self.init(members: [
-            ("drafts", .array(items.filter { $0.isWanted }.map { $0.draft })),
-            ("unbought", .array(items.filter { !$0.isWanted }.map { $0.draft })),
+            ("drafts", .array(drafts)), ("unbought", .array(unbought)),
             ("recipe", recipe ?? .null), ("lines", pasted.source.json),
         ])
     }

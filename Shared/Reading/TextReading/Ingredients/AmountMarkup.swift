@@ -16,7 +16,6 @@ enum AmountMarkup {
         let unquoted = line.after("\"")?.before("\"").flatMap { $0.contains("\"") ? nil : $0 }
         let replaced = replacements.reduce(unquoted ?? line) { $0.replacing($1.old, with: $1.new) }
         let steps: [(Text) -> Text] = [
-            withoutBars, withPlainFraction, withoutQuestionMark, withOneDash,
             withoutOpeningBrackets, withoutSignAfterCount, withSpaceAfterComma, withStarsApart,
             withSpaceAfterUnit,
         ]
@@ -106,37 +105,5 @@ enum AmountMarkup {
         }
         guard let (count, rest) = line.cut(at: " * "), count.integer != nil else { return line }
         return count + " x " + rest
-    }
-
-    /// “2 | cloves | garlic”
-    private static func withoutBars(_ line: Text) -> Text {
-        let cells = line.split("|").map { $0.trimmed }
-        return cells.count > 1 && RecipeLine.isAmount(cells[0]) ? cells.phrase : line
-    }
-
-    /// LaTeX's “$\frac{1}{2}$”
-    private static func withPlainFraction(_ line: Text) -> Text {
-        guard let (head, rest) = line.cut(at: "$\\frac{"), let (above, lower) = rest.cut(at: "}{"),
-            let (below, tail) = lower.cut(at: "}$")
-        else { return line }
-        return [head.trimmed, above + "/" + below + tail].phrase
-    }
-
-    /// “100 g? tomatoes” keeps its doubt at the end.
-    private static func withoutQuestionMark(_ line: Text) -> Text {
-        if let rest = line.before("?"), Recipe.measure(Array(rest.words.suffix(2)).phrase) != nil {
-            return rest + " (?)"
-        }
-        guard let (amount, name) = line.cut(at: "? "), RecipeLine.isAmount(amount) else {
-            return line
-        }
-        return amount + " " + name + " (?)"
-    }
-
-    /// “45--50 ml”
-    private static func withOneDash(_ line: Text) -> Text {
-        guard let (low, rest) = line.cut(at: "--"), low.integer != nil, rest.first?.digit != nil
-        else { return line }
-        return low + "-" + rest
     }
 }

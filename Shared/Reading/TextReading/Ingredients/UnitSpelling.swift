@@ -7,12 +7,8 @@ enum UnitSpelling {
     private static let teaspoons = WordList("recipes.teaspoon")
     private static let packets = WordList("recipes.packet")
     private static let each = WordList("recipes.each")
-    private static let vowels: [Text] = ["a", "e", "i", "o", "u", "y"]
     /// Between a number and its unit.
     private static let qualifiersMax = 2
-    /// In a shorter word, two swapped letters may make another word.
-    private static let swappedBytesMin = 4
-    private static let unitBytesMax = 16
 
     static func corrected(_ line: Text) -> Text {
         guard let (first, second) = line.cut(at: " + ") else { return withPlainUnit(line) }
@@ -43,24 +39,7 @@ enum UnitSpelling {
         if word == "cc", number.low >= 10 * Amount.parts { return "ml" }
         let bare = (word.before(".") ?? word).caseless
         if tablespoons.hasSimilar(to: bare) { return "tbsp" }
-        return teaspoons.hasSimilar(to: bare) ? "tsp" : respelled(word)
-    }
-
-    /// “Essloeffel” has no umlaut, and “puonds” has two letters swapped.
-    private static func respelled(_ word: Text) -> Text? {
-        guard (swappedBytesMin...unitBytesMax).contains(word.count) else { return nil }
-        let umlauts = word.replacing("ae", with: "ä").replacing("oe", with: "ö")
-            .replacing("ue", with: "ü")
-        if ItemUnit.typed(umlauts) != nil { return umlauts }
-        let letters = Array(word.folded.bytes)
-        for index in letters.indices.dropFirst(2) {
-            var swapped = letters
-            swapped.swapAt(index - 1, index)
-            let spelling = Text(bytes: Bytes(swapped))
-            guard ItemUnit.typed(spelling)?.kind == .symbol else { continue }
-            return RecipeLine.isFood(word.folded) ? nil : spelling
-        }
-        return nil
+        return teaspoons.hasSimilar(to: bare) ? "tsp" : nil
     }
 
     /// “2 each eggs” are two eggs, and “1 each lemon and lime” is two things.

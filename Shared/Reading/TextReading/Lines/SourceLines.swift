@@ -8,18 +8,19 @@ package import PlainText
 package struct SourceLines: Sendable {
     /// With the person's edits, and with the blank lines. The line with the number 1 comes first.
     package private(set) var texts: [Text]
-    private var labels: [LineLabel]
-    private var chosenLabels: [LineLabel?]
+    /// Raw values, because each further type of array adds to what browsers download.
+    private var labels: [UInt8]
+    private var chosenLabels: [UInt8]
     package private(set) var isEdited = false
 
     /// Of several corrections of one line, the last counts.
-    package init(_ lines: [Text] = [], corrections: [LineCorrection] = []) {
+    @inline(never) package init(_ lines: [Text] = [], corrections: [LineCorrection] = []) {
         texts = lines
-        labels = Array(repeating: .leftOut, count: lines.count)
-        chosenLabels = Array(repeating: nil, count: lines.count)
+        labels = Array(repeating: LineLabel.leftOut.rawValue, count: lines.count)
+        chosenLabels = Array(repeating: .max, count: lines.count)
         for correction in corrections where has(correction.number) {
             let index = correction.number - 1
-            chosenLabels[index] = correction.label ?? chosenLabels[index]
+            chosenLabels[index] = correction.label?.rawValue ?? chosenLabels[index]
             if let words = correction.words {
                 texts[index] = words.lines.phrase
                 isEdited = true
@@ -30,22 +31,26 @@ package struct SourceLines: Sendable {
     package var text: Text { texts.joined("\n") }
 
     /// Of the lines that are not blank.
-    package var numbers: [Int] {
-        texts.indices.filter { !texts[$0].trimmed.isEmpty }.map { $0 + 1 }
+    @inline(never) package var numbers: [Int] {
+        var numbers: [Int] = []
+        for index in texts.indices where !texts[index].trimmed.isEmpty { numbers.append(index + 1) }
+        return numbers
     }
 
-    package subscript(number: Int) -> Text { texts[number - 1] }
+    @inline(never) package subscript(number: Int) -> Text { texts[number - 1] }
 
-    package func label(of number: Int) -> LineLabel { labels[number - 1] }
+    package func label(of number: Int) -> LineLabel {
+        LineLabel(rawValue: labels[number - 1]) ?? .leftOut
+    }
 
-    package func chosenLabel(of number: Int) -> LineLabel? {
-        has(number) ? chosenLabels[number - 1] : nil
+    @inline(never) package func chosenLabel(of number: Int) -> LineLabel? {
+        has(number) ? LineLabel(rawValue: chosenLabels[number - 1]) : nil
     }
 
     /// Says that the line's words are stored. Rows of structured files, such as JSON, have no lines here.
-    package mutating func claim(_ number: Int, as label: LineLabel) {
-        guard has(number), label.rawValue > labels[number - 1].rawValue else { return }
-        labels[number - 1] = label
+    @inline(never) package mutating func claim(_ number: Int, as label: LineLabel) {
+        guard has(number), label.rawValue > labels[number - 1] else { return }
+        labels[number - 1] = label.rawValue
     }
 
     /// For a row that only looks filled, as one with an empty checkbox does.
@@ -53,11 +58,11 @@ package struct SourceLines: Sendable {
         if has(number) { texts[number - 1] = "" }
     }
 
-    /// The lines that are left out, except for rules and other lines without a letter or a digit.
-    package var leftOut: [(number: Int, text: Text)] {
-        texts.indices.filter { index in
-            labels[index] == .leftOut && texts[index].contains { $0.isLetter || $0.digit != nil }
-        }.map { ($0 + 1, texts[$0].trimmed) }
+    /// The numbers of the lines that are left out, except for rules and others without a letter or a digit.
+    package var leftOut: [Int] {
+        numbers.filter {
+            label(of: $0) == .leftOut && self[$0].contains { $0.isLetter || $0.digit != nil }
+        }
     }
 
     package var json: JSON {

@@ -8,17 +8,12 @@ package struct ListBuilder {
         package var items: [PastedItems.Item] = []
     }
 
-    private struct Heading {
-        let name: Text
-        let line: TextLine
-    }
-
     package var source: SourceLines
     /// The first has the items above any title.
     package private(set) var lists = [List(name: nil)]
-    private var category: Heading?
+    private var category: TextLine?
     /// The lines below which the present one is indented.
-    private var parents: [Heading] = []
+    private var parents: [TextLine] = []
     private var followsItem = false
 
     package init(_ source: SourceLines) { self.source = source }
@@ -27,16 +22,18 @@ package struct ListBuilder {
     ///
     /// - Parameter name: what the line names if it is a title or a heading.
     package mutating func take(_ line: TextLine, name: Text) {
-        while let parent = parents.last, line.margin <= parent.line.margin { parents.removeLast() }
+        while let parent = parents.last, line.margin <= parent.margin { parents.removeLast() }
+        var named = line
+        named.text = name
         switch line.role {
         case .title:
             beginList(named: name)
             category = nil
             source.claim(line.row, as: .name)
         case .heading:
-            category = Heading(name: name, line: line)
+            category = named
             parents = []
-        case .parent: parents.append(Heading(name: name, line: line))
+        case .parent: parents.append(named)
         case .note where followsItem || source.chosenLabel(of: line.row) != nil: addNote(line)
         case .item: for row in line.detailRows { source.claim(row, as: .note) }
         case .note, .table, .rule, .leftOut: break
@@ -49,8 +46,8 @@ package struct ListBuilder {
     package mutating func add(_ item: ItemDraft, lineNumber: Int) {
         var draft = item
         if draft.category.isNil, let heading = parents.last ?? category {
-            draft.category = heading.name.nonEmpty?.string
-            source.claim(heading.line.row, as: .heading)
+            draft.category = heading.text.nonEmpty?.string
+            source.claim(heading.row, as: .heading)
         }
         lists[lists.count - 1].items.append(PastedItems.Item(draft: draft, lineNumber: lineNumber))
         source.claim(lineNumber, as: .item)

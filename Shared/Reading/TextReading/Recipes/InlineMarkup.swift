@@ -11,7 +11,6 @@ enum InlineMarkup {
     static func removed(from line: Text) -> Text {
         let steps: [(Text) -> Text] = [
             withPlainBold, withoutTags, withoutTemplateTags, withoutFootnoteMarks,
-            withoutIcons,
             withoutAttributes,
             withoutReferences, withoutEscapes,
         ]
@@ -52,16 +51,6 @@ enum InlineMarkup {
     /// “flour[^1]”. The footnote itself keeps its mark.
     private static func withoutFootnoteMarks(_ line: Text) -> Text {
         line.hasPrefix("[^") ? line : line.replacing(spansFrom: "[^", to: "]") { _ in "" }
-    }
-
-    /// “:fontawesome-square: 300 g”
-    private static func withoutIcons(_ line: Text) -> Text {
-        guard line.contains(" :") else { return line }
-        return line.split(" ").filter { word in
-            guard let name = word.after(":")?.before(":") else { return true }
-            let isName = !name.contains { !("a"..."z" ~= $0) && $0 != "-" && $0 != "_" }
-            return !isName || name.first?.isLetter != true
-        }.joined(" ")
     }
 
     /// “{: .ingredient }” and “{ loading=lazy }”

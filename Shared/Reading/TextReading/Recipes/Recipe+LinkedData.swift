@@ -3,8 +3,6 @@ package import PlainText
 
 /// Reads https://schema.org/Recipe in JSON-LD, alone or within a page.
 extension Recipe {
-    private typealias Labelled = (text: Text, label: LineLabel)
-
     private static let technicalKeys: Vocabulary =
         "id type position url image video text name description value item itemlistelement"
 
@@ -22,62 +20,19 @@ extension Recipe {
             let steps = Self.lines(nodes.resolved(node["recipeInstructions"]))
             let ingredients = Self.ingredientLines(nodes.resolved(node["recipeIngredient"]))
             guard !ingredients.isEmpty else { continue }
-            let paragraphs: [[Labelled]] = [
-                Self.texts(node["name"]).prefix(1).map { ($0, .name) },
-                Self.labelled(yields: Self.texts(node["recipeYield"])),
-                Self.labelled(ingredients: ingredients.map(InlineMarkup.removed)),
-                (steps + Self.texts(node["url"])).map { ($0, .note) },
-            ]
-            self.init(paragraphs.flatMap { $0 + [("", .leftOut)] }, corrections: corrections)
+            var page = PageLines()
+            for name in Self.texts(node["name"]).prefix(1) { page.add(name, as: .name) }
+            page.endParagraph()
+            page.add(yields: Self.texts(node["recipeYield"]))
+            page.endParagraph()
+            page.add(ingredients: ingredients.map(InlineMarkup.removed))
+            page.endParagraph()
+            for line in steps + Self.texts(node["url"]) { page.add(line, as: .note) }
+            self = page.recipe(correctedBy: corrections)
             missingParts = nodes.missing
             return
         }
         return nil
-    }
-
-    /// The page's values stand for its lines in a preview. Their labels need no guess.
-    private init(_ lines: [Labelled], corrections: [LineCorrection]) {
-        let known = lines.indices.map { LineCorrection($0 + 1, label: lines[$0].label) }
-        let source = SourceLines(lines.map { $0.text }, corrections: known + corrections)
-        let entries = [RecipeOutline.Entry]().corrected(as: source)
-        for entry in entries where entry.role == .text || entry.role == .name {
-            entry.line.written = source[entry.line.numbers[0]]
-        }
-        self = RecipeBuilder(entries, of: source, hasMethodHeading: false).recipe
-    }
-
-    /// A page may give the same yield in several ways.
-    private static func labelled(yields: [Text]) -> [Labelled] {
-        guard let count = servings(inYields: yields) else { return yields.map { ($0, .note) } }
-        return yields.filter { servings(inYields: [$0]) == count }.prefix(1).map { ($0, .servings) }
-    }
-
-    /// Some pages have the headings of groups among them.
-    private static func labelled(ingredients lines: [Text]) -> [Labelled] {
-        var hasSections = false
-        return lines.indices.map { index in
-            let line = RecipeLine(lines[index])
-            guard index + 1 < lines.count, !line.isMeasured,
-                line.headingLevel != nil
-                    || isPlainHeading(
-                        line, above: RecipeLine(lines[index + 1]), at: index,
-                        hasSections: hasSections)
-            else { return (lines[index], .item) }
-            hasSections = true
-            return (lines[index], .heading)
-        }
-    }
-
-    /// “Chicken”, above “5 chicken breasts”. Only a page that begins so has further ones: “Pasta & Sauce”.
-    private static func isPlainHeading(
-        _ line: RecipeLine, above next: RecipeLine, at index: Int, hasSections: Bool
-    ) -> Bool {
-        guard next.isMeasured, !line.hasNumber, (1...3).contains(line.words.count),
-            line.text.hasCapitals
-        else { return false }
-        if index == 0 { return line.namesPart || line.words.allSatisfy(next.words.contains) }
-        let isOneGrocery = line.isGrocery && !line.text.contains("&")
-        return hasSections && RecipeLine.partNames.has(line.words.last ?? "") && !isOneGrocery
     }
 
     private static func node(in value: JSON) -> JSON? {

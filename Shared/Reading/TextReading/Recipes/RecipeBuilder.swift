@@ -70,7 +70,7 @@ struct RecipeBuilder {
             if line.text == recipe.name { claim(entry, as: .name) }
             return
         }
-        var name = line.written ?? line.announcedName ?? line.text
+        var name = line.written ?? line.text
         if hasServings, let head = name.before(")")?.cut(atLast: "(")?.head { name = head }
         if let link = name.words.last?.trimming({ $0 == "(" || $0 == ")" }), Recipe.isLink(link) {
             method.append((link, false))

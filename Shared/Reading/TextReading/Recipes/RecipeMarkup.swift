@@ -90,7 +90,6 @@ enum RecipeMarkup {
         if InlineMarkup.isInvisible(rest), !rest.hasPrefix("<img") {
             return ""
         }
-        if let step = rest.after("(@) ") { return spaces + "1. " + step }
         if let item = rest.after("<li")?.cut(at: ">")?.tail ?? rest.after("\\item ") {
             return spaces + "- " + (item.before("</li>") ?? item)
         }
@@ -98,7 +97,6 @@ enum RecipeMarkup {
         if let item = rest.after(any: ["-", "*"]), isIngredient(withoutBullet: item) {
             return spaces + "- " + item
         }
-        if let title = titleOfBlock(rest) { return title + ":" }
         if let item = rest.after(any: ["- ", "* "]), item.hasPrefix("##") { return item }
         if let step = rest.after(any: ["- ", "* "]), MarkedLine.isNumbered(step),
             RecipeLine(step).beginsWithVerb
@@ -137,17 +135,6 @@ enum RecipeMarkup {
         return line.beginsWithVerb && (afterDash != nil || isSentence) ? step : nil
     }
 
-    /// A generator's block for the ingredients or the method: “::recipe-ingredients”, “{{< steps >}}”.
-    private static func titleOfBlock(_ line: Text) -> Text? {
-        guard let name = line.after(any: ["::", "{{<", "{{%", "\\begin{"]), !name.contains("/"),
-            name.words.count <= 2,
-            let title = Folding.words(name.replacing("-", with: " ")).last
-        else { return nil }
-        let heading = RecipeLine(title + ":")
-        return heading.beginsIngredients || heading.beginsMethod && !heading.saysRecipe
-            ? title : nil
-    }
-
     private static func heading(_ line: Text) -> Text? {
         if let (tag, inside) = line.after("<h")?.cut(at: ">"), let level = tag.first?.digit {
             let signs = Text(String(repeating: "#", count: Int(level)))
@@ -156,16 +143,6 @@ enum RecipeMarkup {
         // An admonition of MkDocs
         if let (_, title) = line.after(any: ["!!!", "???"])?.cut(at: " \"") {
             return (title.before("\"") ?? title) + ":"
-        }
-        // As in an INI file
-        if let title = line.after("[")?.before("]"), !title.contains(where: { !$0.isLetter }),
-            title.count > 1
-        {
-            return title + ":"
-        }
-        // AsciiDoc and TWiki
-        if let title = line.after(any: ["= ", "---+ "]), !title.hasSuffix("=") {
-            return "# " + title
         }
         var text = line
         let signs = text.pop(while: ornaments.contains)

@@ -9,33 +9,44 @@ extension [RecipeOutline.Entry] {
         func isCorrected(_ number: Int) -> Bool {
             source.chosenLabel(of: number).map { $0 != source.label(of: number) } ?? false
         }
-        var replaced = [[RecipeOutline.Entry]](repeating: [], count: source.texts.count + 1)
+        // For each line, the index of the entry that it has lost, and how many it has lost.
+        var replaced = [Int](repeating: 0, count: source.texts.count + 1)
+        var counts = replaced
         var kept: [RecipeOutline.Entry] = []
-        for entry in self {
+        for (index, entry) in enumerated() {
             guard entry.line.numbers.contains(where: isCorrected) else {
                 kept.append(entry)
                 continue
             }
-            for number in entry.line.numbers { replaced[number].append(entry) }
+            for number in entry.line.numbers {
+                replaced[number] = index
+                counts[number] += 1
+            }
         }
         var entries: [RecipeOutline.Entry] = []
-        var rest = kept[...]
-        for number in source.numbers where isCorrected(number) || !replaced[number].isEmpty {
-            while let next = rest.first, next.line.numbers.first ?? 0 < number {
-                entries.append(next)
-                rest = rest.dropFirst()
+        var next = 0
+        func takeKept(above number: Int) {
+            while next < kept.count, kept[next].line.numbers.first ?? 0 < number {
+                entries.append(kept[next])
+                next += 1
             }
-            let before = replaced[number]
-            let isWholeLine = before.count == 1 && before[0].line.numbers == [number]
+        }
+        for number in source.numbers where isCorrected(number) || counts[number] > 0 {
+            takeKept(above: number)
+            let before = counts[number] > 0 ? self[replaced[number]] : nil
+            let isWholeLine = counts[number] == 1 && before?.line.numbers.count == 1
             let line =
-                isWholeLine ? before[0].line : RecipeSource.line(source[number], number: number)
+                (isWholeLine ? before?.line : nil)
+                ?? RecipeSource.line(source[number], number: number)
             let chosen = isCorrected(number) ? source.chosenLabel(of: number) : nil
-            guard let role = chosen == nil ? before.first?.role : chosen?.role, !line.text.isEmpty
-            else { continue }
-            let part = before.first?.part ?? entries.last?.part ?? .unknown
+            guard let role = chosen == nil ? before?.role : chosen?.role, !line.text.isEmpty else {
+                continue
+            }
+            let part = before?.part ?? entries.last?.part ?? .unknown
             entries.append(Element(line: line, role: role, part: part, isChosen: chosen != nil))
         }
-        return entries + rest
+        takeKept(above: .max)
+        return entries
     }
 }
 

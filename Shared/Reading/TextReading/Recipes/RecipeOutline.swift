@@ -53,7 +53,6 @@ struct RecipeOutline {
     private var level = Int.max
     private var isMethodAhead: Bool
     private let lastMethodHeading: RecipeLine?
-    private let nameWords: [Text]
 
     init(_ lines: [RecipeLine], nameIndex: Int?) {
         let others = lines.indices.filter { $0 != nameIndex }.map { lines[$0] }
@@ -62,7 +61,6 @@ struct RecipeOutline {
         hasMethodHeading =
             others.contains { $0.beginsMethod } || belowIngredients.contains { $0.saysRecipe }
         isMethodAhead = hasMethodHeading
-        nameWords = nameIndex.map { lines[$0].words } ?? []
         lastMethodHeading = others.last { $0.beginsMethod }
         // “Optional ingredients” may be the first such heading, but not the first ingredients.
         let aboveHeading = others.prefix { !$0.beginsIngredients }
@@ -103,9 +101,7 @@ struct RecipeOutline {
             return isIngredient ? .text : .otherHeading
         }
         if isNote(line) { return .note }
-        let heading = GroupHeading(
-            line, above: following, isBelowHeading: entries.last?.role != .text,
-            nameWords: nameWords)
+        let heading = GroupHeading(line, above: following)
         return heading?.isLikely(in: part) == true ? .otherHeading : .text
     }
 

@@ -15,37 +15,36 @@ package struct RecipeText {
     let steps: [Text]
     /// Those of the outline, behind the name and the description that a label or front matter has given.
     private let allEntries: [RecipeOutline.Entry]
-    private let fileName: Text
 
     /// A longer text is a list, unless the person says otherwise. Weighing its words would take seconds.
     package static func isShortEnoughToGuess(_ text: Text) -> Bool {
         text.count <= guessedBytesMax && text.lines.count <= guessedLinesMax
     }
 
-    package init(_ text: Text, fileName: Text = "") {
-        self.init(SourceLines(text.lines), fileName: fileName)
+    package init(_ text: Text) {
+        self.init(SourceLines(text.lines))
     }
 
-    private init(_ lines: SourceLines, fileName: Text) {
-        self.fileName = fileName
+    private init(_ lines: SourceLines) {
         let source = RecipeSource(lines.texts)
-        let name = RecipeName(
-            in: source.lines, isNamed: source.name != nil, file: FileNameWords(fileName))
-        outline = RecipeOutline(source.lines, nameIndex: name?.index)
+        let name = RecipeName.index(in: source.lines, isNamed: source.name != nil)
+        outline = RecipeOutline(source.lines, nameIndex: name)
         leftOutColumns = source.leftOutColumns
-        let labelled = [
-            Self.entry(source.name, as: .name), Self.entry(source.description, as: .text),
-        ]
-        allEntries = labelled.compactMap { $0 } + outline.entries
+        var entries: [RecipeOutline.Entry] = []
+        if let name = source.name { entries.append(Self.entry(name, as: .name)) }
+        if let description = source.description {
+            entries.append(Self.entry(description, as: .text))
+        }
+        allEntries = entries + outline.entries
         let built = RecipeBuilder(allEntries, of: lines, hasMethodHeading: outline.hasMethodHeading)
         recipe = built.recipe
         steps = built.method.filter { $0.isStep }.map { $0.text }
     }
 
-    private static func entry(_ traced: TracedLine?, as role: RecipeOutline.Role) -> RecipeOutline
-        .Entry?
+    private static func entry(_ traced: TracedLine, as role: RecipeOutline.Role)
+        -> RecipeOutline
+        .Entry
     {
-        guard let traced else { return nil }
         let line = RecipeLine(traced.text)
         line.numbers = traced.numbers
         line.written = traced.text
@@ -54,13 +53,14 @@ package struct RecipeText {
 
     /// The recipe of a text that is known to be one. If the guess has found no ingredient, each plain line is one.
     package func recipe(correctedBy corrections: [LineCorrection]) -> Recipe {
-        let plainLines = recipe.ingredients.isEmpty ? outline.entries.filter { $0.isPlain } : []
-        let given =
-            plainLines.flatMap { $0.line.numbers }.map { LineCorrection($0, label: .item) }
-            + corrections
+        var given: [LineCorrection] = []
+        for entry in outline.entries where recipe.ingredients.isEmpty && entry.isPlain {
+            for number in entry.line.numbers { given.append(LineCorrection(number, label: .item)) }
+        }
+        given += corrections
         guard !given.isEmpty else { return recipe }
         let lines = SourceLines(recipe.source.texts, corrections: given)
-        let guess = RecipeText(lines, fileName: fileName)
+        let guess = RecipeText(lines)
         return RecipeBuilder(
             guess.allEntries.corrected(as: guess.recipe.source), of: lines,
             hasMethodHeading: guess.outline.hasMethodHeading

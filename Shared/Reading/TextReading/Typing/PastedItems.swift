@@ -75,7 +75,7 @@ package struct PastedItems: Sendable {
     /// What the list does not get, to be told where there is no preview.
     package func leftOut(keepingMethod: Bool) -> [String] {
         let method = keepingMethod ? [] : recipe?.method.filter { !$0.isEmpty } ?? []
-        return (unbought.map(Self.words) + method + source.leftOut.map { $0.text }).map {
+        return (unbought.map(Self.words) + method + source.leftOut.map { source[$0].trimmed }).map {
             $0.string
         }
     }
