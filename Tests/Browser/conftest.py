@@ -256,10 +256,11 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function):
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo):
     """Saves screenshots of all pages when a test fails."""
     report = yield
-    if report.failed and call.when == "call":
+    if report.failed and call.when != "teardown":
         folder = ARTEFACTS / re.sub(r"\W+", "-", item.nodeid.split("::", 1)[-1])
         for device in item.funcargs.get("devices", []):
             _keep(device, folder)
+            report.sections.append((f"console of {device.name}", "\n".join(device.problems)))
         report.sections.append(("screens", str(folder)))
     return report
 

@@ -7,6 +7,17 @@ from playwright.sync_api import expect
 from waiting import equals
 
 
+def test_a_login_is_remembered_though_the_browser_has_cleared_its_data_before(open_device, person, groceries):
+    """The page that shows the log-in form has the database of the accounts open already."""
+    device = open_device(person, log_in=False)
+    device.wait_settled()
+    cleared = {"origin": device.url, "storageTypes": "indexeddb"}
+    device.context.new_cdp_session(device.page).send("Storage.clearDataForOrigin", cleared)
+    device.log_in()
+    device.open_list(groceries)
+    device.wait_names("milk", "bread", "apples", page=device.new_tab(f"/list/{groceries}"))
+
+
 def test_one_tab_syncs_and_both_show_each_others_edits(device, tabs, person, groceries):
     """An edit in either tab appears in the other at once, and reaches the server."""
     first, second = tabs

@@ -20,6 +20,9 @@ export interface Known {
 export const databaseName = (user: ID): string => ownName(`larder-${user}`);
 
 export class Registry extends Connection {
+    /** Otherwise a log-in after the browser has cleared its data would be forgotten by the next page. */
+    protected override isRemade = true;
+
     constructor() {
         super(ownName("larder"), (database) => database.createObjectStore("account", { keyPath: "user" }), () => undefined);
     }

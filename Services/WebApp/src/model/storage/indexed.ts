@@ -13,6 +13,8 @@ export class StorageError extends Error {
 export class Connection {
     /** Called when the database is removed while it is open: by the browser or by another tab. */
     onRemoved: () => void = () => undefined;
+    /** Whether a database that was removed is made anew, instead of refusing all further use. */
+    protected isRemade = false;
     private opening: Promise<IDBDatabase> | null = null;
     private wasOpen = false;
     private isClosed = false;
@@ -56,7 +58,7 @@ export class Connection {
             };
             request.onblocked = this.onBlocked;
             request.onsuccess = () => {
-                this.wasOpen = true;
+                this.wasOpen = !this.isRemade;
                 this.watch(request.result);
                 resolve(request.result);
             };
@@ -69,8 +71,8 @@ export class Connection {
         database.onversionchange = ({ newVersion }) => {
             database.close();
             if (newVersion !== null) return this.onBlocked();
-            this.opening = Promise.reject(this.removed());
-            this.opening.catch(() => undefined); // whoever uses it is told
+            this.opening = this.isRemade ? null : Promise.reject(this.removed());
+            this.opening?.catch(() => undefined); // whoever uses it is told
         };
         // The browser has removed the data, or only ended the process that has it open, as iOS does
         // to apps in the background. Opening it again tells which.
