@@ -21,10 +21,10 @@ def edit(dialog: Locator, line: str, new: str) -> None:
     expect(dialog.get_by_role("button", name=new, exact=True)).to_be_focused()
 
 
-def test_a_file_is_corrected_on_a_phone_and_read_again_later(open_device, person):
-    device = open_device(person, **PHONE)
+def test_a_file_is_corrected_on_a_phone_and_read_again_later(device, person):
     page = device.page
     dialog = open_import(device)
+    page.set_viewport_size(PHONE["viewport"])
     choose(dialog, "fudge.md", FUDGE.encode())
     labels = ["Name", "Left out", "Heading", "Item", "Item", "Heading", *["Step or note"] * 2]
     expect(dialog.locator(".read-line option:checked")).to_have_text(labels)

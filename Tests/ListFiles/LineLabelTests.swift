@@ -209,7 +209,7 @@ struct LineLabelTests {
         arguments: [
             ("2. 200 g flour", "200 g"), ("- flour 405, 1½ cups", "1½ cups"),
             ("1.5 kg plums", "1.5 kg"),
-            ("two onions", "two"), ("coffee x2", "2"), ("salt", nil),
+            ("two onions", "two"), ("coffee x2", "2"), ("salt", nil), ("400g tin beans", "400g"),
         ] as [(Text, Text?)])
     func amountMark(line: Text, amount: Text?) {
         let parts = AmountMark.parts(of: line, readAs: Recipe.ingredient(MarkedLine(line).text))

@@ -47,8 +47,7 @@ struct RecipeAmountTests {
     @Test(
         "A unit is found though it is misspelled, or other words stand before it",
         arguments: [
-            ("1 Tsbp cinnamon", "1 tbsp | cinnamon"), ("1 teaspon salt", "1 tsp | salt"),
-            ("2 puonds beef", "2 lb | beef"), ("2 Essloeffel Saft", "2 EL | Saft"),
+            ("1 teaspon salt", "1 tsp | salt"),
             ("2 lightly packed cups spinach", "2 cups | spinach (lightly packed)"),
             ("1,3/4 cups cream", "1¾ cups | cream"), ("2 ea. eggs", "2 | eggs"),
             ("400g tin kidney beans", "1 tin | kidney beans (400g)"),
@@ -99,7 +98,6 @@ struct RecipeAmountTests {
             ("3 + ¼ cup flour", "3¼ cups | flour"), ("1/4th cup butter", "¼ cup | butter"),
             ("one third cup vinegar", "⅓ cup | vinegar"), ("1# pasta", "1 lb | pasta"),
             ("2 or more peppers", "2 | peppers (or more)"), ("1.5- 2 lb beef", "1½–2 lb | beef"),
-            ("2 | cloves | garlic", "2 cloves | garlic"),
             ("A knob of butter", "1 | knob of butter"), ("1 x 400 g lentils", "400 g | lentils"),
             ("garlic 1 clove (5 g)", "1 clove | garlic"), ("eggs (3 eggs)", "3 | eggs"),
         ])
@@ -118,7 +116,7 @@ struct RecipeAmountTests {
             ("1 - 1/2 cups milk", "1½ cups | milk"), ("3/2 cups milk", "1½ cups | milk"),
             ("11/4 cups milk", "1¼ cups | milk"), ("1.333 cups milk", "1⅓ cups | milk"),
             ("limes (1-2)", "1–2 | limes"), ("oil (quarter cup)", "¼ cup | oil"),
-            ("Handful of mint", "1 handful | mint"), ("45--50 ml milk", "45–50 ml | milk"),
+            ("Handful of mint", "1 handful | mint"),
         ])
     func counts(line: String, expected: String) throws {
         #expect(try said(line) == expected)

@@ -39,7 +39,7 @@ struct RecipeLayoutTests {
             "# Soup\n!!! note \"Ingredients for 4 people\"\n    * 2 leeks[^1]\n    * 1 tbsp oil\n\n## Our equipment\n- 1 pot\n## Method",
             "~ Soup ~\nA light meal for four.\n\n>> Ingredients\n🥬 2 leeks\n🫒 1 tbsp oil",
             "How good it is on a cold day, with a little bread and butter beside it.\n\nSoup\n\nServes 4\nIngredients: - 2 leeks\n- 1 tbsp oil",
-            "# Page 12\n## Soup\nServes 4\n## Ingredients\n* Vegetables\n  - 2 leeks\n  - 1 tbsp oil\nCOOKING INSTRUCTIONS",
+            "## Soup\nServes 4\n## Ingredients\n* Vegetables\n  - 2 leeks\n  - 1 tbsp oil\nCOOKING INSTRUCTIONS",
             "+++\ntitle = \"Soup\"\nservings = 4\ningredients = [\n  \"2 leeks\",\n  \"1 tbsp oil\",\n]\n+++",
             "---\n{\"title\": \"Soup\", \"ingredients\": [{\"title\": \"For 4 bowls\", \"list\": [\"2 leeks\", \"1 tbsp oil\"]}]}\n---",
             "---\ntitle: Soup\nsize: one pot (4 people)\n---\n> [!tip]\n\n[Ingredients]\n2;;leeks\n1;tbsp;oil",

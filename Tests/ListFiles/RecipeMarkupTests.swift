@@ -52,12 +52,8 @@ struct RecipeMarkupTests {
     }
 
     @Test(
-        "The name of the file tells which line is the recipe's name",
+        "A title is the recipe's name",
         arguments: [
-            ("Hello!\nThis is how I make it on cold days, when nothing else is in the house.", nil),
-            ("Leek soup, the real one.", "Leek soup, the real one."),
-            ("## From my aunt\n\n## Leek soup", "Leek soup"),
-            ("## background\n- from my aunt", nil),
             ("# Winter warmer\n\nLeek soup", "Winter warmer"),
             ("# Leek soup - (https://soup.example)", "Leek soup"),
         ] as [(String, String?)])

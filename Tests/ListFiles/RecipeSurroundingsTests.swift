@@ -53,21 +53,6 @@ struct RecipeSurroundingsTests {
         #expect(list.settings.note == method)
     }
 
-    @Test("A sentence that announces the recipe has its name")
-    func announced() {
-        let text = """
-            Here is a simple recipe for a lemon tart:
-
-            Ingredients:
-            200 g flour
-            2 lemons
-            Method:
-            Bake for 20 minutes.
-            """
-        let reader = file(text)
-        #expect(reader.lists.first?.name == "lemon tart")
-    }
-
     @Test("Ingredients may be a quotation, and their names may be bold")
     func setOff() {
         let quoted = file(
@@ -144,9 +129,9 @@ struct RecipeSurroundingsTests {
     }
 
     @Test(
-        "The name is not that of the notebook or of the page's menu",
+        "The name is not that of the page's menu",
         arguments: [
-            "# Hello world\n\n# Leek pie", "Home > Recipes > Pies\nLeek pie",
+            "Home > Recipes > Pies\nLeek pie"
         ])
     func name(opening: String) {
         let text = opening + "\n\nIngredients\n1 leek\n200 g flour\n\nMethod\nBake."

@@ -20,9 +20,11 @@ package enum AmountMark {
             let after = amount.unit.isEmpty ? number.rest : afterUnit(number.rest)
             let words = rest.dropLast(after.count)
             let parts = [line.dropLast(rest.count), words, after]
-            // The item's amount may be converted or scaled. Then it is the first that is no part of its name.
+            // The item's amount may be converted or scaled. Then it is the first that is no part of its
+            // name. “400g tin” has only the size of its one tin.
             if number.low == amount.low { return parts }
-            if first == nil, !name.contains(words) { first = parts }
+            let isSize = name.contains("(" + words + ")")
+            if first == nil, isSize || !name.contains(words) { first = parts }
             rest = after
         }
         return first

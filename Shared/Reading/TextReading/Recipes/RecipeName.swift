@@ -8,14 +8,19 @@ enum RecipeName {
     /// - Parameter isNamed: whether a label or the front matter has given a name. Then only a title repeats it.
     static func index(in lines: [RecipeLine], isNamed: Bool) -> Int? {
         let opening = opening(of: lines)
+        // “# Base:” heads a part, unless it stands first.
+        func isTitle(_ line: RecipeLine) -> Bool {
+            line.headingLevel == 1 && !line.isHeadingOfPart
+                && (!line.endsInColon || line === lines[0])
+        }
         let firstHeading = lines.prefix(openingLinesMax).firstIndex {
             $0.headingLevel ?? .max < .max
         }
         let isAboveIngredients =
             firstHeading.map { !lines[..<$0].contains { $0.isMeasured && $0.isMarked } } == true
         let title =
-            isAboveIngredients && lines[firstHeading ?? 0].isTitle
-            ? firstHeading : opening.firstIndex { $0.isTitle }
+            isAboveIngredients && isTitle(lines[firstHeading ?? 0])
+            ? firstHeading : opening.firstIndex(where: isTitle)
         guard let title else { return isNamed ? nil : plainName(in: lines, opening: opening) }
         let listTitles = lines.indices.dropLast().filter { place in
             let next = lines[place + 1]
@@ -69,8 +74,6 @@ enum RecipeName {
 }
 
 extension RecipeLine {
-    fileprivate var isTitle: Bool { headingLevel == 1 && !isHeadingOfPart }
-
     /// Whether it heads a part of the recipe, and so not the whole.
     fileprivate var isHeadingOfPart: Bool {
         let isTopLevel = headingLevel == 1
