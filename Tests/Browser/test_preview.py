@@ -47,7 +47,7 @@ def test_a_file_is_corrected_on_a_phone_and_read_again_later(device, person):
     press(device, "Read the original again")
     dialog = page.get_by_role("dialog")
     label(dialog, 5).select_option(label="Step or note")
-    label(dialog, 8).select_option(label="Left out")
+    expect(label(dialog, 8)).to_have_value("servings")
     press(device, "Save")
     equals(stored, ([("250 g sugar",)], 6, "- 1 lemon\n\n1. Boil it."), "it is read again")
 
@@ -75,5 +75,7 @@ def test_a_line_that_is_too_long_is_shortened_in_the_preview(device, person):
     expect(dialog.get_by_role("alert")).to_contain_text("too long")
     edit(dialog, long, "jam")
     expect(dialog.get_by_role("alert")).to_have_count(0)
+    dialog.get_by_role("button", name="tea", exact=True).click()
+    dialog.get_by_label("Words of the line").fill("green tea")
     button(dialog).click()
-    device.wait_names("tea", "jam")
+    device.wait_names("green tea", "jam")

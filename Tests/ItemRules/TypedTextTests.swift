@@ -56,13 +56,15 @@ struct TypedTextTests {
 
     @Test("What is not stored is reported")
     func leftOut() {
-        #expect(read("Empty:\nFruit:\napples\n---").leftOut(keepingMethod: false) == ["Empty:"])
+        #expect(read("Empty:\nFruit:\napples\n---").leftOut(keptAs: nil) == ["Empty:"])
         let soup: Text = "![bowl](a.png)\nIngredients\n2 leeks\n1 l water\nMethod\nBoil them."
         #expect(
-            read(soup).leftOut(keepingMethod: false) == [
+            read(soup).leftOut(keptAs: nil) == [
                 "1 l water", "Boil them.", "![bowl](a.png)",
             ])
-        #expect(read(soup, on: .recipe).leftOut(keepingMethod: true) == ["![bowl](a.png)"])
+        #expect(read(soup, on: .recipe).leftOut(keptAs: "Soup") == ["![bowl](a.png)"])
+        let named = read("Broth\nIngredients\n2 leeks", on: .recipe)
+        #expect(named.leftOut(keptAs: "Soup") == ["Broth"] && named.leftOut(keptAs: "broth") == [])
     }
 
     @Test("Labels, edits and ticks decide what is added")

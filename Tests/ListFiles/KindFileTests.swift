@@ -46,7 +46,10 @@ struct KindFileTests {
             """
         let list = try #require(read(Array(html.utf8), "page.html").lists.first)
         #expect(list.name == "Mac & cheese" && list.drafts.map(\.name) == ["pasta", "½ cup milk"])
-        let original = "Mac & cheese\n\n4\n\n200 g pasta\n½ cup milk\n\nSauce:\nStir well."
+        let original = try #require(list.settings.original)
+        let again = try #require(read(Array(original.utf8), "") { $0.kind = .recipe }.lists.first)
+        #expect(again.name == list.name && again.drafts == list.drafts)
+        #expect(again.settings.changes == list.settings.changes)
         let settings = ListSettings(
             kind: .recipe, servings: 4, note: "Sauce:\nStir well.", original: original)
         #expect(list.settings.changes == settings.changes)

@@ -8,6 +8,8 @@ import TextReading
 
 @Suite("Every line has a label, which a person can change")
 struct LineLabelTests {
+    private let corpus = "corpus/"
+
     private static func files() throws -> [String] {
         let endings = [".txt", ".md", ".csv", ".org", ".taskpaper", ".html", ".xlsx"]
         return try FileManager.default.subpathsOfDirectory(atPath: samples.path).sorted().filter {
@@ -115,7 +117,8 @@ struct LineLabelTests {
 
     @Test("A table's row that is no ingredient is stored as written, in its place")
     func falseIngredient() throws {
-        let reader = try file("corpus/roast.md", [16, 17].map { LineCorrection($0, label: .note) })
+        let reader = try file(
+            corpus + "roast.md", [16, 17].map { LineCorrection($0, label: .note) })
         #expect(items(reader) == ["4 Carrots", "2 Beetroot"])
         #expect(
             reader.lists.first?.settings.note
@@ -125,10 +128,10 @@ struct LineLabelTests {
 
     @Test("A wrong heading, a missed one and a wrong name take one label each")
     func wrongGuesses() throws {
-        let flapjack = try file("corpus/flapjack.md", [LineCorrection(5, label: .note)])
+        let flapjack = try file(corpus + "flapjack.md", [LineCorrection(5, label: .note)])
         #expect(
             items(flapjack) == ["150 g butter", "120 g coconut oil", "300 g oats", "3 tbsp honey"])
-        let pie = try file("corpus/pie.md", [3, 13].map { LineCorrection($0, label: .heading) })
+        let pie = try file(corpus + "pie.md", [3, 13].map { LineCorrection($0, label: .heading) })
         #expect(
             pie.lists[0].drafts.compactMap(\.category).map { $0.prefix(7) } == [
                 "Part I:", "Part I:", "Part II", "Part II",
@@ -188,6 +191,9 @@ struct LineLabelTests {
 
     @Test("A heading that no item gets is shown as left out")
     func unusedHeading() {
+        let table = text(
+            "Item,Aisle\nbread,Bakery\nsoap,Home", "a.csv", LineCorrection(2, label: .heading))
+        #expect(labels(table) == ["heading", "left out", "item"])
         #expect(
             labels(text("# Shed\nKit\n  Tools\n    spade\n    rake", "a.txt")) == [
                 "name", "left out", "heading", "item", "item",
@@ -196,7 +202,7 @@ struct LineLabelTests {
 
     @Test("Choosing the columns of a Markdown table keeps its rows")
     func markdownColumns() throws {
-        let reader = read(try sample("corpus/jobs.md"), "jobs.md") {
+        let reader = read(try sample(corpus + "jobs.md"), "jobs.md") {
             $0.columns = [.name, .note]
             $0.headings = true
         }
@@ -209,10 +215,12 @@ struct LineLabelTests {
         arguments: [
             ("2. 200 g flour", "200 g"), ("- flour 405, 1½ cups", "1½ cups"),
             ("1.5 kg plums", "1.5 kg"),
-            ("two onions", "two"), ("coffee x2", "2"), ("salt", nil), ("400g tin beans", "400g"),
+            ("two onions", "two"), ("coffee x2", "2"), ("salt", nil), ("- *200 g* butter", "200 g"),
+            ("400g tin beans", "400g"),
         ] as [(Text, Text?)])
     func amountMark(line: Text, amount: Text?) {
-        let parts = AmountMark.parts(of: line, readAs: Recipe.ingredient(MarkedLine(line).text))
+        let parts = AmountMark.parts(
+            of: line, readAs: Recipe.ingredient(InlineMarkdown(MarkedLine(line).text).text))
         #expect(parts?[1] == amount && parts?.joined("") ?? line == line)
     }
 }

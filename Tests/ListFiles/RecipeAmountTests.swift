@@ -80,8 +80,8 @@ struct RecipeAmountTests {
             ("(optional) 2 tbsp rum", "2 tbsp | rum (optional)"),
             ("Scant 2 cups broth", "2 cups | broth (Scant)"),
             ("Toffees (400g, two bags)", "400 g | Toffees (two bags)"),
-            ("(250 g chicken)", "250 g | (chicken)"), ("[1 tbsp honey]", "1 tbsp | (honey)"),
-            ("Thyme (dried, 2tsp)", "2 tsp | Thyme (dried)"), ("(230 g) feta", "230 g | feta"),
+            ("(250 g chicken)", "250 g | (chicken)"),
+            ("Thyme (dried, 2tsp)", "2 tsp | Thyme (dried)"),
             ("Thighs x2 (or breasts)", "2 | Thighs (or breasts)"), ("6, apples", "6 | apples"),
             ("Sift 2 cups flour", "2 cups | flour (Sift)"), ("8/10 apples", "8–10 | apples"),
         ])

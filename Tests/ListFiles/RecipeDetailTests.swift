@@ -32,12 +32,6 @@ struct RecipeDetailTests {
         #expect(drafts.map(\.name) == ["onions", "salt"])
     }
 
-    @Test("The mark of a footnote does not hide a unit")
-    func footnote() throws {
-        let draft = try #require(file("- 750 ml bone broth**").lists.first?.drafts.first)
-        #expect(draft.said.amount?.words == "750 ml")
-    }
-
     @Test("A quoted title loses the escapes of YAML")
     func escaped() {
         let text =

@@ -30,7 +30,7 @@ struct RecipeFileTests {
             "# Soup\nWash well and cut into rings:\n- 2 leeks\n\nFry. Then add, a little at a time:\n- 1 tbsp oil\n\nSimmer.",
             "Soup\nIngredients\n2\nleeks\n1\ntbsp oil ~~butter~~\nMethod\nPrepare the ingredients:\n- Wash them\nFry.\nSimmer.",
             "PRINT RECIPE\nSoup\n\nFor a pot of 20 cm\n- BASE:\n- 2 leeks\n- 1 tbsp oil\n\n1. Fry.\n2. Simmer.",
-            "# Soup :stew:\n/__/ /__/ /__/\n\nFOR THE BASE\n2 leeks\n1 tbsp oil\n\n1. Fry.\n2. Simmer.",
+            "# Soup\n/__/ /__/ /__/\n\nFOR THE BASE\n2 leeks\n1 tbsp oil\n\n1. Fry.\n2. Simmer.",
         ])
     func method(text: String) throws {
         let list = try #require(read(Array(text.utf8), "soup.md").lists.first)

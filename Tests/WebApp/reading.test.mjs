@@ -26,13 +26,24 @@ test("a recipe keeps its text, also in a duplicate, and reading it again is one 
     const { model } = await oneDevice();
     const list = await model.createList("Soup", false, "recipe");
     await model.addText(list, { text: SOUP, corrections: [{ number: 5, label: "item" }] });
-    assert.equal(model.peek(await model.duplicateList(list, "Copy")).original, SOUP);
+    const [{ id: leeks }] = model.peek(list).items;
+    const original = SOUP.replace("whisk", "whisk <!-- item -->");
+    assert.equal(model.peek(await model.duplicateList(list, "Copy")).original, original);
     await model.replaceRecipe(list, { text: SOUP, corrections: [{ number: 2, words: "Serves 3" }, { number: 5, label: "left out" }, { number: 7, words: "Stew them." }] });
     const shown = () => [rows(model, list).map(([name, count]) => `${count} ${name}`), model.peek(list).servings, model.peek(list).note];
     assert.deepEqual(shown(), [["2 leeks"], 3, "Stew them."]);
+    assert.equal(model.peek(list).items[0].id, leeks, "what is read as before stays the same item");
     await model.undo();
     assert.deepEqual(shown(), [["2 leeks", "1 whisk"], 2, "Boil them."]);
-    assert.equal(model.peek(list).original, SOUP);
+    assert.equal(model.peek(list).original, original);
+});
+
+test("ingredients that are read again stand in the order of their lines", async () => {
+    const { model } = await oneDevice();
+    const list = await model.createList("Soup", false, "recipe");
+    await model.addText(list, { text: "2 leeks\n3 eggs\n1 onion" });
+    await model.replaceRecipe(list, { text: "1 lime\n2 leeks\n4 eggs\n1 onion\n2 leeks" });
+    assert.deepEqual(rows(model, list).map(([name, count]) => `${count} ${name}`), ["1 lime", "2 leeks", "4 eggs", "1 onion", "2 leeks"]);
 });
 
 test("a line has one correction, and a recipe one name", () => {

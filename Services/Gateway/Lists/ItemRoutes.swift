@@ -7,6 +7,7 @@ internal import HTTPTypes
 internal import Hummingbird
 internal import ItemRules
 internal import ListCRDT
+internal import PlainText
 internal import Ring
 internal import TextReading
 internal import TimeZones
@@ -78,7 +79,8 @@ package struct ItemRoutes: Sendable {
         var first = try answer(edited, caller)
         first.rows = ItemRow.all(wishes, today: today, kind: kind).map(RowAnswer.init)
         let keepsMethod = kind.has(.servings) && mayDescribe
-        let leftOut = typed.leftOut(keepingMethod: keepsMethod)
+        let name = Text(reading.document.entries[.head]?.shown[.name]?.text ?? "")
+        let leftOut = typed.leftOut(keptAs: keepsMethod ? name : nil)
         let isShoppedFor = typed.recipe != nil && !keepsMethod
         first.leftOut = isShoppedFor || !leftOut.isEmpty ? leftOut : nil
         return first

@@ -41,6 +41,9 @@ struct ItemTable {
 
 /// Reads tables, whatever file they come from.
 extension FileReader {
+    /// With the number of the row that names it.
+    private typealias Category = (name: Text, row: Int)
+
     /// Where these are headings, people write the month first or may.
     private static let english: Vocabulary = "due duedate dueon deadline date when"
 
@@ -172,7 +175,7 @@ extension FileReader {
         try settle(&table)
         var places: [Text: Int] = [:]
         var isLeftOut: [Bool] = []
-        var category: Text?
+        var category: Category?
         let extra = table.extraColumns
         for (index, line) in table.lines.enumerated() {
             switch label(ofRowAt: index, in: table, category: &category) {
@@ -180,9 +183,10 @@ extension FileReader {
             case .note:
                 addToLastNote(line)
                 continue
-            case .leftOut, .servings: continue
-            case let other:
-                source.claim(line.number, as: other)
+            // A heading is claimed when an item gets it.
+            case .leftOut, .servings, .heading: continue
+            case .name:
+                source.claim(line.number, as: .name)
                 continue
             }
             for index in line.cells.indices {
@@ -198,7 +202,10 @@ extension FileReader {
             places[list] = place
             var draft = draft(line, of: table, time: TimeOfDay(line[extra[0]].string))
             if table[line, .name].isEmpty { draft = ItemDraft(line: line.filled.phrase) }
-            draft.category = draft.category ?? category?.string
+            if draft.category.isNil, let category {
+                draft.category = category.name.string
+                source.claim(category.row, as: .heading)
+            }
             if extra != [nil, nil, nil] {
                 if draft.time == nil, !line[extra[0]].isEmpty {
                     keep(line[extra[0]], under: "time", in: &draft, row: line.number)
@@ -219,18 +226,21 @@ extension FileReader {
     }
 
     /// The label that the person has chosen, or else the guess. A row may also begin a category.
-    private mutating func label(ofRowAt index: Int, in table: ItemTable, category: inout Text?)
+    private mutating func label(ofRowAt index: Int, in table: ItemTable, category: inout Category?)
         -> LineLabel
     {
         let line = table.lines[index]
         if let chosen = source.chosenLabel(of: line.number) {
             let words = line.filled.phrase
-            if chosen == .heading { category = words.before(":") ?? words }
+            if chosen == .heading { category = (words.before(":") ?? words, line.number) }
             return chosen
         }
-        if line.filled == table.headings?.filled { return .heading }
+        if line.filled == table.headings?.filled {
+            source.claim(line.number, as: .heading)
+            return .heading
+        }
         if let section = section(at: index, of: table) {
-            category = section
+            category = (section, line.number)
             if line.filled.count == 1 { return .heading }
         }
         let words = table[line, .name]

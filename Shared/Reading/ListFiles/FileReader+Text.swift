@@ -28,11 +28,11 @@ extension FileReader {
         guard !text.bytes.contains(where: { $0 < 7 }) else { throw Remark(.notText) }
         var rest = text
         while !rest.isEmpty {
-            _ = rest.pop { $0 != "\u{FFFD}" }
-            guard let after = rest.isEmpty ? rest : rest.after("\u{FFFD}") else {
-                throw Remark(.badEncoding, row: (text.dropLast(rest.count) + " ").lines.count)
+            rest = rest.dropFirst(rest.bytes.prefix { $0 < 0x80 }.count)
+            let before = rest
+            guard rest.popFirst() != "\u{FFFD}" || before.hasPrefix("\u{FFFD}") else {
+                throw Remark(.badEncoding, row: (text.dropLast(before.count) + " ").lines.count)
             }
-            rest = after
         }
         return text
     }

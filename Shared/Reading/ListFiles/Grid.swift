@@ -16,7 +16,7 @@ struct Grid {
     private(set) var lines: [Line] = []
     /// Whether a row cannot be longer than the headings, unless a separator was misread.
     private(set) var isSeparated = false
-    /// Of separated values: each row as it is written, also an empty one.
+    /// Of separated values: each row as it is written, also an empty one. None if they are too many for a preview.
     private(set) var writtenRows: [Text] = []
 
     init() {}
@@ -43,7 +43,11 @@ struct Grid {
             let end = rest.popFirst()
             if end != nil, end == separator { continue }
             add(line)
-            writtenRows.append(fromRow.dropLast(rest.count + (end == nil ? 0 : 1)))
+            if line.number <= FileReader.rowsMax {
+                writtenRows.append(fromRow.dropLast(rest.count + (end == nil ? 0 : 1)))
+            } else if !writtenRows.isEmpty {
+                writtenRows = []
+            }
             guard end != nil else { return }
             if end == 13, rest.first == 10 { rest = rest.dropFirst() }
             line = Line(number: line.number + 1)

@@ -7,7 +7,6 @@ internal import TextReading
 extension ListEditor {
     func add(_ items: NewItems, to list: DocumentID) throws(CommandError) -> ListCommandResult {
         let read = try read(items, for: list)
-        if let rows = items.replacedRows { remove(rows, from: list) }
         let keepsMethod = items.mayDescribeList && kind(of: list) == .recipe
         var leftOut: [String] = []
         for text in read {
@@ -18,7 +17,7 @@ extension ListEditor {
                     describeAnew(list, as: recipe.settings)
                 }
             }
-            leftOut += text.leftOut(keepingMethod: keepsMethod)
+            leftOut += text.leftOut(keptAs: keepsMethod ? name(of: list) : nil)
         }
         if items.mayDescribeList, case .drafts(_, let settings?) = items.source {
             describe(list, as: settings)
@@ -41,9 +40,34 @@ extension ListEditor {
             drafts.append(draft)
         }
         if items.isLiteral { return try insert(drafts, into: list, at: items.placement) }
+        if let rows = items.replacedRows { return try replace(rows, with: drafts, in: list) }
         var result = try add(withAisles(drafts, in: list), to: list, at: items.placement)
         result.leftOut = leftOut
         return result
+    }
+
+    /// An ingredient that is read as before stays the same item, so that an edit that somebody makes to it
+    /// meanwhile does not bring it back beside a new one.
+    private func replace(_ rows: [ShownRow], with drafts: [ItemDraft], in list: DocumentID)
+        throws(CommandError) -> ListCommandResult
+    {
+        var leaving = rows.flatMap { $0.items }
+        var candidates = wishes(in: list).filter { leaving.contains($0.id) }
+        var placement = ItemPlacement.top
+        for draft in drafts {
+            if let index = candidates.firstIndex(where: {
+                $0.draft.ingredientKey == draft.ingredientKey
+            }) {
+                let kept = candidates[index].id
+                leaving = leaving.filter { $0 != kept }
+                candidates = Array(candidates[(index + 1)...])
+                placement = .after(kept)
+            } else {
+                placement = .after(try insert([draft], into: list, at: placement).created[0])
+            }
+        }
+        remove(leaving.map { ShownRow([$0]) }, from: list)
+        return ListCommandResult()
     }
 
     private func carried(_ item: ItemDraft, from former: NewItems.FormerList, to list: DocumentID)
@@ -114,5 +138,12 @@ extension ListEditor {
     {
         let more = count - edits.count { $0.removesItem }
         if store.count(of: .items, in: list) + more > ListLimits.items { throw .tooManyItems }
+    }
+}
+
+extension ItemDraft {
+    /// All that a recipe's line gives an ingredient.
+    fileprivate var ingredientKey: Text {
+        [said.amount?.words ?? "", said.name, Text(category ?? ""), Text(note ?? "")].joined("\n")
     }
 }

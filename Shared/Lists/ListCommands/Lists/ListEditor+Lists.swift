@@ -44,8 +44,10 @@ extension ListEditor {
 
     /// The same for a recipe that is read again. Only servings that its text does not say stay.
     func describeAnew(_ list: DocumentID, as read: ListSettings) {
-        let changes = ListSettings(servings: read.servings, original: read.original).changes
-        write(.change(changes + [.text(.note, read.note)]), to: .head, in: list)
+        var changes = ListSettings(servings: read.servings, original: read.original).changes
+        let note = ListSettings(head: store.entry(.head, in: list)).note
+        if Text(note ?? "") != Text(read.note ?? "") { changes.append(.text(.note, read.note)) }
+        write(.change(changes), to: .head, in: list)
     }
 
     /// The new shop begins with the order of aisles that `model` has.

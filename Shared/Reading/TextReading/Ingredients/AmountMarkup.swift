@@ -16,8 +16,7 @@ enum AmountMarkup {
         let unquoted = line.after("\"")?.before("\"").flatMap { $0.contains("\"") ? nil : $0 }
         let replaced = replacements.reduce(unquoted ?? line) { $0.replacing($1.old, with: $1.new) }
         let steps: [(Text) -> Text] = [
-            withoutOpeningBrackets, withoutSignAfterCount, withSpaceAfterComma, withStarsApart,
-            withSpaceAfterUnit,
+            withoutSignAfterCount, withSpaceAfterComma, withSpaceAfterUnit,
         ]
         return steps.reduce(replaced) { $1($0) }
     }
@@ -50,16 +49,6 @@ enum AmountMarkup {
         return spaced
     }
 
-    /// The mark of a footnote would hide that “750 ml bone broth**” is a grocery.
-    private static func withStarsApart(_ line: Text) -> Text {
-        guard line.hasSuffix("*"), let number = TypedNumber(line),
-            let (_, name) = ItemUnit.first(in: number.rest.trimmed),
-            ItemWords.endsUnit(name.trimmed)
-        else { return line }
-        let bare = line.trimming { $0 == "*" }
-        return bare + " " + line.dropFirst(bare.count)
-    }
-
     /// “1 colher(sopa) de manteiga”. In “2 cup(s) rice”, the brackets belong to the word.
     private static func withSpaceAfterUnit(_ line: Text) -> Text {
         guard let (head, rest) = line.cut(at: "("), let number = TypedNumber(head),
@@ -81,19 +70,6 @@ enum AmountMarkup {
             Recipe.firstNumber(in: name) == nil
         else { return line }
         return name + ", " + amount
-    }
-
-    /// “(230 g) feta”. Brackets around the whole line stay, since they say that it is optional.
-    private static func withoutOpeningBrackets(_ line: Text) -> Text {
-        if let inside = line.after("[")?.before("]"), !inside.contains("]"),
-            TypedItem(inside) != nil
-        {
-            return "(" + inside + ")"
-        }
-        guard let (inside, rest) = line.after("(")?.cut(at: ") "),
-            TypedItem(inside + " " + rest)?.amount.unit.isEmpty == false
-        else { return line }
-        return inside + " " + rest
     }
 
     /// “6, chicken thighs” and “2 * 200 g fish”

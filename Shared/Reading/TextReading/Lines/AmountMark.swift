@@ -33,6 +33,8 @@ package enum AmountMark {
     private static func afterUnit(_ text: Text) -> Text {
         var rest = text
         _ = rest.pop { $0.isSpace }
-        return ItemUnit.first(in: rest)?.rest ?? text
+        // Emphasis or a table's cell may end right behind it.
+        let words = rest.pop { !["*", "_", ";", "|", "\""].contains($0) }
+        return ItemUnit.first(in: words).map { $0.rest + rest } ?? text
     }
 }

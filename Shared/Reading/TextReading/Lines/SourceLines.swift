@@ -30,6 +30,29 @@ package struct SourceLines: Sendable {
 
     package var text: Text { texts.joined("\n") }
 
+    /// The text as a recipe keeps it. A label that the person has chosen follows its line as a comment of
+    /// Markdown, and so holds when the recipe is read again: `1 whisk <!-- note -->`.
+    var keptText: Text {
+        texts.indices.map { index in
+            chosenLabel(of: index + 1).map { texts[index] + " <!-- " + $0.word + " -->" }
+                ?? texts[index]
+        }.joined("\n")
+    }
+
+    /// The reverse of `keptText`.
+    static func split(kept text: Text) -> (lines: [Text], labels: [LineCorrection]) {
+        var lines = text.lines
+        var labels: [LineCorrection] = []
+        for index in lines.indices {
+            guard let (line, word) = lines[index].before(" -->")?.cut(atLast: " <!-- "),
+                let label = LineLabel(word: word)
+            else { continue }
+            lines[index] = line
+            labels.append(LineCorrection(index + 1, label: label))
+        }
+        return (lines, labels)
+    }
+
     /// Of the lines that are not blank.
     @inline(never) package var numbers: [Int] {
         var numbers: [Int] = []

@@ -10,7 +10,7 @@ enum InlineMarkup {
 
     static func removed(from line: Text) -> Text {
         let steps: [(Text) -> Text] = [
-            withPlainBold, withoutTags, withoutTemplateTags, withoutFootnoteMarks,
+            withPlainBold, withoutTags, withoutFootnoteMarks,
             withoutAttributes,
             withoutReferences, withoutEscapes,
         ]
@@ -37,14 +37,6 @@ enum InlineMarkup {
     private static func withoutTags(_ line: Text) -> Text {
         line.replacing(spansFrom: "<", to: ">") { tag in
             tags.has(tag.trimming { $0 == "/" }.words.first ?? "") ? "" : nil
-        }
-    }
-
-    /// “3 {% include link.html name="eggs" %}” shows the quoted words. A tag that begins a line shows none.
-    private static func withoutTemplateTags(_ line: Text) -> Text {
-        guard !line.hasPrefix("{%") else { return line }
-        return line.replacing(spansFrom: "{%", to: "%}") {
-            $0.split("\"").dropLast().dropFirst().last
         }
     }
 

@@ -33,7 +33,7 @@ package struct Recipe: Sendable {
     package var settings: ListSettings {
         ListSettings(
             kind: .recipe, servings: servings, note: method.joined("\n").trimmed.string,
-            original: source.text.string)
+            original: source.keptText.string)
     }
 
     package mutating func setMethod(introduction: [Text], steps: [Text], remarks: [Text]) {

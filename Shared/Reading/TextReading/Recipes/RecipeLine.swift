@@ -40,9 +40,7 @@ final class RecipeLine {
     private(set) lazy var counts = YieldCount.all(in: text)
 
     init(_ source: Text) {
-        let bare = Self.withoutStruckWords(source.trimmed.before("\\") ?? source.trimmed)
-        let cleaned =
-            bare.hasPrefix("#") || bare.hasSuffix(":") ? Self.withoutEmojiCodes(bare) : bare
+        let cleaned = Self.withoutStruckWords(source.trimmed.before("\\") ?? source.trimmed)
         let line = MarkedLine(cleaned)
         let inline = InlineMarkdown(line.text)
         let heading = line.isHeading ? inline.text.before(":") : nil
@@ -68,14 +66,6 @@ final class RecipeLine {
 
     static func withoutListMark(_ text: Text) -> Text {
         text.before(",") ?? text.before(";") ?? text
-    }
-
-    /// “# Soup :stew:”
-    private static func withoutEmojiCodes(_ heading: Text) -> Text {
-        heading.words.map { word in
-            let parts = word.split(":")
-            return parts.count > 2 && word.hasSuffix(":") && !parts[1].isEmpty ? parts[0] : word
-        }.phrase
     }
 
     /// “400 g ~~200 g~~ beef”

@@ -140,10 +140,6 @@ enum RecipeMarkup {
             let signs = Text(String(repeating: "#", count: Int(level)))
             return signs + " " + Recipe.plain(html: inside)
         }
-        // An admonition of MkDocs
-        if let (_, title) = line.after(any: ["!!!", "???"])?.cut(at: " \"") {
-            return (title.before("\"") ?? title) + ":"
-        }
         var text = line
         let signs = text.pop(while: ornaments.contains)
         if signs.first == "#", !signs.contains(where: { $0 != "#" }) {

@@ -69,11 +69,6 @@ struct RecipeSource {
             numbers = source[index].numbers
             if let rows = table.lines(for: line, above: next, needsTitle: !isUnderIngredients) {
                 add(rows, ofTableRow: line)
-            } else if isCaption(above: line, and: next) {
-                isAfterGap = lines.removeLast().startsParagraph
-                numbers += below.numbers
-                add(line + " " + next)
-                joinedIndex = index + 1
             } else if continuations < Self.continuationsMax, continuesLastLine(line) {
                 let isAmount = RecipeLine.isAmount(line)
                 extendLastLine(by: isAmount && line.integer != nil ? "x" + line : line)
@@ -137,15 +132,6 @@ struct RecipeSource {
         let below = RecipeLine(next)
         guard !below.beginsMethod, !below.beginsIngredients else { return nil }
         return line + (line.integer != nil && below.isSentence ? ". " : " ") + next
-    }
-
-    /// A copied page may have “flour”, “200 g” and “of flour”, of which the first is a picture's caption.
-    private func isCaption(above amount: Text, and name: Text) -> Bool {
-        guard let last = lines.last, !last.hasNumber, last.headingLevel == nil,
-            last.words.count <= 4,
-            RecipeLine.isAmount(amount), let word = last.words.first
-        else { return false }
-        return Folding.words(name).prefix(3).contains { $0.hasPrefix(word) }
     }
 
     /// Whether the line is the rest of a long one, closes its bracket, or is its amount.

@@ -48,7 +48,6 @@ struct RecipeTable {
     /// The bars at the ends of a row may be missing.
     private func row(in line: Text, above next: Text) -> Text? {
         if let row = line.after(any: ["|", "* |", "- |"]) { return row }
-        if let row = Self.row(withSemicolons: line) { return row }
         let isHeader = RecipeMarkup.isRule(next) && next.contains("|")
         let cells = line.split("|")
         let hasAmountCell = cells.count > 2 && Self.hasAmount(inFirstOf: cells)
@@ -60,15 +59,6 @@ struct RecipeTable {
         let endsInBar = cells.last?.trimmed.isEmpty == true
         return RecipeLine.isAmount(cells[0].trimmed)
             || endsInBar && TypedNumber(cells[1].trimmed) != nil
-    }
-
-    /// “200;g;potatoes” and “;;salt”
-    private static func row(withSemicolons line: Text) -> Text? {
-        let cells = line.split(";")
-        guard cells.count == 3, cells[0].isEmpty || RecipeLine.isAmount(cells[0]),
-            cells[1].words.count <= 2
-        else { return nil }
-        return cells.phrase.squeezed
     }
 
     private func isHeader(_ row: Text, above next: Text) -> Bool {

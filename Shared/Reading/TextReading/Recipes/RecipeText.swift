@@ -15,6 +15,7 @@ package struct RecipeText {
     let steps: [Text]
     /// Those of the outline, behind the name and the description that a label or front matter has given.
     private let allEntries: [RecipeOutline.Entry]
+    private let keptLabels: [LineCorrection]
 
     /// A longer text is a list, unless the person says otherwise. Weighing its words would take seconds.
     package static func isShortEnoughToGuess(_ text: Text) -> Bool {
@@ -22,10 +23,12 @@ package struct RecipeText {
     }
 
     package init(_ text: Text) {
-        self.init(SourceLines(text.lines))
+        let (lines, labels) = SourceLines.split(kept: text)
+        self.init(SourceLines(lines), keptLabels: labels)
     }
 
-    private init(_ lines: SourceLines) {
+    private init(_ lines: SourceLines, keptLabels: [LineCorrection] = []) {
+        self.keptLabels = keptLabels
         let source = RecipeSource(lines.texts)
         let name = RecipeName.index(in: source.lines, isNamed: source.name != nil)
         outline = RecipeOutline(source.lines, nameIndex: name)
@@ -57,7 +60,7 @@ package struct RecipeText {
         for entry in outline.entries where recipe.ingredients.isEmpty && entry.isPlain {
             for number in entry.line.numbers { given.append(LineCorrection(number, label: .item)) }
         }
-        given += corrections
+        given += keptLabels + corrections
         guard !given.isEmpty else { return recipe }
         let lines = SourceLines(recipe.source.texts, corrections: given)
         let guess = RecipeText(lines)

@@ -1,6 +1,6 @@
 package import ItemRules
 internal import ListCRDT
-internal import PlainText
+package import PlainText
 
 /// The items that some text or a recipe asks for.
 package struct PastedItems: Sendable {
@@ -73,11 +73,16 @@ package struct PastedItems: Sendable {
     }
 
     /// What the list does not get, to be told where there is no preview.
-    package func leftOut(keepingMethod: Bool) -> [String] {
-        let method = keepingMethod ? [] : recipe?.method.filter { !$0.isEmpty } ?? []
-        return (unbought.map(Self.words) + method + source.leftOut.map { source[$0].trimmed }).map {
-            $0.string
+    ///
+    /// - Parameter listName: that of a recipe which keeps the method. It also keeps its name.
+    package func leftOut(keptAs listName: Text?) -> [String] {
+        var lines = unbought.map(Self.words)
+        if listName == nil {
+            lines += recipe?.method.filter { !$0.isEmpty } ?? []
+        } else if let name = recipe?.name, name.caseless != listName?.caseless {
+            lines.append(name)
         }
+        return (lines + source.leftOut.map { source[$0].trimmed }).map { $0.string }
     }
 
     private static func words(_ draft: ItemDraft) -> Text {

@@ -1,6 +1,6 @@
 // Imports lists from a file or from pasted text. Shows what was found, then makes new lists or adds
 // the items to an existing one.
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import type { DragEvent } from "react";
 import { kinds, traitsOf } from "../../core/kinds";
 import { randomHex } from "../../core/random";
@@ -51,8 +51,9 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
     useEffect(() => {
         if (proposes) choose({ kind: into ? model.peek(into)?.kind ?? "none" : rules.proposedKind(single.name, single.items) });
     }, [proposes]);
-    const isReady = found.length > 0 && outcome?.source === source && !proposes;
-    const isReading = nameOf(source) !== "" && outcome?.source !== source && !failure;
+    const isSaving = useRef(false);
+    const isShown = outcome?.source.content === source.content;
+    const isReading = nameOf(source) !== "" && !isShown && !failure;
     const text = typeof source.content === "string" ? source.content : "";
     const choices = useStore(model.lists).filter((other) => !other.trashed && (other.role === "owner" || other.role === "editor"));
 
@@ -73,21 +74,27 @@ export function ImportDialog({ model, list, recipeText }: { model: Model; list?:
         <LinePreview lines={reading.lines} drafts={drafts} purpose={isRecipe ? "recipe" : "list"}
             onCorrect={(added) => choose({ corrections: withCorrection(corrections, added, isRecipe) })} />
     );
-    const submit = async () => {
-        if (!isReady || busy) return;
-        setBusy(true);
+    // A tap on the button also ends the edit of a line, so the import waits until the text is read again.
+    useEffect(() => {
+        if (busy && outcome?.source === source && !proposes) void save();
+    }, [busy, outcome]);
+    const save = async () => {
+        if (found.length === 0) return setBusy(false);
+        if (isSaving.current) return;
+        isSaving.current = true;
         const targets = await run(store(model, single ? [{ ...single, name: name.trim() || single.name }] : wanted, into));
         if (targets && !into) await sharing.share(targets);
+        isSaving.current = false;
         setBusy(false);
         if (!targets) return;
         closeOverlay();
         navigate(into || single ? `/list/${targets[0]}` : isCollection ? "/?show=recipes" : "/");
     };
     return (
-        <Dialog title={t("import.title")} wide={Boolean(reading?.table)} onClose={closeOverlay} onSubmit={() => void submit()} footer={<>
+        <Dialog title={t("import.title")} wide={Boolean(reading?.table)} onClose={closeOverlay} onSubmit={() => setBusy(true)} footer={<>
             {saving ? <div className="import-progress">{t("sync.saving")}<Progress value={saving.progress ?? 0} max={1} label={t("sync.saving")} /></div>
                 : <Button label={t("common.cancel")} onClick={closeOverlay} />}
-            <Button kind="primary" type="submit" busy={busy || isReading} disabled={!isReady || wanted.length === 0} label={t("import.title")} />
+            <Button kind="primary" type="submit" busy={busy || isReading} disabled={!isShown || wanted.length === 0} label={t("import.title")} />
         </>}>
             <div className="stack">
                 {failure}
