@@ -21,7 +21,7 @@ const debian = "/usr/share/nodejs";
 /** Minifies a script once more. The result is about 5% smaller than what esbuild writes. */
 function squeeze(path) {
     execFileSync("terser", [
-        path, "--module", "--ecma", "2020", "--mangle", "toplevel", "--output", path,
+        path, "--module", "--ecma", "2020", "--mangle", "toplevel", "--format", "wrap_func_args=false", "--output", path,
         "--compress", "passes=3,ecma=2020,toplevel,pure_getters,unsafe_arrows,keep_fargs=false",
     ], { stdio: "inherit", env: { ...process.env, NODE_PATH: debian } });
 }
