@@ -66,7 +66,7 @@ struct Player {
             }
             let command: [JSON.Member] = [
                 ("call", JSON(call)), ("list", JSON(lists[0].hex)),
-                ("rows", .array(named.map { JSON(ids: $0.ids) })),
+                ("rows", given["rows"].isNull ? .null : .array(named.map { JSON(ids: $0.ids) })),
                 ("text", given["text"].isNull ? .null : JSON(text)),
             ]
             let rest = (given.members ?? []).map { key, value in

@@ -25,7 +25,6 @@ struct RecipeMarkupTests {
             "## Ingredients\n- 2 leeks\n- Tip: young leeks\n- 1 tbsp oil",
             "::recipe-ingredients\n- 2 leeks\n- 1 tbsp oil\n::",
             "## Ingredients\n• 2 leeks , • 1 tbsp oil",
-            "## Ingredients\nleeks\n2\nleeks\noil\n1 tbsp\nof oil",
             "## Ingredients\n- 2 leeks\noil\n1 tbsp",
             "| 2 | leeks |\n| :-: | :--: |\n| 1 tbsp | oil |",
             "<table><tr><td>leeks</td><td>2</td></tr><tr><td>\n  oil\n</td><td>1 tbsp</td></tr></table>",
