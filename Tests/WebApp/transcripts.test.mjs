@@ -94,8 +94,8 @@ async function play(line, devices, server) {
     const { kind } = device.replica.library.settings(list);
     if (call === "shows") return assert.deepEqual(items.map((item) => words(item, kind)), given, line);
     if (call === "details") return assert.deepEqual(items.map(details), given, line);
-    const named = (given.rows ?? []).map((name) => items.find((item) => item.name === name || words(item, kind) === name));
-    const rows = named.map(({ wishes }) => wishes.map(({ wish }) => wish.id));
+    const named = given.rows?.map((name) => items.find((item) => item.name === name || words(item, kind) === name));
+    const rows = named?.map(({ wishes }) => wishes.map(({ wish }) => wish.id));
     const step = device[call]?.pop();
     const repeated = given.text?.repeat(given.times ?? 1);
     const command = step ? { call: "undo", isRedo: call === "redo" } : { ...given, call, list, rows, text: repeated };
