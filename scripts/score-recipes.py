@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Scores how a folder of recipes or lists is read, by a dry run of each file's import.
 
-scripts/score-recipes [FOLDER] [--larder PROGRAM]
+scripts/score-recipes.py [FOLDER] [--larder PROGRAM]
 
 The folder has an expected.json, as the default, Tests/Imports/corpus, does. A file is right if its
 name, servings and items are, with their amounts, sections and ticks. For each other file this
