@@ -200,6 +200,13 @@ struct LineLabelTests {
             ])
     }
 
+    @Test("The heading of a column without items is named as left out")
+    func emptyColumn() {
+        let table = text("Dairy,Ask about cake,Bakery\nmilk,,bread\ncheese,,rolls", "a.csv")
+        #expect(items(table) == ["milk #Dairy", "cheese #Dairy", "bread #Bakery", "rolls #Bakery"])
+        #expect(table.notices.map(\.code) == [.partLeftOut, .columnsGuessed])
+    }
+
     @Test("Choosing the columns of a Markdown table keeps its rows")
     func markdownColumns() throws {
         let reader = read(try sample(corpus + "jobs.md"), "jobs.md") {

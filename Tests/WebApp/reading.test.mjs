@@ -38,6 +38,13 @@ test("a recipe keeps its text, also in a duplicate, and reading it again is one 
     assert.equal(model.peek(list).original, original);
 });
 
+test("a pasted method is added unless the recipe has its whole lines", async () => {
+    const { model } = await oneDevice();
+    const list = await model.createList("Soup", false, "recipe");
+    for (const step of ["Boil the leeks.", "Boil", "Boil the leeks."]) await model.addText(list, { text: `Ingredients\n2 leeks\nMethod\n${step}` });
+    assert.equal(model.peek(list).note, "Boil the leeks.\n\nBoil");
+});
+
 test("ingredients that are read again stand in the order of their lines", async () => {
     const { model } = await oneDevice();
     const list = await model.createList("Soup", false, "recipe");

@@ -100,8 +100,12 @@ extension FileReader {
         if hasHeadings { source.claim(headings.number, as: .heading) }
         for column in headings.cells.indices {
             let category = hasHeadings ? headings[column] : ""
+            let before = table.lines.count
             for line in grid.lines[(hasHeadings ? top + 1 : top)...] where !line[column].isEmpty {
                 table.lines.append(Grid.Line(number: line.number, cells: [line[column], category]))
+            }
+            if table.lines.count == before, !category.isEmpty {
+                notice(.partLeftOut, row: headings.number, category)
             }
         }
         notice(.columnsGuessed)

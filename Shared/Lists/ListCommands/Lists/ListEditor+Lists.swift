@@ -36,10 +36,11 @@ extension ListEditor {
         }
     }
 
-    /// Nil if the text has it already.
+    /// Nil if the text has these lines already.
     private func appending(_ more: String?, to text: String?) -> String? {
         let (old, new) = (Text(text ?? ""), Text(more ?? ""))
-        return new.isEmpty || old.contains(new) ? nil : (old + "\n\n" + new).trimmed.string
+        let isThere = ("\n" + old + "\n").contains("\n" + new.trimmed + "\n")
+        return new.isEmpty || isThere ? nil : (old + "\n\n" + new).trimmed.string
     }
 
     /// The same for a recipe that is read again. Only servings that its text does not say stay.
